@@ -6,7 +6,7 @@ import type { Comparison, Why } from './why';
 export interface Flight {
   /** The same for a request and its response, and for all fetches of a follower from one leader. */
   readonly key: string;
-  /** The request or the response. A negative id is that of no real message. */
+  /** The request or the response. */
   readonly message: MessageView;
   readonly state: FlightState;
   /** While it moves: from 0, when it has just been sent, to 1 in front of its receiver. */
@@ -14,6 +14,9 @@ export interface Flight {
   /** Null unless the check of the request is shown. */
   readonly check: Check | null;
 }
+
+/** The id of a fetch that is known only from the state of its broker or its follower. */
+export const NO_MESSAGE = -1;
 
 type FlightState =
   | 'moving'

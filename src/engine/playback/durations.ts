@@ -18,6 +18,8 @@ const LEAST_MS = 180;
 const CHANGE_MS = { leadership: 1_300, highWatermark: 800, fault: 450, follower: 340, log: 220 };
 /** In a step about something else, a record's journey takes this share of the time. */
 const ROUTINE_SHARE = 0.7;
+/** In a step about the high watermark, it and the bars take this much longer. */
+const SUBJECT_SHARE = 2;
 const REPLICATION: readonly Topic[] = [
   'fetch',
   'fetchResponse',
@@ -122,8 +124,12 @@ export function waitMs(
 
 /** The change from one state to the next: the more it matters, the longer. */
 export function changeMs(before: ClusterView, after: ClusterView, step?: DirectedStep): number {
-  const share =
-    step?.withheld.includes('highWatermark') === true ? 0 : shareFor(step?.topics ?? []);
+  const { topics = [], withheld = [] } = step ?? {};
+  const share = withheld.includes('highWatermark')
+    ? 0
+    : topics[0] === 'highWatermark'
+      ? SUBJECT_SHARE
+      : shareFor(topics);
   const differs = (read: (view: ClusterView) => unknown): boolean =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
   const isTruncated = after.brokers.some(

@@ -15,6 +15,7 @@ import {
   flightKeyOf,
   isFetch,
   isResponse,
+  NO_MESSAGE,
   requestKindOf,
   type Check,
   type Flight,
@@ -176,7 +177,7 @@ export function attemptOf(message: MessageView): string {
 }
 
 function unansweredFetches(view: ClusterView): readonly Flight[] {
-  const common = { id: -1, sentMs: 0, dueMs: 0, records: [] };
+  const common = { id: NO_MESSAGE, sentMs: 0, dueMs: 0, records: [] };
   const ofFollowers = view.brokers.flatMap(({ brokerId: from, internals, log, believes }) => {
     const to = internals?.fetchSentTo;
     if (to === undefined) return [];

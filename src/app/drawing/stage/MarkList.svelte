@@ -9,6 +9,8 @@
   import FetchLine from './marks/FetchLine.svelte';
   import FollowerProgress from './marks/FollowerProgress.svelte';
   import Gate from './marks/Gate.svelte';
+  import Link from './marks/Link.svelte';
+  import LinkLine from './marks/LinkLine.svelte';
   import Request from './marks/Request.svelte';
   import Texts from './marks/Texts.svelte';
   import { setStage } from './marks/context';
@@ -41,6 +43,7 @@
     'disconnected',
     'held',
     'aside',
+    'heartbeat',
     'zone',
   ];
   const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'key', 'load', 'health'];
@@ -233,13 +236,19 @@
           {:else if name === 'aside'}
             <Request {request} />
           {:else}
-            <path
-              d="M4 21h16m24 0h16"
-              stroke="var(--{name === 'held' ? 'warn' : 'bad'})"
-              stroke-width="2"
-              stroke-dasharray="4 5"
-            />
-            <Icon name={name === 'held' ? 'pause' : 'cross'} x={32} y={21} />
+            {@const link = {
+              ...common,
+              from: 1,
+              to: 2,
+              x: 32,
+              y: 21,
+              line: [
+                { x: 2, y: 21 },
+                { x: 62, y: 21 },
+              ],
+              state: name === 'disconnected' ? ('cut' as const) : name,
+            }}
+            <LinkLine {link} /><Link {link} />
           {/if}
         </svg>
       </span>

@@ -1,15 +1,14 @@
 <script lang="ts">
-  import { range } from 'd3';
   import { prefersReducedMotion } from 'svelte/motion';
   import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';
   import Widening from '../cluster/marks/Widening.svelte';
   import { describeStage } from './layout/describe';
-  import { keyframeAt, remembering } from './layout/keyframe';
+  import { remembering } from './layout/keyframe';
   import { stageLayout } from './layout/layout';
   import { contentsOf, motionBetween, sceneOf } from './layout/scene';
-  import { trailsOf } from './layout/trails';
+  import { trailsTo } from './layout/trails';
   import type { PartitionSwitch, StageProps } from './stage-props';
   import StageDrawing from './StageDrawing.svelte';
 
@@ -71,16 +70,10 @@
     }
     return parts;
   });
-  const trails = $derived.by(() => {
-    if (!prefersReducedMotion.current || kind !== undefined || onselect === undefined) return [];
-    const phases = range(-1, phase - 1).filter(
-      (each) => frame.transition.phases[each]?.kind !== 'countdown',
-    );
-    return trailsOf(
-      phases.map((each) => sceneOf(keyframeAt(moment, each, false), layout).picture),
-      scene.picture,
-    );
-  });
+  const hasTrails = $derived(
+    prefersReducedMotion.current && from === null && onselect !== undefined,
+  );
+  const trails = $derived(hasTrails ? trailsTo(moment, layout) : []);
 </script>
 
 <StageDrawing

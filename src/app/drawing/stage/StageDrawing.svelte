@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Selection } from '../../../core/model';
   import { grow, type Point } from '../../ui/layout/geometry';
+  import { centerOf } from './layout/labels';
   import type { StageLayout } from './layout/layout';
   import { linePath, type Path } from './layout/paths';
   import type { Picture } from './layout/picture';
@@ -115,6 +116,14 @@
       />{/each}
     {#each trails as trail, index (index)}
       <path class="trail" data-testid="trail" d={linePath(trail)} />
+    {/each}
+    {#each [...labels, ...comparisons].filter(({ owner }) => owner) as { box, owner = box, tone, opacity }, index (index)}
+      <path
+        d={linePath([centerOf(box), owner])}
+        stroke="var(--{tone === 'ink' ? 'ink3' : tone})"
+        stroke-width="1.5"
+        {opacity}
+      />
     {/each}
     {#each links as link (link.key)}<LinkLine {link} />{/each}
     {#each fetches as fetch, index (index)}<FetchLine {fetch} />{/each}

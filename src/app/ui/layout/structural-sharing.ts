@@ -11,11 +11,6 @@ export function shareUnchanged(): <Value>(name: string, next: Value) => Value {
   };
 }
 
-/** Whether two values of plain data have the same contents. */
-export function isEqual(one: unknown, other: unknown): boolean {
-  return merged(one, other) === one;
-}
-
 /** `next`, with each part of plain data that equals its counterpart in `before` replaced by that one. */
 function merged(before: unknown, next: unknown): unknown {
   if (before === next || typeof next !== 'object') return next;

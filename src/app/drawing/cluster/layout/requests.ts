@@ -110,7 +110,7 @@ export function clusterRequests(
       tone: toneOf(flight),
       scale: 1,
       angle: 0,
-      selection: selectionOf(flight, view),
+      selection: selectionOf(flight),
       description: series([
         describeFlight(flight),
         ...(partition === null ? [] : [partitions[partition]?.name ?? '']),

@@ -20,7 +20,8 @@ import {
   picturesIn,
   type Drawn,
 } from './testing/pictures';
-import { trailsOf } from './trails';
+import { errorsIn } from './testing/problems';
+import { trailsTo } from './trails';
 
 const PHONE = { width: 390, height: phoneStageHeight(3), phone: true };
 const SAMPLES = 10;
@@ -82,11 +83,7 @@ const comparedIn = ({ comparisons }: Drawn) =>
     .slice(0, 3)
     .map(({ text }) => text)
     .join(' ');
-const errorOf = ({ labels }: Drawn) => labels.find(({ testId }) => testId === 'rejection-error');
-const errorIn = (picture: Drawn) =>
-  errorOf(picture)
-    ?.lines.map(({ text }) => text)
-    .join('');
+const errorIn = (picture: Drawn) => errorsIn(picture)[0];
 
 /** Where a fetch is and what it holds, whenever it is at either end of its line. */
 function stopsOf(pictures: Playback, follower: number) {
@@ -309,7 +306,7 @@ describe('a rejection is a comparison', () => {
 
   test('on a phone, the controller’s error lies on no other broker', async () => {
     const still = stillAt(await framesOf('deposed-leader-is-fenced'), 37, PHONE);
-    expect(defined(errorOf(still)).box.y).toBeGreaterThan(bottomOf(laneOf(still, 3).box) - 5);
+    expect(defined(still.comparisons[0]).box.y).toBeGreaterThan(bottomOf(laneOf(still, 3).box) - 5);
   });
 
   test('before the course has epochs, the gate opens without numbers', async () => {
@@ -338,11 +335,8 @@ test('with reduced motion, a trail leads from the producer to a record that has 
     await kafka(produce('a'), wait(2)),
     ({ event }) => event.type === 'RecordsAppended',
   );
-  const earlier = moment.frame.transition.phases.map((_, phase) =>
-    picturesIn({ ...moment, phase })(0),
-  );
   const still = pictureOf(moment);
-  expect(trailsOf(earlier, still)).toMatchObject([
+  expect(trailsTo(moment, still.layout)).toMatchObject([
     [{ x: rightOf(still.layout.producer) }, centerOf(defined(laneOf(still, 1).cells[0]).box)],
   ]);
 });

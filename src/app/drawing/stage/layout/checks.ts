@@ -2,11 +2,12 @@
  * A request is checked at a gate on its receiver. The two values that the rule compared come from the request and from the
  * receiver, and meet in large type. Then the gate opens, or the request bounces back with the name of the error.
  *
- *                     ( 0 < 1 )
+ *        (       0 < 1       )
+ *        (FENCED_LEADER_EPOCH)
  *      [AlterPartition  <0>]   ┃ Controller  <1>
- *      FENCED_LEADER_EPOCH
  */
 import { sort } from 'd3';
+import type { MessageView } from '../../../../core/view';
 import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { wrapError } from '../../../ui/layout/text';
 import { endsOf, errorIn, isFetch, type Flight } from '../../../../core/flight';
@@ -20,6 +21,7 @@ import {
   centerOf,
   fontOf,
   labelSize,
+  LINE_HEIGHT,
   textBox,
   widthOf,
   type Label,
@@ -53,8 +55,10 @@ export interface ComparisonMark extends Tweened<{ texts: readonly Text[] }> {
   readonly key: string;
   readonly box: Box;
   readonly tone: Tone;
-  /** The request's value, the sign and the receiver's value, and then what they are, if there is room. */
+  /** The request's value, the sign and the receiver's value, and then what they are, or the name of the error. */
   readonly texts: readonly Text[];
+  /** The middle of its request. */
+  readonly owner: Point;
   readonly description: string;
 }
 
@@ -113,78 +117,135 @@ export function gatesOf(requests: readonly Placed[], ground: Ground): readonly G
   return [...gates.values()];
 }
 
+/** The nearest place counts most. Keeping off lines and off the rows of other brokers is worth only a short way. */
+function placeNear<Form extends { readonly box: Box }>(
+  forms: readonly Form[],
+  given: { message: MessageView; avoids?: readonly Box[]; reach: number },
+  ground: Pick<Ground, 'lines' | 'lanes' | 'space' | 'slots'>,
+): Form | null {
+  const { space, slots, lines } = ground;
+  const avoids = [...slots, ...(given.avoids ?? [])];
+  const rows = otherRows(given.message, ground);
+  return (
+    space.place(forms.slice(0, 2), { reach: 24, avoids: [...avoids, ...rows, ...lines] }) ??
+    space.place(forms, { reach: 70, avoids: [...avoids, ...rows] }) ??
+    space.place(forms, { reach: 100, avoids }) ??
+    space.place(forms, { reach: given.reach, avoids }) ??
+    space.place(forms, { reach: given.reach })
+  );
+}
+
+/** Two values and their sign around the origin, with lines of words under or beside them. */
+function comparisonForm(given: {
+  values: readonly Line[];
+  sign: Line;
+  size: number;
+  words: readonly Line[];
+  isBeside?: boolean;
+}) {
+  const { sign, size, words, isBeside = false } = given;
+  const values = given.values.map((value) => ({ ...value, size }));
+  const half = Math.max(...values.map(widthOf)) / 2;
+  const numbers = {
+    width: 4 * half + 2.1 * size,
+    height: size * (values[0]?.shape ? 1.7 : 1.2) + 7,
+  };
+  const text = {
+    width: Math.max(0, ...words.map(widthOf)) + 14,
+    height: words.length * LINE_HEIGHT,
+  };
+  const width = isBeside ? numbers.width + text.width - 6 : Math.max(numbers.width, text.width + 4);
+  const height = isBeside
+    ? Math.max(numbers.height, text.height + 6)
+    : numbers.height + text.height + 3;
+  const { x, y } = isBeside
+    ? { x: (numbers.width - width) / 2, y: 0 }
+    : { x: 0, y: (numbers.height - height) / 2 };
+  const first = isBeside
+    ? { x: (width - text.width) / 2, y: -text.height / 2 }
+    : { x: 0, y: y + numbers.height / 2 - 2 };
+  const texts = [
+    ...values
+      .toSpliced(1, 0, { ...sign, size: size + 2 })
+      .map((line, place) => ({ ...line, x: x + (place - 1) * (half + size * 0.65), y })),
+    ...words.map((line, place) => ({
+      ...line,
+      x: first.x,
+      y: first.y + (place + 0.5) * LINE_HEIGHT,
+    })),
+  ];
+  return { width, height, texts };
+}
+
 /** Requests that fail alike share one comparison. */
 export function comparisonsOf(
   requests: readonly Placed[],
   ground: Ground,
 ): readonly ComparisonMark[] {
-  const { layout, emphasis, space, slots, lines, lanes, cards } = ground;
+  const { emphasis, lanes, cards } = ground;
   const said = new Set<string>();
   return checked(requests).flatMap(({ flight, gate, atGate, box: own }) => {
-    const { comparison = null, error = null } = flight.check ?? {};
+    const { key, message, state, check } = flight;
+    const { comparison = null, error = null } = check ?? {};
     const isOfEpochs = error === null || error.endsWith('_LEADER_EPOCH');
     if (comparison === null || (error === null && !emphasis.coloursEpochs)) return [];
     const { left, right } = comparison;
-    const sign = left.value === right.value ? '=' : left.value < right.value ? '<' : '>';
-    const [leftName, rightName] = [operandName(left.name), operandName(right.name)];
-    const description = `${leftName} ${left.value} ${sign} ${rightName} ${right.value}`;
-    if (said.size === said.add(description).size) return [];
     const tone = toneOf(flight);
-    const names = isOfEpochs ? [t().leaderEpochs] : [leftName, `${sign} ${rightName}`];
-    const forms = [
-      ...(layout.stacked && isOfEpochs ? [] : [{ size: 24, names }]),
-      { size: 21, names: [] },
-      { size: 15, names: [] },
-    ].map(({ size, names: shown }) => {
-      const values = [left, right].map(({ value }): Line => ({
-        text: `${value}`,
-        size,
-        bold: true,
-        ...(isOfEpochs && { shape: 'epoch' }),
-      }));
-      const half = Math.max(...values.map(widthOf)) / 2;
-      const width = Math.max(4 * half + 2.3 * size, ...shown.map((text) => widthOf({ text }) + 18));
-      const top = size * (isOfEpochs ? 1.7 : 1.2) + 8;
-      const height = top + shown.length * 17;
-      const aside =
-        gate.facing.y >= 0 ? rightOf(atGate) + width / 2 + 50 : atGate.x - width / 2 - 20;
-      const wanted =
-        gate.facing.x < 0
-          ? { x: gate.x + gate.facing.x * (width / 2 + 6), y: atGate.y - height / 2 - 16 }
-          : { x: aside, y: gate.facing.y < 0 ? gate.y - height / 2 - 2 : centerOf(atGate).y };
-      return {
-        size,
-        shown,
-        values,
-        top,
-        apart: half + size * 0.7,
-        box: boxAt(wanted, { width, height }),
-      };
-    });
-    const form =
-      space.place(forms.slice(0, 1), { reach: 90,
-        avoids: [...slots, ...lines, grow(atGate, 6)],
-      }) ??
-      space.place(forms, { reach: 150, avoids: [...slots, grow(atGate, 6)] }) ??
-      space.place(forms.slice(-1));
-    if (form === null) return [];
-    const { size, shown, values, top, apart, box } = form;
-    const middle = { x: centerOf(box).x, y: box.y + top / 2, anchor: 'middle' } as const;
-    const numbers = values.map((value, side): Text => ({
-      ...value,
-      ...middle,
-      x: middle.x + (side === 0 ? -apart : apart),
+    const relation = left.value === right.value ? '=' : left.value < right.value ? '<' : '>';
+    const [leftName, rightName] = [operandName(left.name), operandName(right.name)];
+    const description = `${leftName} ${left.value} ${relation} ${rightName} ${right.value}`;
+    if (said.size === said.add(description).size) return [];
+
+    const values = [left, right].map(({ value }): Line => ({
+      text: `${value}`,
+      bold: true,
+      ...(isOfEpochs && { shape: 'epoch' }),
     }));
-    const texts = [
-      ...numbers.toSpliced(1, 0, { ...middle, text: sign, size: size + 2, bold: true, tone }),
-      ...shown.map((text, line): Text => ({
-        ...middle,
-        text,
-        tone: 'ink2',
-        y: box.y + top + 5 + 17 * line,
-      })),
-    ];
-    const { receiver } = endsOf(flight.message);
+    const common = { values, sign: { text: relation, bold: true, tone } };
+    const names = (isOfEpochs ? [] : [leftName, `${relation} ${rightName}`]).map((text): Line => ({
+      text,
+      tone: 'ink2',
+    }));
+    const [whole = [], , wrapped = [], narrow = []] = (
+      error === null ? [[t().leaderEpochs]] : errorWordings(error)
+    ).map((texts) =>
+      texts.map((text): Line =>
+        error === null ? { text, tone: 'ink2' } : { text, tone: 'bad', bold: true },
+      ),
+    );
+    const forms = [
+      comparisonForm({ ...common, size: 24, words: [...names, ...whole] }),
+      comparisonForm({ ...common, size: 20, words: wrapped, isBeside: true }),
+      comparisonForm({ ...common, size: 20, words: wrapped }),
+      comparisonForm({ ...common, size: 15, words: narrow }),
+    ].flatMap(({ texts, width, height }) => {
+      const y = gate.facing.y < 0 ? gate.y - height / 2 : centerOf(atGate).y;
+      const places =
+        gate.facing.y === 0
+          ? [atGate.y - height / 2 - 14, bottomOf(atGate) + height / 2 + 14].map((level) => ({
+              x: gate.x + gate.facing.x * (width / 2 + 6),
+              y: level,
+            }))
+          : [
+              { x: atGate.x - width / 2 - 14, y },
+              { x: rightOf(atGate) + width / 2 + 36, y },
+            ];
+      return places.map((place) => ({ texts, box: boxAt(place, { width, height }) }));
+    });
+    const form = placeNear(forms, { message, avoids: [grow(atGate, 4)], reach: Infinity }, ground);
+    if (form === null) return [];
+
+    const middle = centerOf(form.box);
+    const texts = form.texts
+      // The error has its room from the start, and appears with the result.
+      .filter((text) => state !== 'checking' || text.tone !== 'bad')
+      .map((text): Text => ({
+        ...text,
+        anchor: 'middle',
+        x: middle.x + text.x,
+        y: middle.y + text.y,
+      }));
+    const { receiver } = endsOf(message);
     const known = (
       lanes.find(({ brokerId }) => brokerId === receiver)?.head ??
       cards.flatMap(({ rows }) => rows.flatMap((row) => row.texts))
@@ -197,7 +258,7 @@ export function comparisonsOf(
     const enters = {
       texts: texts.map((text, place) => ({ ...text, ...(isOfEpochs && sources[place]) })),
     };
-    return { key: flight.key, box, tone, texts, description, enters };
+    return { key, box: form.box, owner: centerOf(own), tone, texts, description, enters };
   });
 }
 
@@ -205,22 +266,16 @@ export function comparisonsOf(
 function errorWordings(error: string): readonly (readonly string[])[] {
   return [
     [error],
-    ...[170, 115, 80].map((room) => wrapError(error, { room, font: fontOf({ bold: true }) })),
+    ...[170, 125, 80].map((room) => wrapError(error, { room, font: fontOf({ bold: true }) })),
   ];
 }
 
-/** An error is always named. Anything else without words of its own is named while it is the subject. */
+/** An error that no comparison names gets a label. Anything else without words of its own is named while it is the subject. */
 export function requestLabels(
   requests: readonly Pick<Placed, 'flight' | 'mark' | 'box'>[],
-  {
-    view,
-    emphasis,
-    space,
-    slots,
-    lanes,
-    lines: crossed,
-  }: Pick<Ground, 'lines' | 'lanes' | 'view' | 'emphasis' | 'space' | 'slots'>,
+  ground: Pick<Ground, 'lines' | 'lanes' | 'view' | 'emphasis' | 'space' | 'slots'>,
 ): readonly Label[] {
+  const { view, emphasis } = ground;
   const { isFocused, isLeadIn, isComplete, selected, brokers } = emphasis;
   const said = new Set<string>();
   // Of messages that say the same, the one furthest right has the label.
@@ -244,6 +299,7 @@ export function requestLabels(
     if (
       state === 'delivered' ||
       state === 'checking' ||
+      check?.comparison ||
       (error === null && (!isNamed || mark.form === 'card'))
     )
       return [];
@@ -275,17 +331,10 @@ export function requestLabels(
         lines,
         tone,
         look: 'note',
+        owner: { x, y },
         tooltip: mark.description,
       };
     });
-    return (
-      space.place(forms, {
-        reach: check !== null && endsOf(message).receiver === 'controller' ? 200 : 90,
-        avoids: [...slots, ...crossed, ...otherRows(message, { lanes })],
-      }) ??
-      space.place(forms, { reach: 80, avoids: slots }) ??
-      space.place(forms, { reach: error === null ? 160 : Infinity, avoids: slots }) ??
-      []
-    );
+    return placeNear(forms, { message, reach: error === null ? 160 : Infinity }, ground) ?? [];
   });
 }

@@ -26,7 +26,7 @@ import { centerOf, epochText, intersects, textBox, type Text, type Tone } from '
 import { laneOf, type Lane } from './layout';
 import { describeFlight, selectionOf, toneOf } from './message-words';
 import { curve, lengthOf, pointAlong, type Path } from './paths';
-import { isDown } from './replicas';
+import { isDown, roleOf, type View } from './replicas';
 import type { Tweened } from './tween';
 
 export interface FetchMark extends Size, Tweened<{ reach: number }> {
@@ -56,8 +56,8 @@ export interface FetchPath {
   readonly sign: Point | null;
 }
 
-/** How far a request is drawn when it has just been sent, and when a paused broker holds it. */
-const REACH = { sent: 0.45, beforeBroker: 0.72 };
+/** How far a request is drawn when it has just been sent. */
+const HEAD_START = 48;
 /** How far a rejected one bounces back. */
 const BOUNCE = 46;
 const EPOCH_WIDTH = 17;
@@ -108,11 +108,17 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
         flight,
         offset: offsetOf(flight, ground),
       }));
+    // A deposed leader still expects the fetches that a fault keeps from it.
+    const isDeposed = view.brokers.some(
+      (each) => each.brokerId === broker && roleOf(view, each) === 'deposed',
+    );
     const idle = view.brokers
-      .filter(({ believes, internals }) =>
-        internals === null
-          ? view.partition.leader === broker
-          : internals.role === 'follower' && believes?.leader === broker,
+      .filter(
+        ({ brokerId, believes, internals }) =>
+          (isDeposed && hasFault(view, [brokerId, broker])) ||
+          (internals === null
+            ? view.partition.leader === broker
+            : internals.role === 'follower' && believes?.leader === broker),
       )
       .filter(
         ({ brokerId }) =>
@@ -161,6 +167,10 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
   });
 }
 
+function hasFault({ links }: View, ends: readonly EndPoint[]): boolean {
+  return links.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+}
+
 function lineOf(
   requester: EndPoint,
   broker: Lane,
@@ -175,8 +185,10 @@ function lineOf(
   const slot =
     words === null ? slotOf(lane, ground) : { ...slotOf(lane, ground), x: rightOf(textBox(words)) };
   const home = centerOf(slot);
-  const ends: EndPoint[] = [requester, broker.brokerId];
-  const isFaulty = view.links.some((link) => ends.includes(link.from) && ends.includes(link.to));
+  const others = view.partition.replicas.filter((id) => id !== broker.brokerId);
+  // If the broker is the one that is cut off, the signs are in its row.
+  const isCutOff = others.length > 1 && others.every((id) => hasFault(view, [id, broker.brokerId]));
+  const isFaulty = !isCutOff && hasFault(view, [requester, broker.brokerId]);
   const edge = layout.width - 15;
   const sign = isFaulty
     ? { x: Math.min(edge, rightOf(slot) + (layout.stacked ? 14 : width + beside + 18)), y: home.y }
@@ -199,7 +211,8 @@ function lineOf(
     { x, y: from.y + rise * (sign ? 0 : 0.2) },
     { x, y: to.y - rise * (rows < 0 ? 0 : 0.3) },
   ] as const;
-  return { line: [home, from, ...curve({ from, controls, to, count: POINTS })], sign };
+  const line = [home, from, ...curve({ from, controls, to, count: POINTS })];
+  return { line, sign: isCutOff ? (line.at(-1) ?? null) : sign };
 }
 
 /** Along the lower edge of the broker's row, or down the right margin. */
@@ -244,14 +257,16 @@ function reachOf(
   ground: Ground,
 ): number {
   const isBack = isResponse(message);
+  const sent = Math.min(0.5, HEAD_START / lengthOf(line));
+  const bounced = Math.max(0.3, 1 - BOUNCE / lengthOf(line));
   if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
-  if (state === 'failed' || (check !== null && state !== 'delivered'))
-    return Math.max(0.3, 1 - BOUNCE / lengthOf(line));
+  if (state === 'failed' || (check !== null && state !== 'delivered')) return bounced;
   if (
     state === 'held' ||
     state === 'lost' ||
     (progress % 1 > 0 && isOnSlowLink(message, ground.view))
   ) {
+    if (sign === line.at(-1)) return bounced;
     if (sign !== null)
       return Math.max(
         0,
@@ -260,9 +275,9 @@ function reachOf(
     // Any nearer, the records would look as if they were stored.
     return isBack || state === 'lost'
       ? Math.min(0.5, (ground.columns.cellWidth / 2 + clearance) / lengthOf(line))
-      : REACH.beforeBroker;
+      : bounced;
   }
-  if (!isBack) return ground.emphasis.isLeadIn ? 0 : REACH.sent + (1 - REACH.sent) * progress;
+  if (!isBack) return ground.emphasis.isLeadIn ? 0 : sent + (1 - sent) * progress;
   return 1 - progress;
 }
 
@@ -289,10 +304,15 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const { batch, width, height, beside } = lookOf(flight, ground);
   const isRequest = state === 'waiting' || !isResponse(message);
   const error = errorIn(message);
-  const epoch =
+  const carried =
     emphasis.coloursEpochs && (isRequest || error !== null)
       ? (message.requestLeaderEpoch ?? null)
       : null;
+  const isAgreed =
+    carried === view.partition.leaderEpoch &&
+    carried === brokerOf(view, broker)?.believes?.leaderEpoch;
+  // With an epoch inside, a small one would look full, so it shows only one that can be rejected.
+  const epoch = beside === 0 && isAgreed ? null : carried;
   const extra = epoch === null ? 0 : beside;
   const boxOf = (reach: number): Box => ({
     ...boxAt(pointAlong(line, reach), { width, height }),
@@ -335,11 +355,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const isEmpty = sign === null && batch === null;
   const showsWatermark = view.capabilities.network && !emphasis.withheld.includes('highWatermark');
   const source = cellBox(columns, lane, offset);
-  const selection: Selection | null =
-    state === 'waiting' && message.id < 0 && follower !== undefined
-      ? { kind: 'parkedFetch', broker, follower: follower.brokerId }
-      : selectionOf(flight, view);
-  const lid = { x: end.x, y: end.y - height / 2 - 1, facing: { x: 0, y: 1 }, size: width };
+  const lid = { x: end.x, y: end.y - height / 2 - 1, facing: { x: 0, y: 1 }, size: width + 10 };
   const gate = flight.check === null ? lid : placedGate(lid, ground);
   return {
     flight,
@@ -356,7 +372,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
       tone,
       texts,
       // Small ones wait too close to each other for a finger.
-      selection: state === 'waiting' && layout.stacked ? null : selection,
+      selection: state === 'waiting' && layout.stacked ? null : selectionOf(flight),
       batch: batch && {
         ...batch,
         enters: {

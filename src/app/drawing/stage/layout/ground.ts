@@ -44,7 +44,7 @@ const [LEFT, RIGHT, UP, DOWN] = [
   { x: 0, y: 1 },
 ];
 
-const GATE_ROOM = 150;
+const GATE_ROOM = 110;
 
 /** A card's box, or where it would be. */
 export function cardBox(name: CardName, { cards, layout }: Pick<Ground, 'cards' | 'layout'>): Box {
@@ -66,9 +66,10 @@ export function clientGate(lane: Lane, ground: Ground): Port {
   const { stacked, producer } = ground.layout;
   const slot = slotOf(lane, ground);
   const y = middleOf(slot);
-  return stacked || lane.box.x - rightOf(producer) < GATE_ROOM
-    ? { x: rightOf(slot) + 7, y, facing: RIGHT }
-    : { x: lane.box.x - 16, y, facing: LEFT };
+  if (stacked) return { x: rightOf(slot) + 7, y, facing: RIGHT };
+  return lane.progress !== null && lane.box.x - rightOf(producer) < GATE_ROOM
+    ? { x: slot.x + slot.width / 2, y: bottomOf(slot) + 6, facing: DOWN }
+    : { x: lane.box.x - (lane.progress === null ? 2 : 16), y, facing: LEFT };
 }
 
 /** The rows of the brokers that have nothing to do with a message. It would seem to be theirs if it rested there. */

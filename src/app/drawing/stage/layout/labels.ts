@@ -33,6 +33,8 @@ export interface Label extends Tweened {
   readonly tooltip: string;
   /** How full the ring before the text is, from 0 to 1. */
   readonly ring?: number;
+  /** The middle of the message that it is about. A line leads there, so that it cannot seem to be about a broker nearby. */
+  readonly owner?: Point;
 }
 
 export const SMALLEST_TYPE = 14;

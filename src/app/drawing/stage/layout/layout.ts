@@ -101,7 +101,7 @@ const EPOCH_COLUMN = 40;
 /** The least gap above a row, and above one with a flag or the ISR's label. */
 export const ROW_GAP = { least: 5, labelled: 19 };
 /** On a phone, a request to the controller is checked between the rows and the controller's card. */
-const CHECK_HEIGHT = 54;
+const CHECK_HEIGHT = 28;
 /** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
 const LESSON_PITCH = 76;
 export const ROOM_BESIDE_LOG = 160;
@@ -144,7 +144,7 @@ type Contents = Required<
 
 /** Where the lanes of the stacked layout begin. */
 function stackedTop({ hasClients, bar }: Contents): number {
-  return bar + (hasClients ? 124 : 50);
+  return bar + (hasClients ? 110 : 50);
 }
 
 function hasDetails({ hasController, internals }: Contents): boolean {
@@ -499,7 +499,9 @@ function stackedRegions(
   const room = height - stackedRest(contents) - card;
   const spare = room - rowsHeight(count, STACKED_ROW) - count * details;
   const check =
-    contents.hasController && contents.hasClients ? clamp(spare, { min: 0, max: CHECK_HEIGHT }) : 0;
+    contents.hasController && contents.hasClients && width < 500
+      ? clamp(spare, { min: 0, max: CHECK_HEIGHT })
+      : 0;
   const available = room - check;
   const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
   const laneHeight = Math.min(110 + details, (available + gap) / count - gap);

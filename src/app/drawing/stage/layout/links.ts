@@ -111,7 +111,12 @@ function lineBetween(
   }
   if (stacked)
     return { line: bracket({ x: rightOf(cluster), y }, margin, to), sign: { x: margin, y } };
-  const sign = { x: x + Math.sign(to.x - x) * Math.min(24, Math.abs(to.x - x) / 3), y };
+  // In a narrow margin, the sign leaves the place in front of the controller's gate free.
+  const isAtGate = peer === 'controller' && to.x - x < 190 && Math.abs(to.y - y) < 42;
+  const sign = {
+    x: x + Math.sign(to.x - x) * Math.min(24, Math.abs(to.x - x) / 3),
+    y: isAtGate ? to.y + 42 : y,
+  };
   return { line: [{ x, y }, sign, to], sign };
 }
 
@@ -139,11 +144,24 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
     if (path === undefined && typeof peer === 'number' && marked.size === marked.add(owner).size)
       return [];
     const { line, sign } = path ?? lineBetween(fault, ground);
-    const direction = (from === (path?.requester ?? owner) ? 1 : -1) * Math.sign((sign?.x ?? 0) - (line[0]?.x ?? 0));
+    const direction =
+      (from === (path?.requester ?? owner) ? 1 : -1) *
+      Math.sign((sign?.x ?? 0) - (line[0]?.x ?? 0));
     const description = paragraph(both.map(describeFault));
     return sign === null
       ? []
-      : signed({ key: `${key} ${line.length}`, from, to, state, line, description, ...(fault.oneWay && both.length === 1 && { direction }) }, sign);
+      : signed(
+          {
+            key: `${key} ${line.length}`,
+            from,
+            to,
+            state,
+            line,
+            description,
+            ...(fault.oneWay && both.length === 1 && { direction }),
+          },
+          sign,
+        );
   });
   const heartbeats = (emphasis.added.includes('heartbeats') ? beatingBrokers(view) : []).flatMap(
     (from) => {
@@ -173,9 +191,12 @@ function beatingBrokers(view: View): readonly BrokerId[] {
 function healthyLinks(faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
   const { view, layout, emphasis } = ground;
   const { leader } = view.clients?.producers[0] ?? view.partition;
-  const hasProducer = !layout.stacked && emphasis.use === 'free play' && !emphasis.unusedCards.includes('producer');
+  const hasProducer =
+    !layout.stacked && emphasis.use === 'free play' && !emphasis.unusedCards.includes('producer');
   const links = [
-    ...(hasProducer && leader !== null ? [{ key: 'producer', owner: leader, peer: 'client' } as const] : []),
+    ...(hasProducer && leader !== null
+      ? [{ key: 'producer', owner: leader, peer: 'client' } as const]
+      : []),
     ...view.brokers.flatMap(({ brokerId: owner, internals }) =>
       internals?.proposal ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const) : [],
     ),

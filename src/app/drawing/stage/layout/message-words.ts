@@ -1,6 +1,6 @@
 /** What is said about a message: its meaning, not its number. */
 import type { MetadataRecord } from '../../../../core/controller-view';
-import { endsOf, errorIn, requestKindOf, type Flight } from '../../../../core/flight';
+import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '../../../../core/flight';
 import type { Selection } from '../../../../core/model';
 import type { MessageView } from '../../../../core/view';
 import { capitalized, messageNamed, nodeNamed, quoted, series } from '../../../../i18n/words';
@@ -26,9 +26,14 @@ export function toneOf({ message, state, check }: Flight): Tone {
   return state === 'held' ? 'warn' : 'ink';
 }
 
-/** Only a message that is in flight at the frame can be selected. */
-export function selectionOf({ message: { id } }: Flight, { messages }: View): Selection | null {
-  return messages.some((each) => each.id === id) ? { kind: 'message', message: id } : null;
+/** A fetch that is parked or was lost is no message any more. */
+export function selectionOf({ message, state }: Flight): Selection {
+  const { id, from, to } = message;
+  if (id !== NO_MESSAGE) return { kind: 'message', message: id };
+  if (state === 'lost') return { kind: 'link', from, to };
+  return typeof from === 'number' && typeof to === 'number'
+    ? { kind: 'parkedFetch', broker: to, follower: from }
+    : { kind: 'client', role: 'consumer' };
 }
 
 /** `offset` is the one that a waiting fetch asks for. */
@@ -37,7 +42,7 @@ export function describeFlight({ message, state, check }: Flight, offset = 0): s
   const ends = endsOf(message);
   const [requester, receiver] = [nodeNamed(ends.requester), nodeNamed(ends.receiver)];
   if (state === 'waiting') return t().waitingFetch(requester, receiver, offset);
-  if (check?.error != null && state !== 'checking')
+  if (typeof check?.error === 'string' && state !== 'checking')
     return capitalized(
       t().rejection(receiver, requester, messageNamed(requestKindOf(message)), check.error),
     );

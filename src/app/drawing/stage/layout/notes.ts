@@ -105,7 +105,7 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
       : [(isReplaced ? t().truncatedFrom : t().truncatedTo)(event.to), t().truncated];
     notes.push(note(event.broker, kind, ...words));
   }
-  if (event.type === 'FetchAnswered' && event.diverging?.epoch != null) {
+  if (event.type === 'FetchAnswered' && typeof event.diverging?.epoch === 'number') {
     const kind = { testId: 'epoch-end', topic: 'truncation', tone: 'accent' } as const;
     const isUnderWay = view.messages.some(({ summary }) => summary.says === 'diverging');
     if (!isUnderWay)
@@ -212,7 +212,12 @@ function lagNotes(view: View): readonly Note[] {
     const notes: Note[] = [];
     const lagMs = lags.find((each) => each.brokerId === brokerId)?.elapsedMs;
     if (lagMs !== undefined) {
-      const [lag, limit] = [seconds(lagMs), seconds(limitMs)];
+      const limit = seconds(limitMs);
+      // A lag that is over the limit must not be rounded down to it.
+      const lag =
+        lagMs > limitMs && seconds(lagMs) === limit
+          ? `${Math.ceil(lagMs / 100) / 10}`
+          : seconds(lagMs);
       const first = view.capabilities.network ? t().lagging(lag) : t().noFetchFor(lag);
       const kind = {
         testId: 'lag',

@@ -213,7 +213,7 @@ function requestOf(
   const look = { view, emphasis, size: Math.min(layout.cellSize - 4, layout.spacious ? 42 : 30) };
   const shape = shapeOf(flight, look);
   const record = storedAt(message, ground);
-  const isBounced = check?.error != null && state !== 'checking' && state !== 'checked';
+  const isBounced = typeof check?.error === 'string' && state !== 'checking' && state !== 'checked';
   const sign = links.find(
     (link) =>
       link.state !== 'open' && [link.from, link.to].every((each) => each === from || each === to),
@@ -225,9 +225,14 @@ function requestOf(
     if (isBounced) {
       const distance =
         BOUNCE.first + (BOUNCE.last - BOUNCE.first) * (state === 'held' ? 0 : progress);
+      if (gate.facing.y > 0) return beside({ ...gate, x: gate.x - distance }, size, 22);
       return layout.stacked || receiver
         ? beside(gate, size, gate.facing.y === 0 ? distance / 2 : 9)
-        : towards(beside(gate, size), beside(home, size), distance);
+        : towards(
+            beside(gate, size),
+            beside(home, size),
+            gate.x - home.x < 190 ? distance / 2 : distance,
+          );
     }
     if (check !== null && !isResponse(message)) return beside(gate, size);
     if (sign !== undefined && (state === 'held' || state === 'lost'))
@@ -278,7 +283,7 @@ function requestOf(
       tone: toneOf(flight),
       scale: state === 'delivered' && shape.form === 'card' && shape.batch === null ? 0.6 : 1,
       angle: isBounced && errorIn(message) !== null ? -Math.min(12, 900 / shape.width) : 0,
-      selection: selectionOf(flight, view),
+      selection: selectionOf(flight),
       description: describeFlight(flight),
       enters: { ...origin, scale: 0.4 },
       ...(isToClient && !layout.stacked && check === null && { bend: { x: 0, y: -0.13 } }),

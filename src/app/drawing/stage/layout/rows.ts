@@ -28,7 +28,9 @@ export function withRows(layout: StageLayout, view: View): StageLayout {
     ),
     ...(view.clients?.consumers.map(({ readReplica }) => readReplica) ?? []),
   ].filter((id) => brokerOf(view, id ?? null)?.state === 'running');
-  const leaders = [...new Set([leader, ...deposed, ...sources])].filter((id) => id != null);
+  const leaders = [...new Set([leader, ...deposed, ...sources])].filter(
+    (id) => typeof id === 'number',
+  );
   const leastGaps = (): number[] =>
     lanes.map(({ brokerId, index }) => {
       const hasLabel = leaders.includes(brokerId) || isMember.indexOf(true) === index;

@@ -125,7 +125,7 @@ function fadeTrack(mark: Fields, way: 'enters' | 'leaves', found: Found): NonNul
   const absent = { ...mark, ...(mark as Tweened)[way] };
   const track =
     way === 'enters' ? fieldsTrack(absent, mark, found) : fieldsTrack(mark, absent, found);
-  const seen = track === null ? { from: 0.5, to: 1 } : { from: 0, to: 0.2 };
+  const seen = track === null ? { from: 0.6, to: 0.9 } : { from: 0, to: 0.2 };
   return (time) => ({
     ...((track?.(time) ?? mark) as Fields),
     opacity: phase(way === 'enters' ? time.moved : 1 - time.moved, seen),

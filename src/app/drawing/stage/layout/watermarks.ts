@@ -175,9 +175,8 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     const widest = Math.max(
       ...followers.map(({ brokerId }) => widthOf({ text: `${brokerId}`, shape: 'brokers' })),
     );
-    const isStaggered =
-      !layout.stacked && pitch < LABELLED_PITCH && pitch >= 12 && room.height > 30;
-    const matters = slowest[0] ?? followers.find(({ counts }) => !counts)?.brokerId;
+    const isStaggered = layout.width > 500 && pitch < LABELLED_PITCH && pitch >= 12;
+    const matters = slowest[0];
     return followers.map(({ brokerId, offset, counts }, index): FollowerProgress => {
       const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
       const y = top + (index + 0.5) * pitch;
@@ -187,11 +186,15 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
       } as const;
       const number: Text = { ...place, text: `${brokerId}`, shape: 'brokers', x: x - 4 };
       // Two columns have room for twice as many numbers.
-      const staggered = { ...number, y, x: number.x - ((index + 1) % 2) * (widest + 2) };
+      const staggered = {
+        ...number,
+        y: followers.length > 2 ? y : place.y,
+        x: number.x - ((index + 1) % 2) * (widest + 2),
+      };
       const name: Text = {
         ...place,
         text: t().brokerWord,
-        tone: 'ink2',
+        tone: state === 'slowest' ? 'warn' : 'ink2',
         x: x - 8 - widthOf(number),
       };
       const meaning = { slowest: [d().holdsBack], outside: [d().doesNotCount], 'in-sync': [] }[
@@ -202,7 +205,12 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
         leader: broker.brokerId,
         follower: brokerId,
         state,
-        box: { x, y: y - height / 2, width: boundaryX(columns, offset ?? 0) - x, height },
+        box: {
+          x,
+          y: y - height / 2,
+          width: offset === null ? 0 : boundaryX(columns, offset) - x,
+          height,
+        },
         texts: isStaggered
           ? [staggered]
           : pitch >= LABELLED_PITCH || brokerId === matters
@@ -210,7 +218,7 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
                 number,
                 name,
                 ...(offset === null && pitch >= LABELLED_PITCH
-                  ? [{ text: '?', bold: true, x: x + STUB + 4, y }]
+                  ? [{ text: '?', bold: true, x: x + 1, y }]
                   : []),
               ]
             : [],

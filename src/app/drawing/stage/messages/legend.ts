@@ -25,7 +25,7 @@ export const legend = messages('legend', {
   watermarkResponse: 'A fetch response that brings only the high watermark',
   flag: 'The leader’s high watermark, at the end of the shortest bar that counts. A follower’s is a thin line.',
   progress:
-    'How much of its log the leader knows this follower to have. The bar grows when the next fetch arrives.',
+    'How much of its log the leader knows this follower to have. The bar grows when the next fetch arrives, and is “?” before the first.',
   slowest: 'This follower holds the high watermark back',
   outside: 'The high watermark does not wait for this follower',
   lag: 'Lag. The ring is full at replica.lag.time.max.ms. Other rings show a session without heartbeats, a copy or a slow disk.',
@@ -35,6 +35,7 @@ export const legend = messages('legend', {
   disconnected: 'A disconnected link. Its messages stop here.',
   held: 'A link that holds its messages. A clock means that it delays them, and a tip that only one direction is affected.',
   aside: 'A metadata update, or another small message',
+  heartbeat: 'A broker’s heartbeats reach the controller',
   halo: 'What this step is about',
   dots: 'A small replica has a filled dot if it is in the ISR, and a hollow one if it is not. “-2” is two records behind.',
   disk: 'A disk (log directory) that holds replicas',

@@ -22,7 +22,8 @@ export const legend: Translation<typeof english> = {
     '拉取请求。它从 follower 或消费者空着出发，在 leader 处等待，再把记录带回。虚线表示它已丢失。',
   watermarkResponse: '只带回高水位的拉取响应',
   flag: 'Leader 的高水位，位于计入的最短进度条的末端。Follower 的高水位是一条细线。',
-  progress: 'Leader 所知的这个 follower 的进度。下一个拉取请求到达时，进度条变长。',
+  progress:
+    'Leader 所知的这个 follower 的进度。下一个拉取请求到达时，进度条变长；第一次拉取之前显示“?”。',
   slowest: '这个 follower 拖住了高水位',
   outside: '高水位不等待这个 follower',
   lag: '落后时间。达到 replica.lag.time.max.ms 时圆环填满。其他圆环表示没有心跳的会话、复制或慢磁盘。',
@@ -31,6 +32,7 @@ export const legend: Translation<typeof english> = {
   disconnected: '断开的链路。消息停在这里。',
   held: '扣留消息的链路。时钟表示消息被延迟，尖角表示只影响一个方向。',
   aside: '元数据更新或其他小消息',
+  heartbeat: 'Broker 的心跳能到达 controller',
   halo: '这一步所讲的对象',
   dots: '较小的副本在 ISR 中时显示实心圆点，否则显示空心圆点。“-2”表示落后两条记录。',
   disk: '存放副本的磁盘（日志目录）',

@@ -44,7 +44,7 @@ function wordParts({
 }
 
 /** Every text and record. */
-export function partsOf(picture: ClusterPicture): readonly Part[] {
+function partsOf(picture: ClusterPicture): readonly Part[] {
   const { topics, columns } = picture;
   const replicas = columns.flatMap((column) => column.replicas);
   return [

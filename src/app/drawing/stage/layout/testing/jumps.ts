@@ -9,14 +9,11 @@ interface Seen {
 }
 export type Objects = ReadonlyMap<string, Seen>;
 
+/** These say how marks are placed and how they move. */
+const NOT_DRAWN = ['layout', 'columns', 'enters', 'leaves', 'bend'];
 const GEOMETRY = ['x', 'y', 'width', 'height', 'top', 'bottom'];
 
-export function objectsIn({
-  layout: _layout,
-  columns: _columns,
-  enclosure,
-  ...picture
-}: Drawn): Objects {
+export function objectsIn(picture: Drawn): Objects {
   const objects = new Map<string, Seen>();
   const visit = (value: unknown, name: string, inherited: number): void => {
     if (Array.isArray(value)) {
@@ -26,13 +23,7 @@ export function objectsIn({
       return;
     }
     if (typeof value !== 'object' || value === null) return;
-    // These three say how a mark moves, and are not drawn.
-    const {
-      enters: _enters,
-      leaves: _leaves,
-      bend: _bend,
-      ...fields
-    } = value as Record<string, unknown>;
+    const fields: Record<string, unknown> = { ...value };
     const opacity = inherited * Number(fields['opacity'] ?? 1);
     if ('reach' in fields)
       Object.assign(fields, pointAlong(fields['line'] as Path, Number(fields['reach'])));
@@ -41,10 +32,11 @@ export function objectsIn({
       objects.set(name, { numbers: GEOMETRY.map((field) => Number(fields[field] ?? 0)), opacity });
     }
     for (const field in fields)
-      if (typeof fields[field] === 'object') visit(fields[field], `${name}.${field}`, opacity);
+      if (typeof fields[field] === 'object' && !NOT_DRAWN.includes(field))
+        visit(fields[field], `${name}.${field}`, opacity);
   };
   visit(picture, '', 1);
-  const ys = Array.from(enclosure.matchAll(/,([\d.]+)(?=[A-Z])/g), ([, y]) => Number(y));
+  const ys = Array.from(picture.enclosure.matchAll(/,([\d.]+)(?=[A-Z])/g), ([, y]) => Number(y));
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)];
   // The outline of an empty ISR closes to nothing.
   if (ys.length > 0)

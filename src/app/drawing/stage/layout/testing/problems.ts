@@ -43,7 +43,7 @@ function notesIn({ labels, lanes }: Drawn): readonly Part[] {
 }
 
 /** Everything with words. */
-export function wordParts(picture: Drawn): readonly Part[] {
+function wordParts(picture: Drawn): readonly Part[] {
   const notes = notesIn(picture);
   return [
     ...textParts(picture.ruler),
@@ -141,7 +141,7 @@ export function wordsOn(picture: Drawn): readonly string[] {
 /** The fetches, proposals and parts of a rejection that a frame has, and that found no room. */
 export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
   const drawn = [...picture.fetches, ...picture.requests.filter(({ form }) => form !== 'envelope')];
-  const errors = picture.labels.map(({ lines }) => lines.map(({ text }) => text).join(''));
+  const errors = errorsIn(picture);
   return transition.flights.flatMap(({ key, message, check }) => {
     const isDown = view.brokers.some(
       ({ brokerId, state }) =>
@@ -157,4 +157,14 @@ export function missingFrom(picture: Drawn, { transition, view }: FrameData): re
         : []),
     ].map((name) => `no room for ${name}`);
   });
+}
+
+/** The names of the errors in a picture, in comparisons and in labels. */
+export function errorsIn({ comparisons, labels }: Drawn): readonly string[] {
+  return [
+    ...comparisons.map(({ texts }) => texts.slice(3)),
+    ...labels.flatMap(({ testId, lines }) => (testId === 'rejection-error' ? [lines] : [])),
+  ]
+    .map((lines) => lines.flatMap(({ text, tone }) => (tone === 'bad' ? text : [])).join(''))
+    .filter((name) => name !== '');
 }
