@@ -32,11 +32,11 @@ for (const width of [1024, 1100, 1280]) {
 test('on a phone the stage, the menu and the branches fit @rest', async ({ simulator, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
 
-  await test.step('a phone keeps the pins, the lag ring and the controller', async () => {
+  await test.step('a phone keeps the bars, the lag ring and the controller', async () => {
     await simulator.open('#/kafka/slow-follower/before');
     await expect(simulator.stage.getByTestId('lag')).toBeInViewport();
     await simulator.open('#/kafka/slow-follower/38');
-    for (const testId of ['pin-2', 'pin-3', 'min-isr'])
+    for (const testId of ['progress-2', 'progress-3', 'min-isr'])
       await expect(simulator.stage.getByTestId(testId)).toBeInViewport();
     await expect(simulator.stage.locator('text', { hasText: 'Leaving the ISR' })).toBeInViewport();
     await simulator.inspect(simulator.stage.getByTestId('controller-card'));

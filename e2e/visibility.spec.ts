@@ -37,14 +37,14 @@ for (const height of [664, 844]) {
   });
 }
 
-test('on a phone the takeaway closes the inspector, and nothing recedes under it', async ({
+test('on a phone the takeaway closes the inspector, and nothing has a halo under it', async ({
   simulator,
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await simulator.open('#/kafka/follower-leaves-the-isr/metrics');
-  const receded = simulator.stage.locator('.receded');
-  await expect(receded).not.toHaveCount(0);
+  const halo = simulator.stage.getByTestId('halo');
+  await expect(halo).not.toHaveCount(0);
   await simulator.tab('Why');
   await page.locator('#next-button').press('Enter');
   await expect(page.getByTestId('try-it')).toBeVisible();
@@ -52,7 +52,7 @@ test('on a phone the takeaway closes the inspector, and nothing recedes under it
   await page.locator('#next-button').press('Enter');
   await expect(simulator.caption).toContainText('Takeaway:');
   await expect(simulator.inspector).toBeHidden();
-  await expect(receded).toHaveCount(0);
+  await expect(halo).toHaveCount(0);
 });
 
 test('on a phone nothing covers the stage or leaves the screen', async ({ simulator, page }) => {

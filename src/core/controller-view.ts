@@ -27,6 +27,7 @@ export interface ControllerView {
   readonly metadataOffset: number;
   /** How long a broker's session lasts when nothing is heard from it. */
   readonly sessionTimeoutMs: Ms;
+  readonly heartbeatIntervalMs: Ms;
   readonly brokers: readonly RegisteredBroker[];
   /** The newest records of the metadata log, oldest first; the last one ends at `metadataOffset`. */
   readonly records: readonly MetadataRecord[];

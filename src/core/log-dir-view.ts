@@ -1,4 +1,4 @@
-import type { Ms } from './ids';
+import type { BrokerId, Ms } from './ids';
 
 /** One of a broker's log directories. Directory 0 also holds its metadata log. */
 export interface LogDirView {
@@ -15,6 +15,8 @@ export interface SlowIoView {
   readonly operation: 'append' | 'read';
   readonly startMs: Ms;
   readonly dueMs: Ms;
+  /** The followers whose fetches wait for a slow read. */
+  readonly followers?: readonly BrokerId[];
 }
 
 interface HasLogDirs {

@@ -20,8 +20,8 @@ interface Between {
 
 /** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
 const NOTICEABLE_LAG_MS = 1_000;
-/** Heartbeats come four or five times per session, so a third of a session without one means that one was missed. */
-const SILENT_SHARE = 1 / 3;
+/** After this many intervals, a heartbeat has been missed. */
+const MISSED_AFTER = 1.5;
 
 /** The followers that lag noticeably behind the registered leader. */
 export function lagsOf(
@@ -77,7 +77,7 @@ export function silencesOf(
       (each) => each.brokerId === brokerId,
     )?.sessionEndsMs;
     const elapsedMs = Math.min(limitMs, limitMs - Math.max(sessionEndsMs, renewedMs ?? 0) + nowMs);
-    return elapsedMs < limitMs * SILENT_SHARE
+    return elapsedMs < Math.min(limitMs, MISSED_AFTER * controller.heartbeatIntervalMs)
       ? []
       : { brokerId, elapsedMs, limitMs, isDecisive: true };
   });

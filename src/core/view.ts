@@ -177,6 +177,8 @@ export interface BrokerInternals {
   readonly maximalIsr: readonly BrokerId[];
   /** Present if this broker does not cap min.insync.replicas at the number of replicas, as before Kafka 3.7. */
   readonly uncappedMinIsr?: true | undefined;
+  /** Whether its high watermark stays while the ISR is below min.insync.replicas. */
+  readonly strictMinIsr?: boolean;
   readonly followers: readonly FollowerView[];
   /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
   readonly parked: readonly ParkedFetchView[];

@@ -58,7 +58,7 @@ export class FrameCache<State> {
   private readonly steps = new Map<StepNumber, KeptStep<State>>();
   private readonly traffics = new Map<number, BlockTraffic>();
   /** The traffic of several blocks that was asked for last. */
-  private joined: { readonly key: string; readonly traffic: Traffic } | null = null;
+  private joined: readonly { readonly key: string; readonly traffic: Traffic }[] = [];
 
   constructor(track: Track<State>, model: TimelineModel<State>) {
     this.track = track;
@@ -117,7 +117,8 @@ export class FrameCache<State> {
     const blocks = this.blocksLeadingTo(Math.max(0, Math.min(range.from, last)), Math.max(0, last));
     if (blocks.length === 1) return this.trafficAt(blocks[0] ?? 0);
     const key = [...blocks, frameCount(track)].join();
-    if (this.joined?.key === key) return this.joined.traffic;
+    const known = this.joined.find((each) => each.key === key);
+    if (known !== undefined) return known.traffic;
     const parts = blocks.map((block, index) => {
       const next = blocks[index + 1] ?? block + 1;
       const own = this.trafficAt(block);
@@ -128,7 +129,8 @@ export class FrameCache<State> {
       travels: parts.flatMap(({ travels }) => travels),
       effects: new Map(parts.flatMap(({ effects }) => [...effects])),
     };
-    this.joined = { key, traffic };
+    // A transition looks at its own frame, the one before, its step and its messages' arrivals in turn.
+    this.joined = [{ key, traffic }, ...this.joined.slice(0, 3)];
     return traffic;
   }
 
@@ -146,7 +148,7 @@ export class FrameCache<State> {
 
   /** Forgets block `first` and all later ones, which were run again as part of the last step. */
   forgetFrom(first: number): void {
-    this.joined = null;
+    this.joined = [];
     this.steps.delete(this.track.commands.length);
     for (const kept of [this.blocks, this.traffics]) {
       for (const block of kept.keys()) if (block >= first) kept.delete(block);

@@ -65,7 +65,7 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 });
 
 test.each([
-  ['kafka/leader-crash', 29],
+  ['kafka/leader-crash', 30],
   ['minikafka/shrink-recover-fence', 21],
 ])('the legend of %s draws each of its marks', async (scenario, count) => {
   await open(`#/${scenario}/3`);

@@ -113,6 +113,7 @@ export function clusterView(picture: ClusterPicture): ClusterView {
       uncleanLeaderElection: false,
       metadataOffset: 0,
       sessionTimeoutMs: 9_000,
+      heartbeatIntervalMs: 2_000,
       brokers: [],
       records: [],
       registration: null,

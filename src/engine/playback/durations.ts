@@ -17,7 +17,7 @@ const APPEAR_MS = 320;
 const LEAST_MS = 180;
 const CHANGE_MS = { leadership: 1_300, highWatermark: 800, fault: 450, follower: 340, log: 220 };
 /** In a step about something else, a record's journey takes this share of the time. */
-const ROUTINE_SHARE = 0.7;
+const ASIDE_SHARE = 0.7;
 /** In a step about the high watermark, it and the bars take this much longer. */
 const SUBJECT_SHARE = 2;
 const REPLICATION: readonly Topic[] = [
@@ -41,7 +41,7 @@ const LIVE_FAST_FORWARD = 4;
 function shareFor(topics: readonly Topic[]): number {
   return topics.length === 0 || topics.some((topic) => REPLICATION.includes(topic))
     ? 1
-    : ROUTINE_SHARE;
+    : ASIDE_SHARE;
 }
 
 function flightMs({ kind, sentMs, dueMs }: MessageView, topics: readonly Topic[]): number {

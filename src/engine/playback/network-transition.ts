@@ -1,4 +1,4 @@
-import { errorIn, flightKeyOf, isFetch, isResponse } from '../../core/flight';
+import { errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
 import type { MessageView } from '../../core/view';
 import type { Frame } from '../frame';
@@ -102,17 +102,20 @@ export function networkTransition(
     list.set(flight);
   }
 
-  function arrive(message: MessageView, at: number): void {
+  function arrive({ key, message }: Flight, at: number): void {
     const check = checkOnArrival(place, travels, at);
+    const flightIn = (state: Flight['state']): Flight => ({
+      ...directed(flightOf(message, state), place),
+      key,
+    });
     const stays = resting.find((each) => each.message.id === message.id && each.state === 'failed');
     const isAppended = event.type === 'RecordsAppended' && list.nowMs === after.view.nowMs;
-    if (check !== null) list.check(flightOf(message, 'moving'), check);
+    if (check !== null) list.check(flightIn('moving'), check);
     else if (errorIn(message) !== null && stays !== undefined) list.arrive(stays);
     else if (isFetch(message) && !isResponse(message) && !showsWholeCluster(track))
-      list.arrive(flightOf(message, 'waiting'));
+      list.arrive(flightIn('waiting'));
     // A duplicate, or a request that has to queue, does not enter the log.
-    else if (message.kind === 'Produce' && !isAppended) list.arrive(flightOf(message, 'checked'));
-    else list.arrive(directed(flightOf(message, 'delivered'), place));
+    else list.arrive(flightIn(message.kind === 'Produce' && !isAppended ? 'checked' : 'delivered'));
   }
 
   // Metadata that is under way comes and goes with the subject of the step.
@@ -125,16 +128,14 @@ export function networkTransition(
   travels.slice(start, firstAt(travels, index + 1)).forEach(({ message, change, nowMs }, at) => {
     if (change === 'retimed' || change === 'handled') return;
     const known = [...list.flights.values()].find(
-      (each) => each.message.id === message.id && each.state !== 'waiting',
+      (each) => change !== 'sent' && each.message.id === message.id && each.state !== 'waiting',
     );
     if (change === 'sent' ? !isShown(message) : known === undefined) return;
     advanceTo(nowMs);
     if (change !== 'sent') showResponses();
-    if (change === 'sent') send(message);
-    else if (known && known.key !== flightKeyOf(message))
-      list.arrive({ ...known, state: 'delivered', progress: 1 });
-    else if (change === 'arrived') arrive(message, start + at);
-    else list.arrive(directed(flightOf(message, 'lost'), place));
+    if (known === undefined) send(message);
+    else if (change === 'arrived') arrive(known, start + at);
+    else list.arrive({ ...known, state: 'lost', progress: 0.5 });
   });
   advanceTo(after.view.nowMs);
   // A response that is held at once is seen to be made before it moves to where it stops.

@@ -29,7 +29,8 @@ import { faultyLinkOf, flightAt, flightOf, stateOf } from './route';
 import type { Direction } from './transition';
 
 /** Requests that processes repeat for as long as they run, and their responses. */
-const ROUTINE = /^(Fetch|ListOffsets|Heartbeat|BrokerRegistration)(Reply)?$/;
+const BACKGROUND = /^(Fetch|ListOffsets|Heartbeat|BrokerRegistration)(Reply)?$/;
+const REPEATED = ['Fetch', 'Produce', 'AlterPartition'];
 /** Outside a lesson, one step can last for hours, so an error stays for at most this much cluster time. */
 const ERROR_STAYS_MS = 3_000;
 /** Looking further back would replay more than a jump may cost. */
@@ -51,8 +52,8 @@ export function restingFlights(place: Place): readonly Flight[] {
   const end = firstAt(travels, index + 1);
 
   stayingErrors(place).forEach(add);
-  if (!showsWholeCluster(track)) unansweredFetches(view).forEach(add);
-  // A broker that steps down has a frame between dropping its waiting fetches and answering them.
+  if (!showsWholeCluster(track)) pendingFetches(view).forEach(add);
+  // A broker that steps down has a frame between dropping its waiting fetches and responding to them.
   for (let at = end; travels[at]?.nowMs === view.nowMs; at += 1) {
     const { message, change } = travels[at] ?? {};
     const fetch =
@@ -69,8 +70,8 @@ export function restingFlights(place: Place): readonly Flight[] {
       flights.delete(flightKeyOf(inHand));
   }
   for (const message of view.messages) {
-    // A fetch from before a restart or a timeout can still arrive, after its follower has sent another.
-    const earlier = message.kind === 'Fetch' ? flights.get(flightKeyOf(message)) : undefined;
+    // A request from before a restart or a timeout can still arrive, after another like it has been sent.
+    const earlier = REPEATED.includes(message.kind) ? flights.get(flightKeyOf(message)) : undefined;
     if (earlier && view.messages.includes(earlier.message) && hasEffect(place, earlier.message))
       add({ ...earlier, key: `${earlier.key} ${earlier.message.id}` });
     if (hasNews(place, message) || isObstructed(message, view) || hasEffect(place, message))
@@ -176,11 +177,18 @@ export function attemptOf(message: MessageView): string {
   return `${requestKindOf(message)} ${endsOf(message).requester} ${message.client}`;
 }
 
-function unansweredFetches(view: ClusterView): readonly Flight[] {
+function pendingFetches(view: ClusterView): readonly Flight[] {
   const common = { id: NO_MESSAGE, sentMs: 0, dueMs: 0, records: [] };
   const ofFollowers = view.brokers.flatMap(({ brokerId: from, internals, log, believes }) => {
     const to = internals?.fetchSentTo;
-    if (to === undefined) return [];
+    // After OFFSET_OUT_OF_RANGE, the request in flight is a ListOffsets.
+    if (
+      to === undefined ||
+      view.messages.some(
+        (each) => each.kind.startsWith('ListOffsets') && endsOf(each).requester === from,
+      )
+    )
+      return [];
     const parked = brokerOf(view, to)?.internals?.parked.findLast(
       ({ follower }) => follower === from,
     );
@@ -195,7 +203,12 @@ function unansweredFetches(view: ClusterView): readonly Flight[] {
       summary,
       requestLeaderEpoch: leaderEpoch,
     };
-    return flightOf(message, parked !== undefined || hasSlowDisk(view, to) ? 'waiting' : 'lost');
+    return flightOf(
+      message,
+      parked !== undefined || brokerOf(view, to)?.slowIo?.followers?.includes(from) === true
+        ? 'waiting'
+        : 'lost',
+    );
   });
   const ofConsumers = (view.clients?.parkedFetches ?? []).map(({ client, broker, offset }) => {
     const summary = { says: 'readFrom', offset } as const;
@@ -207,24 +220,19 @@ function unansweredFetches(view: ClusterView): readonly Flight[] {
   return [...ofFollowers, ...ofConsumers];
 }
 
-/** A fetch that waits for a slow read is not parked. */
-function hasSlowDisk(view: ClusterView, brokerId: BrokerId): boolean {
-  return brokerOf(view, brokerId)?.slowIo?.operation === 'read';
-}
-
 /** Whether a message is of the kind that processes repeat while nothing happens. */
-function isRoutine({ kind, summary, background }: MessageView): boolean {
+function isBackground({ kind, summary, background }: MessageView): boolean {
   if (summary.says === 'error') return false;
   if (background === true) return true;
   const tells = summary.says === 'diverging' || (summary.says === 'reply' && summary.count > 0);
-  return ROUTINE.test(kind) && !tells;
+  return BACKGROUND.test(kind) && !tells;
 }
 
 /** Whether a message is worth showing even if no frame comes of it. Metadata is only where it is the subject. */
 export function hasNews({ direction, index }: Place, message: MessageView): boolean {
   return message.kind === 'Metadata'
     ? isAbout(direction.stepAt(index)?.topics ?? [], message)
-    : !isRoutine(message);
+    : !isBackground(message);
 }
 
 /** Whether a fault holds up a fetch, or the user any message. A session's ring stands for the heartbeats that are held up. */

@@ -8,7 +8,7 @@ import type { Topic } from '../../core/subject';
  *
  *     cluster time   500 ms        2 ms       none       none       none
  *                  |---------|-------------|---------|----------|----------|
- *     phase           wait       travel      compare     pause     change
+ *     phase           wait       travel      handle      pause     change
  *
  * The fraction of a position is the share of the playing time that has passed.
  */

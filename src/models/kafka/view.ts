@@ -153,6 +153,7 @@ function brokerView(
       proposal: proposal === null ? null : { change: proposal.change, isr: proposal.isr },
       maximalIsr: leading === null ? NONE : maximalIsr(leading, counts),
       uncappedMinIsr: counts.uncapped || undefined,
+      strictMinIsr: state.settings.behaviour.strictMinIsr,
       followers: leading === null ? NONE : mapped(leading.remotes, followerView),
       parked: leading === null ? NONE : mapped(leading.parked, parkedView),
       minInsyncReplicas: replica.minInsyncReplicas,
@@ -188,6 +189,7 @@ function controllerView(state: KafkaState): ControllerView {
     uncleanLeaderElection,
     metadataOffset: image.offset,
     sessionTimeoutMs: sessionMs,
+    heartbeatIntervalMs: state.settings.brokerHeartbeatIntervalMs,
     records,
     registration,
     brokers: mapped(image.brokers, (broker): RegisteredBroker => {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { chosen } from '../../../i18n/messages';
   import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { emphasisOf } from '../stage/layout/emphasis';
@@ -63,7 +64,10 @@
   const contents = $derived(keep('contents', gridContents(frame)));
   const grid = $derived(gridOf({ width, height, scale, phone, ...contents }));
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
-  const attention = $derived(keep('attention', { isOverview, selected, internals }));
+  // Remembered scenes have words, so they last only as long as the language.
+  const attention = $derived(
+    keep('attention', { isOverview, selected, internals, language: chosen().language }),
+  );
   const sceneAt = $derived.by(() => {
     const given = { grid, attention };
     return remembering((keyframe) => {

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
+  import { chosen } from '../../../i18n/messages';
   import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';
@@ -39,7 +40,10 @@
   const contents = $derived(keep('contents', contentsOf(frame, internals)));
   const layout = $derived(stageLayout({ width, height, scale, keepsScale, phone, ...contents }));
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
-  const attention = $derived(keep('attention', { isOverview, selected }));
+  // Remembered scenes have words, so they last only as long as the language.
+  const attention = $derived(
+    keep('attention', { isOverview, selected, language: chosen().language }),
+  );
   const sceneAt = $derived.by(() => {
     const given = [layout, attention] as const;
     return remembering((keyframe) => {

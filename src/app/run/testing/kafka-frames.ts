@@ -87,6 +87,7 @@ function frameFrom(picture: KafkaSnapshot): FrameData {
         uncleanLeaderElection: false,
         metadataOffset: 4,
         sessionTimeoutMs: 9_000,
+        heartbeatIntervalMs: 2_000,
         records: [],
         registration: null,
         brokers: view.brokers.map(({ brokerId }) => ({

@@ -14,9 +14,12 @@ export function storageView(
       ({ partition }) => partition === scope,
     ),
   );
+  const followers = slowIo.flatMap((each) =>
+    each.operation === 'read' ? each.reads.map(({ request }) => request.follower) : [],
+  );
   return {
     logDirs: mapped(dirs, ({ fault, delayMs, isOffline }) => ({ fault, delayMs, isOffline })),
     logDir,
-    slowIo: io && { operation: io.operation, startMs: io.startMs, dueMs: io.dueMs },
+    slowIo: io && { operation: io.operation, startMs: io.startMs, dueMs: io.dueMs, followers },
   };
 }

@@ -112,7 +112,7 @@ export function clusterRequests(
       angle: 0,
       selection: selectionOf(flight),
       description: series([
-        describeFlight(flight),
+        describeFlight(flight, view),
         ...(partition === null ? [] : [partitions[partition]?.name ?? '']),
       ]),
       enters: { x: from.x, y: from.y, scale: 0.6 },

@@ -154,6 +154,23 @@ describe('a fetch is a pull', () => {
     ).not.toContain('lost');
   });
 
+  test('a lost one does not wait for the slow read of another', async () => {
+    const frames = await kafka(
+      { type: 'disconnect', node: 3, peer: 1 },
+      wait(600),
+      { type: 'slowLogDir', broker: 1, delayMs: 3_000 },
+      produce('a'),
+      wait(100),
+    );
+    expect(stillAt(frames, -1).fetches.map(({ state }) => state)).toEqual(['waiting', 'lost']);
+  });
+
+  test('a leader that is cut off has the signs in its own row', async () => {
+    const still = stillAt(await kafka({ type: 'disconnect', node: 1 }, wait(600)), -1);
+    const signs = still.links.filter(({ state }) => state === 'cut');
+    expect(signs.map(({ y }) => y < bottomOf(laneOf(still, 1).box))).toEqual([true, true, true]);
+  });
+
   test('a consumer’s waits at the high watermark', async () => {
     const still = stillAt(await framesOf('retries-and-idempotence'), -1);
     const { line, width, state } = defined(fetchOf(still, 'client'));
@@ -197,6 +214,14 @@ describe('the high watermark is a minimum', () => {
   test('the line says when the minimum holds it', async () => {
     const still = stillAt(await framesOf('acks-and-min-isr'), -1);
     expect(lineOf(still).flag?.lines[0]?.text).toBe('High watermark 3: ISR 1 < min 2');
+  });
+
+  test('and never in a version of Kafka in which it does not', async () => {
+    const frames = await framesOf('committed-alone');
+    const flags = frames.flatMap(({ index }) =>
+      stillAt(frames, index).watermarks.flatMap(({ flag }) => flag?.tone ?? []),
+    );
+    expect(new Set(flags)).toEqual(new Set(['ink']));
   });
 
   test('a follower’s own moves only after a response has brought it', async () => {

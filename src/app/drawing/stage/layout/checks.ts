@@ -29,7 +29,7 @@ import {
   type Text,
   type Tone,
 } from './labels';
-import { toneOf, wordsOf } from './message-words';
+import { faultWords, toneOf, wordsOf } from './message-words';
 import type { Tweened } from './tween';
 
 /** A fetch or another request at its place. */
@@ -202,7 +202,15 @@ export function comparisonsOf(
       ...(isOfEpochs && { shape: 'epoch' }),
     }));
     const common = { values, sign: { text: relation, bold: true, tone } };
-    const names = (isOfEpochs ? [] : [leftName, `${relation} ${rightName}`]).map((text): Line => ({
+    const names = (
+      isOfEpochs
+        ? []
+        : [
+            ...(comparison.subject === undefined ? [] : [comparison.subject]),
+            leftName,
+            `${relation} ${rightName}`,
+          ]
+    ).map((text): Line => ({
       text,
       tone: 'ink2',
     }));
@@ -306,10 +314,7 @@ export function requestLabels(
     const words =
       state === 'waiting'
         ? [t().fetchWaits]
-        : [
-            ...wordsOf(message, emphasis, view),
-            ...(state === 'held' || state === 'lost' ? [t()[state]] : []),
-          ];
+        : [...wordsOf(message, emphasis, view), ...faultWords(flight, view)];
     const wordings = error === null ? [words, words.slice(0, 1)] : errorWordings(error);
     if (said.size === said.add(String(wordings[0])).size && message.id !== selected) return [];
     const tone = toneOf(flight);

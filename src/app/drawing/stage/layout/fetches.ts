@@ -260,7 +260,7 @@ function reachOf(
   const sent = Math.min(0.5, HEAD_START / lengthOf(line));
   const bounced = Math.max(0.3, 1 - BOUNCE / lengthOf(line));
   if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
-  if (state === 'failed' || (check !== null && state !== 'delivered')) return bounced;
+  if (state === 'failed' || (check !== null && state === 'moving')) return bounced;
   if (
     state === 'held' ||
     state === 'lost' ||
@@ -384,7 +384,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
         summary.says === 'reply' && summary.highWatermark >= 0 && isEmpty && showsWatermark
           ? summary.highWatermark
           : null,
-      description: describeFlight(flight, offset),
+      description: describeFlight(flight, view, offset),
       enters: { reach: 0 },
       leaves: { reach: state === 'waiting' ? 0 : reach },
     },

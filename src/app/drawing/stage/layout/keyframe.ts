@@ -89,13 +89,17 @@ function wholeFrame(frame: FrameData, stays: boolean): Keyframe {
   };
 }
 
-/** A selected message is drawn even if it is background traffic. */
+/** On a whole frame, a selected message is drawn even if it is background traffic. */
 export function flightsWith(
-  { frame: { view }, flights }: Keyframe,
+  { frame: { view, transition }, flights }: Keyframe,
   selected: number | null,
 ): readonly Flight[] {
   const message = view.messages.find(({ id }) => id === selected);
-  if (message === undefined || flights.some((flight) => flight.message.id === selected))
+  if (
+    message === undefined ||
+    flights !== transition.flights ||
+    flights.some((flight) => flight.message.id === selected)
+  )
     return flights;
   const added = flightAt(message, view, view.nowMs);
   return [...flights.filter(({ key }) => key !== added.key), added];

@@ -22,34 +22,43 @@ export function clientOf(
 export function toneOf({ message, state, check }: Flight): Tone {
   if (state === 'checking') return 'ink';
   if (state === 'lost' || (check === null ? errorIn(message) : check.error) !== null) return 'bad';
-  if (check !== null || message.summary.says === 'appended') return 'ok';
-  return state === 'held' ? 'warn' : 'ink';
+  if (state === 'held') return 'warn';
+  return check !== null || message.summary.says === 'appended' ? 'ok' : 'ink';
 }
 
-/** A fetch that is parked or was lost is no message any more. */
+/** A fetch without a message leads to what is known of it. */
 export function selectionOf({ message, state }: Flight): Selection {
   const { id, from, to } = message;
   if (id !== NO_MESSAGE) return { kind: 'message', message: id };
-  if (state === 'lost') return { kind: 'link', from, to };
+  if (state === 'lost' && typeof from === 'number') return { kind: 'broker', broker: from };
   return typeof from === 'number' && typeof to === 'number'
     ? { kind: 'parkedFetch', broker: to, follower: from }
     : { kind: 'client', role: 'consumer' };
 }
 
+/** One held message stands for all that have piled up behind it. */
+export function faultWords(
+  { message, state }: Pick<Flight, 'message' | 'state'>,
+  view: View,
+): readonly string[] {
+  if (state !== 'held') return state === 'lost' ? [t().lost] : [];
+  const { length } = view.messages.filter(
+    ({ kind, from, to }) => kind === message.kind && from === message.from && to === message.to,
+  );
+  return [length > 1 ? t().heldMany(length) : t().held];
+}
+
 /** `offset` is the one that a waiting fetch asks for. */
-export function describeFlight({ message, state, check }: Flight, offset = 0): string {
+export function describeFlight({ message, state, check }: Flight, view: View, offset = 0): string {
   const { kind, from, to, summary } = message;
   const ends = endsOf(message);
   const [requester, receiver] = [nodeNamed(ends.requester), nodeNamed(ends.receiver)];
   if (state === 'waiting') return t().waitingFetch(requester, receiver, offset);
-  if (typeof check?.error === 'string' && state !== 'checking')
+  if (typeof check?.error === 'string' && !['checking', 'held', 'lost'].includes(state))
     return capitalized(
       t().rejection(receiver, requester, messageNamed(requestKindOf(message)), check.error),
     );
-  const content = [
-    labelText(summary),
-    ...(state === 'held' || state === 'lost' ? [t()[state]] : []),
-  ];
+  const content = [labelText(summary), ...faultWords({ message, state }, view)];
   return t().message(messageNamed(kind), nodeNamed(from), nodeNamed(to), series(content));
 }
 

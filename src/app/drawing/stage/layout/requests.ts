@@ -213,7 +213,8 @@ function requestOf(
   const look = { view, emphasis, size: Math.min(layout.cellSize - 4, layout.spacious ? 42 : 30) };
   const shape = shapeOf(flight, look);
   const record = storedAt(message, ground);
-  const isBounced = typeof check?.error === 'string' && state !== 'checking' && state !== 'checked';
+  const isBounced =
+    typeof check?.error === 'string' && !['checking', 'checked', 'lost'].includes(state);
   const sign = links.find(
     (link) =>
       link.state !== 'open' && [link.from, link.to].every((each) => each === from || each === to),
@@ -284,7 +285,7 @@ function requestOf(
       scale: state === 'delivered' && shape.form === 'card' && shape.batch === null ? 0.6 : 1,
       angle: isBounced && errorIn(message) !== null ? -Math.min(12, 900 / shape.width) : 0,
       selection: selectionOf(flight),
-      description: describeFlight(flight),
+      description: describeFlight(flight, view),
       enters: { ...origin, scale: 0.4 },
       ...(isToClient && !layout.stacked && check === null && { bend: { x: 0, y: -0.13 } }),
     },

@@ -9,6 +9,7 @@ import { pointAlong } from './paths';
 import { centerOf, type Label } from './labels';
 import { firstAfterKey, firstAround } from './mini-map';
 import { DESKTOP, framesOf, momentAt, pictureOf, picturesIn, type Drawn } from './testing/pictures';
+import { errorsIn } from './testing/problems';
 
 /** As if a user had played it, so that no step names its subject. */
 const slowFollower = await framesOf('slow-follower', { isFreePlay: true });
@@ -187,9 +188,7 @@ describe('messages', () => {
 
 describe('a rejection names the error, the request and both epochs', () => {
   function expectFenced(picture: Drawn, request: string): void {
-    expect(notesOf(picture, 'rejection-error').join().replaceAll('_ ', '_')).toBe(
-      'FENCED_LEADER_EPOCH',
-    );
+    expect(errorsIn(picture)).toEqual(['FENCED_LEADER_EPOCH']);
     const { key, texts } = defined(picture.comparisons[0]);
     expect(texts.slice(0, 3).map(({ text }) => text)).toEqual(['0', '<', '1']);
     const rejected = [...picture.fetches, ...picture.requests].find((mark) => mark.key === key);

@@ -1,4 +1,4 @@
-/** Beside the controller, a ring for each broker whose session is running out. */
+/** Beside the controller, a ring for each broker whose session is expiring. */
 import { bottomOf } from '../../../ui/layout/geometry';
 import { silencesOf } from '../../../../core/timeouts';
 import { cards as t } from '../messages/cards';

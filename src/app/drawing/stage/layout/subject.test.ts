@@ -6,6 +6,7 @@ import { centerOf, intersects } from './labels';
 import { faultWordings } from './links';
 import { pointAlong } from './paths';
 import { DESKTOP, framesOf, momentAt, pictureOf, type Drawn } from './testing/pictures';
+import { errorsIn } from './testing/problems';
 
 /** The moment at which a step of a scenario ends. */
 async function stepOf(id: string, label: string, progress = 1) {
@@ -124,10 +125,8 @@ describe('a still has one subject', () => {
     expect(haloedIn(at('RecordsAppended'))).toEqual(['producer']);
     expect(haloedIn(at('FetchAnswered'))).toEqual(['Fetch 2 1']);
     expect(haloedIn(at('AlterPartitionAnswered'))).toEqual(['comparison']);
-    expect(messagesIn(at('AlterPartitionAnswered'))).toEqual([
-      'FENCED_LEADER_EPOCH',
-      'AlterPartition',
-    ]);
+    expect(messagesIn(at('AlterPartitionAnswered'))).toEqual(['AlterPartition']);
+    expect(errorsIn(at('AlterPartitionAnswered'))).toEqual(['FENCED_LEADER_EPOCH']);
   });
 
   test('and from its cause', async () => {

@@ -1,6 +1,6 @@
 /**
  * The high watermark as a minimum. Under a leader's log, one bar for each follower ends at the offset of its last fetch, and
- * the line stands at the end of the shortest bar that counts.
+ * the line stays at the end of the shortest bar that counts.
  *
  *              [High watermark 1]
  *               a  |  b    _
@@ -9,7 +9,6 @@
  */
 import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '../../../../core/ids';
-import { effectiveMinIsrOf } from '../../../../core/view';
 import { paragraph } from '../../../../i18n/words';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
@@ -77,16 +76,18 @@ function replicasOf({
   });
 }
 
-/** Whether min.insync.replicas keeps the high watermark behind every bar that counts. */
-function isHeldByMinIsr(view: View, leader: Broker): boolean {
+/** The min.insync.replicas that a leader knows, if that keeps its high watermark behind every bar that counts. */
+function holdingMinIsr(view: View, leader: Broker): number | null {
   const { internals, highWatermark, log } = leader;
-  return (
-    (internals?.isr.length ?? Infinity) < effectiveMinIsrOf(view) &&
-    highWatermark < log.endOffset &&
-    followersOf(view, leader).every(
-      ({ counts, offset }) => !counts || (offset ?? 0) > highWatermark,
-    )
+  if (internals?.strictMinIsr !== true || highWatermark >= log.endOffset) return null;
+  const minimum = Math.min(
+    internals.minInsyncReplicas,
+    internals.uncappedMinIsr ? Infinity : internals.followers.length + 1,
   );
+  const isAhead = followersOf(view, leader).every(
+    ({ counts, offset }) => !counts || (offset ?? 0) > highWatermark,
+  );
+  return isAhead && internals.isr.length < minimum ? minimum : null;
 }
 
 export function watermarksOf(given: Given): readonly Watermark[] {
@@ -111,13 +112,10 @@ export function watermarksOf(given: Given): readonly Watermark[] {
         tooltip: local,
       };
     }
-    const isHeld = isHeldByMinIsr(view, broker);
+    const minimum = holdingMinIsr(view, broker);
+    const isHeld = minimum !== null;
     const words = isHeld
-      ? t().highWatermarkHeld(
-          highWatermark,
-          broker.internals?.isr.length ?? 0,
-          effectiveMinIsrOf(view),
-        )
+      ? t().highWatermarkHeld(highWatermark, broker.internals?.isr.length ?? 0, minimum)
       : t().highWatermark(highWatermark);
     const text =
       highWatermark < columns.first

@@ -9,7 +9,8 @@ export const legend = messages('legend', {
   committed:
     'A solid record is committed. “e0” is its leader epoch, and “seq 0” its sequence number.',
   uncommitted: 'A hatched record is not below this replica’s high watermark yet',
-  stored: 'Grey means down. A grey record is on a broker or a disk that is not running.',
+  stored:
+    'Grey means down. A grey record is on a broker that is not running, or on an offline disk.',
   unflushed: 'Records that are not flushed to disk yet',
   slot: 'The log end offset, where the next record goes',
   truncated: 'A record that has just been truncated',
@@ -33,7 +34,7 @@ export const legend = messages('legend', {
   rejection:
     'The receiver compares two values. It lets the request in, or rejects it with an error.',
   disconnected: 'A disconnected link. Its messages stop here.',
-  held: 'A link that holds its messages. A clock means that it delays them, and a tip that only one direction is affected.',
+  held: 'A link that holds its messages. A clock means that it delays them, and an arrowhead that only one direction is affected.',
   aside: 'A metadata update, or another small message',
   heartbeat: 'A broker’s heartbeats reach the controller',
   halo: 'What this step is about',

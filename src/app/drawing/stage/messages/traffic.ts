@@ -15,6 +15,7 @@ export const traffic = messages('traffic', {
   responseTo: (api: string) => `${api} response`,
   lost: 'not delivered',
   held: 'message held',
+  heldMany: (count: number) => `${count} held`,
   message: (kind: string, from: string, to: string, content: string) =>
     `${kind} from ${from} to ${to}: ${content}`,
   rejection: (receiver: string, requester: string, request: string, error: string) =>
