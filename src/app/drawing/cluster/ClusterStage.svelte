@@ -91,7 +91,12 @@
         former: from?.scene === to.scene ? null : (from?.scene ?? null),
         grid,
       },
-      travel: tween({ from: (from ?? to).traffic, to: to.traffic, isLinear: kind === 'countdown' }),
+      travel: tween({
+        from: (from ?? to).traffic,
+        to: to.traffic,
+        share: () => share,
+        isLinear: kind === 'countdown',
+      }),
     };
   });
   const handovers = $derived(
@@ -100,8 +105,8 @@
 
   // Only these change with every paint.
   const share = $derived(motionOf(moment).share);
-  const { requests, labels } = $derived(travel.at(share));
-  const change = $derived(slide.former === null ? 1 : travel.moved(share));
+  const { requests, labels } = $derived(travel.picture);
+  const change = $derived(slide.former === null ? 1 : travel.moved());
   const scene = $derived(wordsAt(slide, change));
   const sliding = $derived(keep('sliding', slidingOf(slide, change)));
 </script>

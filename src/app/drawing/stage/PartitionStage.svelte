@@ -8,7 +8,7 @@
   import { describeStage } from './layout/describe';
   import { remembering } from './layout/keyframe';
   import { stageLayout } from './layout/layout';
-  import { contentsOf, motionBetween, sceneOf } from './layout/scene';
+  import { contentsOf, pictureBetween, sceneOf } from './layout/scene';
   import { trailsTo } from './layout/trails';
   import type { PartitionSwitch, StageProps } from './stage-props';
   import StageDrawing from './StageDrawing.svelte';
@@ -58,22 +58,13 @@
     from: kind === undefined ? null : sceneAt(moment, phase - 1, isStepping),
     scene: sceneAt(moment, phase, isStepping),
   });
-  const pictureAt = $derived(
-    from && motionBetween({ from, to: scene, isLinear: kind === 'countdown' }),
+  // Only this changes with every paint.
+  const share = $derived(motionOf(moment).share);
+  const picture = $derived(
+    from === null
+      ? scene.picture
+      : pictureBetween({ from, to: scene, share: () => share, isLinear: kind === 'countdown' }),
   );
-  const moving = $derived(pictureAt?.(motionOf(moment).share));
-  // `moving` changes with every paint, and Svelte then visits all that depends on it. So only the parts that differ read it.
-  const picture = $derived.by(() => {
-    const parts = { ...scene.picture };
-    for (const name of Object.keys(parts) as (keyof typeof parts)[]) {
-      const last = parts[name];
-      if (from !== null && from.picture[name] !== last)
-        Object.defineProperty(parts, name, {
-          get: () => (moving === undefined ? last : moving[name]),
-        });
-    }
-    return parts;
-  });
   const hasTrails = $derived(
     prefersReducedMotion.current && from === null && onselect !== undefined,
   );

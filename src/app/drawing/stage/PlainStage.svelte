@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { FrameData } from '../../../worker/protocol';
   import { plainScene, type PlainScene } from './layout/plain';
-  import { motionBetween } from './layout/scene';
+  import { pictureBetween } from './layout/scene';
   import StageDrawing from './StageDrawing.svelte';
 
   /** Only the brokers and their logs, on the way between any two frames of a run. */
@@ -19,12 +19,17 @@
 
   const scene = $derived(plainScene(frame, { width, height }));
   const from = $derived(previous === null ? scene : plainScene(previous, { width, height }));
-  const pictureAt = $derived(motionBetween({ from, to: scene, isLinear: true }));
+  const isOver = $derived(change === 1);
+  const picture = $derived(
+    isOver
+      ? scene.picture
+      : pictureBetween({ from, to: scene, share: () => change, isLinear: true }),
+  );
 </script>
 
 <StageDrawing
   layout={scene.layout}
-  picture={pictureAt(change)}
+  {picture}
   description={frame.sentence}
   phone={false}
   {width}

@@ -113,7 +113,14 @@ export function labelSize(
   { padding, hasRing = false }: { padding: number; hasRing?: boolean },
 ): Pick<Box, 'width' | 'height'> {
   const height = lines.length * LINE_HEIGHT + padding;
-  const words = Math.max(...lines.map(widthOf));
+  // The seconds beside a ring count, and the label must not change its size with every tenth.
+  const steady = (line: Line): Line => ({
+    ...line,
+    text: line.text.replace(/\d+(\.\d+)?/, (number) =>
+      number.length > 3 ? number.replace(/\d/g, '0') : '000',
+    ),
+  });
+  const words = Math.max(...(hasRing ? lines.map(steady) : lines).map(widthOf));
   return {
     width:
       (words === 0 ? 0 : words + 12 + Math.min(9, padding)) + (hasRing ? ringWidth(height) : 0),

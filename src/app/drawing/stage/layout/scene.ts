@@ -33,7 +33,7 @@ import { rowNotes } from './row-notes';
 import { withRows } from './rows';
 import { sessionRings } from './sessions';
 import { cardsOf } from './stage-cards';
-import { tween } from './tween';
+import { tween, withGetter } from './tween';
 import { followerProgressOf, watermarksOf } from './watermarks';
 import { zoneBands } from './zones';
 
@@ -213,16 +213,17 @@ function occupiedIn(lane: LaneMark): readonly Box[] {
   ];
 }
 
-/** The pictures between two scenes. The ISR's outline follows the rows as they move. */
-export function motionBetween(
-  given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout'>> & { isLinear?: boolean },
-): (share: number) => Picture {
-  const { from, to, isLinear = false } = given;
-  const pictures = tween({ from: from.picture, to: to.picture, isLinear });
-  return (share) => {
-    const picture = pictures.at(share);
-    if (from.picture.enclosure === to.picture.enclosure) return picture;
-    const slide = { from: from.isr, to: to.isr, change: pictures.moved(share) };
-    return { ...picture, enclosure: enclosurePath(to.layout, picture.lanes, slide) };
-  };
+/** The picture between two scenes, which follows `share`. The ISR's outline follows the rows as they move. */
+export function pictureBetween(
+  given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout'>> & {
+    share: () => number;
+    isLinear?: boolean;
+  },
+): Picture {
+  const { from, to } = given;
+  const { picture, moved } = tween({ ...given, from: from.picture, to: to.picture });
+  if (from.picture.enclosure === to.picture.enclosure) return picture;
+  return withGetter(picture, 'enclosure', () =>
+    enclosurePath(to.layout, picture.lanes, { from: from.isr, to: to.isr, change: moved() }),
+  );
 }

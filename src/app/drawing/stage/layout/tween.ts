@@ -9,8 +9,12 @@
  * - The members of a list are paired by their `key`, or else by their place.
  * - A mark that only one keyframe has fades in or out.
  * - Whatever is equal in both stays the same object, so its nodes are not touched.
+ *
+ * The result is made once for a phase. Each value that differs is a getter that asks for the time, so a paint updates only
+ * the attributes that read one.
  */
 import { phase, type Point } from '../../../ui/layout/geometry';
+import { between } from './between';
 
 /** What any mark can say about its motion. */
 export interface Tweened<Mark = object> {
@@ -33,63 +37,39 @@ const SOLID_FROM = 0.62;
 const PAUSE_FROM = 0.92;
 
 type Fields = Record<string, unknown>;
-interface Time {
-  readonly moved: number;
-  readonly solid: number;
-}
-/** Null for a value that does not change. */
-type Track = ((time: Time) => unknown) | null;
 
-export interface Tween<Picture> {
-  /** The picture when `share` of the phase has passed. */
-  at(share: number): Picture;
-  /** How far things have moved by then, from 0 to 1. */
-  moved(share: number): number;
-}
-
-/** `isLinear` is for phases that continue each other, as those of a countdown do. */
-export function tween<Picture>(given: {
-  from: Picture;
-  to: Picture;
-  isLinear?: boolean;
-}): Tween<Picture> {
-  const { from, to, isLinear = false } = given;
-  const found = { movesUntil: PAUSE_FROM };
-  const track = trackOf(from, to, '', found);
-  const moved = (share: number): number =>
-    isLinear ? share : phase(share, { from: 0, to: found.movesUntil });
-  return {
-    moved,
-    at: (share) =>
-      track === null || share >= 1
-        ? to
-        : (track({
-            moved: moved(share),
-            solid: phase(share, { from: SOLID_FROM, to: 1 }),
-          }) as Picture),
-  };
-}
-
-interface Found {
+/** Each is from 0 to 1. */
+interface Clock {
+  readonly moved: () => number;
+  readonly solid: () => number;
   movesUntil: number;
 }
 
-function trackOf(from: unknown, to: unknown, name: string, found: Found): Track {
-  if (from === to || name === 'enters' || name === 'leaves') return null;
-  if (typeof from === 'number' && typeof to === 'number') {
-    if (CONTINUOUS.has(name)) return ({ moved }) => from + (to - from) * moved;
-    if (name === 'solid') {
-      found.movesUntil = SOLID_FROM;
-      return ({ solid }) => from + (to - from) * solid;
-    }
-  }
-  if (Array.isArray(from) && Array.isArray(to)) {
-    if (isMark(from[0] ?? to[0])) return listTrack(from as Fields[], to as Fields[], found);
-    if (JSON.stringify(from) === JSON.stringify(to)) return null;
-  } else if (isFields(from) && isFields(to)) return fieldsTrack(from, to, found);
-  else if (isMark(to)) return fadeTrack(to, 'enters', found);
-  else if (isMark(from)) return fadeTrack(from, 'leaves', found);
-  return ({ moved }) => (moved < 0.5 ? from : to);
+/** `share` tells how much of the phase has passed. `isLinear` is for phases that continue each other, as those of a countdown do. */
+export function tween<Picture extends object>(given: {
+  from: Picture;
+  to: Picture;
+  share: () => number;
+  isLinear?: boolean;
+}): { picture: Picture; moved: () => number } {
+  const { from, to, share, isLinear = false } = given;
+  const clock: Clock = {
+    moved: () => (isLinear ? share() : phase(share(), { from: 0, to: clock.movesUntil })),
+    solid: () => phase(share(), { from: SOLID_FROM, to: 1 }),
+    movesUntil: PAUSE_FROM,
+  };
+  return {
+    picture: fieldsBetween(from as Fields, to as Fields, clock) as Picture,
+    moved: clock.moved,
+  };
+}
+
+export function withGetter<Mark extends object>(
+  mark: Mark,
+  name: string,
+  get: () => unknown,
+): Mark {
+  return Object.defineProperty(mark, name, { get, enumerable: true, configurable: true });
 }
 
 function isFields(value: unknown): value is Fields {
@@ -100,36 +80,60 @@ function isMark(value: unknown): value is Fields {
   return isFields(value) && ('x' in value || 'box' in value || 'key' in value);
 }
 
-function fieldsTrack(from: Fields, to: Fields, found: Found): Track {
-  const tracks: [string, NonNullable<Track>][] = [];
+/** `to` itself if nothing differs. */
+function fieldsBetween(from: Fields, to: Fields, clock: Clock): Fields {
+  if (from === to) return to;
+  let made = to;
   for (const name in { ...from, ...to }) {
-    const track = trackOf(from[name], to[name], name, found);
-    if (track !== null) tracks.push([name, track]);
+    const value = valueBetween(from[name], to[name], name, clock);
+    if (value === to[name]) continue;
+    if (made === to) made = { ...to };
+    if (typeof value === 'function') withGetter(made, name, value as () => unknown);
+    else made[name] = value;
   }
-  if (tracks.length === 0) return null;
   const { bend } = to as Tweened;
-  const distance =
-    bend && Math.hypot(Number(to['x']) - Number(from['x']), Number(to['y']) - Number(from['y']));
-  return (time) => {
-    const made = { ...to };
-    for (const [name, track] of tracks) made[name] = track(time);
-    if (bend && distance)
-      for (const axis of ['x', 'y'] as const)
-        made[axis] = Number(made[axis]) + bend[axis] * distance * Math.sin(Math.PI * time.moved);
-    return made;
-  };
+  if (bend === undefined || made === to) return made;
+  const [start, end] = [from, to] as [Fields & Point, Fields & Point];
+  const distance = Math.hypot(end.x - start.x, end.y - start.y);
+  for (const axis of ['x', 'y'] as const)
+    withGetter(made, axis, () => {
+      const moved = clock.moved();
+      return (
+        between({ from: start[axis], to: end[axis] }, moved) +
+        bend[axis] * distance * 4 * moved * (1 - moved)
+      );
+    });
+  return made;
+}
+
+/** A value, or a function that gives it for now. */
+function valueBetween(from: unknown, to: unknown, name: string, clock: Clock): unknown {
+  if (from === to || name === 'enters' || name === 'leaves' || name === 'bend') return to;
+  if (typeof from === 'number' && typeof to === 'number') {
+    if (CONTINUOUS.has(name)) return () => between({ from, to }, clock.moved());
+    if (name === 'solid') {
+      clock.movesUntil = SOLID_FROM;
+      return () => between({ from, to }, clock.solid());
+    }
+  }
+  if (Array.isArray(from) && Array.isArray(to) && isMark(from[0] ?? to[0]))
+    return listBetween(from as Fields[], to as Fields[], clock);
+  if (isMark(to))
+    return isMark(from) ? fieldsBetween(from, to, clock) : fading(to, 'enters', clock);
+  if (isMark(from)) return fading(from, 'leaves', clock);
+  if (isFields(to) && JSON.stringify(from) === JSON.stringify(to)) return to;
+  return () => (clock.moved() < 0.5 ? from : to);
 }
 
 /** A mark that moves meanwhile is seen for most of its way. One that stands has gone before another takes its place. */
-function fadeTrack(mark: Fields, way: 'enters' | 'leaves', found: Found): NonNullable<Track> {
+function fading(mark: Fields, way: 'enters' | 'leaves', clock: Clock): Fields {
   const absent = { ...mark, ...(mark as Tweened)[way] };
-  const track =
-    way === 'enters' ? fieldsTrack(absent, mark, found) : fieldsTrack(mark, absent, found);
-  const seen = track === null ? { from: 0.6, to: 0.9 } : { from: 0, to: 0.2 };
-  return (time) => ({
-    ...((track?.(time) ?? mark) as Fields),
-    opacity: phase(way === 'enters' ? time.moved : 1 - time.moved, seen),
-  });
+  const [from, to] = way === 'enters' ? [absent, { ...mark }] : [mark, absent];
+  const made = fieldsBetween(from, to, clock);
+  const seen = made === to ? { from: 0.6, to: 0.9 } : { from: 0, to: 0.2 };
+  return withGetter(made, 'opacity', () =>
+    phase(way === 'enters' ? clock.moved() : 1 - clock.moved(), seen),
+  );
 }
 
 /** What a member of a list is paired by. Texts that are aligned differently are different marks. */
@@ -137,14 +141,17 @@ export function keyOf(mark: { key?: unknown; anchor?: unknown }, place: number):
   return mark.key ?? `${place} ${String(mark.anchor)}`;
 }
 
-function listTrack(from: readonly Fields[], to: readonly Fields[], found: Found): Track {
+function listBetween(
+  from: readonly Fields[],
+  to: readonly Fields[],
+  clock: Clock,
+): readonly Fields[] {
   const left = new Map(from.map((mark, place) => [keyOf(mark, place), mark]));
-  const tracks = to.map((mark, place) => {
+  const marks = to.map((mark, place) => {
     const was = left.get(keyOf(mark, place));
     left.delete(keyOf(mark, place));
-    return trackOf(was, mark, '', found);
+    return was === undefined ? fading(mark, 'enters', clock) : fieldsBetween(was, mark, clock);
   });
-  for (const [key, mark] of left) tracks.push(fadeTrack({ ...mark, key }, 'leaves', found));
-  if (tracks.every((track) => track === null)) return null;
-  return (time) => tracks.map((track, place) => track?.(time) ?? to[place]);
+  for (const [key, mark] of left) marks.push(fading({ ...mark, key }, 'leaves', clock));
+  return marks.every((mark, place) => mark === to[place]) ? to : marks;
 }

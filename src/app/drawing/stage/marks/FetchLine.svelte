@@ -10,11 +10,14 @@
   const { line, opacity } = $derived(fetch);
   const d = $derived(linePath(line));
   const length = $derived(lengthOf(line));
+  // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.
+  const STEP = 18;
+  const drawn = $derived(STEP * Math.round((fetch.reach * length) / STEP));
 </script>
 
 <path
   {d}
-  stroke-dasharray="{fetch.reach * length} {length + 1}"
+  stroke-dasharray="{drawn} {length + STEP}"
   {opacity}
   fill="none"
   stroke="var(--ink)"

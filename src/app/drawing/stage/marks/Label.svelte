@@ -20,7 +20,9 @@
     bad: 'bad-bg',
   };
 
-  const { box, lines, tone, look, ring } = $derived(label);
+  const { box, lines, tone, look } = $derived(label);
+  // A step is about a pixel, and each change paints the stage again.
+  const ring = $derived(label.ring === undefined ? undefined : Math.round(label.ring * 100) / 100);
   const { width, height } = $derived(box);
   const rx = $derived(ring === undefined ? 6 : Math.min(26, height / 2));
   const fill = $derived(

@@ -13,6 +13,8 @@
     width,
     height,
     form,
+    angle,
+    scale,
     batch,
     texts,
     tone,
@@ -25,48 +27,46 @@
   const SIGNS = { ok: 'M-4.5 0l3 3.5 6-7', bad: 'M-3.5-3.5l7 7m0-7l-7 7', warn: 'M-2.5-4v8m5-8v8' };
 </script>
 
-<g
-  transform="translate({request.x} {request.y}) rotate({request.angle}) scale({request.scale})"
-  opacity={request.opacity}
-  data-state={status}
->
-  <Selectable {selection} {description} testId="flight" {box} {tabindex}>
-    {#if form === 'card' || form === 'records'}<rect
-        {...box}
-        y={box.y + 4}
-        rx="9"
-        fill="#000"
-        opacity="0.16"
-      />{/if}
-    {#if form === 'card'}
-      <rect {...box} rx="9" fill="var(--surface)" stroke={color} stroke-width="2.5" />
-    {:else if form === 'envelope'}
-      <path
-        d="M-10-7h20v14h-20zl10 8 10-8"
-        fill="var(--surface)"
-        stroke={color}
-        stroke-width="1.5"
-        stroke-linejoin="round"
-      />
-    {/if}
-    {#if batch !== null}<Batch {batch} />{/if}
-    <Texts {texts} />
-    {#if (tone === 'ok' || tone === 'bad' || tone === 'warn') && (form !== 'envelope' || tone === 'bad')}
-      <g
-        transform={form === 'sign'
-          ? `scale(${height / 18})`
-          : `translate(${box.x + 2} ${box.y + 1}) scale(0.9)`}
-      >
-        <circle r="9" fill={color} />
+<g transform="translate({request.x} {request.y})" opacity={request.opacity} data-state={status}>
+  <g transform={angle === 0 && scale === 1 ? undefined : `rotate(${angle}) scale(${scale})`}>
+    <Selectable {selection} {description} testId="flight" {box} {tabindex}>
+      {#if form === 'card' || form === 'records'}<rect
+          {...box}
+          y={box.y + 4}
+          rx="9"
+          fill="#000"
+          opacity="0.16"
+        />{/if}
+      {#if form === 'card'}
+        <rect {...box} rx="9" fill="var(--surface)" stroke={color} stroke-width="2.5" />
+      {:else if form === 'envelope'}
         <path
-          d={SIGNS[tone]}
-          fill="none"
-          stroke="var(--surface)"
-          stroke-width="2"
-          stroke-linecap="round"
+          d="M-10-7h20v14h-20zl10 8 10-8"
+          fill="var(--surface)"
+          stroke={color}
+          stroke-width="1.5"
           stroke-linejoin="round"
         />
-      </g>
-    {/if}
-  </Selectable>
+      {/if}
+      {#if batch !== null}<Batch {batch} />{/if}
+      <Texts {texts} />
+      {#if (tone === 'ok' || tone === 'bad' || tone === 'warn') && (form !== 'envelope' || tone === 'bad')}
+        <g
+          transform={form === 'sign'
+            ? `scale(${height / 18})`
+            : `translate(${box.x + 2} ${box.y + 1}) scale(0.9)`}
+        >
+          <circle r="9" fill={color} />
+          <path
+            d={SIGNS[tone]}
+            fill="none"
+            stroke="var(--surface)"
+            stroke-width="2"
+            stroke-linecap="round"
+            stroke-linejoin="round"
+          />
+        </g>
+      {/if}
+    </Selectable>
+  </g>
 </g>

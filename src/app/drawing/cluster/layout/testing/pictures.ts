@@ -68,8 +68,8 @@ export function clusterPictureOf(moment: Moment, size: Size = DESKTOP): ClusterP
   const { share, pace } = motionOf(moment);
   const to = layOut(phaseOf(moment));
   const from = pace === 'still' ? to : layOut(phaseOf(moment) - 1);
-  const travel = tween({ from: from.traffic, to: to.traffic });
+  const travel = tween({ from: from.traffic, to: to.traffic, share: () => share });
   const slide = { scene: to.scene, former: from.scene, grid };
-  const change = travel.moved(share);
-  return { ...wordsAt(slide, change), ...slidingOf(slide, change), ...travel.at(share), grid };
+  const change = travel.moved();
+  return { ...wordsAt(slide, change), ...slidingOf(slide, change), ...travel.picture, grid };
 }

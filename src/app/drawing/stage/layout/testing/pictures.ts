@@ -16,7 +16,7 @@ import type { Attention } from '../emphasis';
 import { keyframeAt } from '../keyframe';
 import { stageLayout, type StageSize } from '../layout';
 import type { Picture } from '../picture';
-import { contentsOf, motionBetween, sceneOf, type Scene } from '../scene';
+import { contentsOf, pictureBetween, sceneOf, type Scene } from '../scene';
 
 export type Size = Omit<StageSize, 'brokers' | 'hasController'>;
 
@@ -109,12 +109,15 @@ export function picturesIn(
   const sceneAt = (at: number) => sceneOf(keyframeAt(moment, at, isStepping), regions, attention);
   const kind = frame.transition.phases[phase]?.kind;
   const to = sceneAt(phase);
-  const pictureAt = motionBetween({
-    from: kind ? sceneAt(phase - 1) : to,
-    to,
-    isLinear: kind === 'countdown',
+  const from = kind ? sceneAt(phase - 1) : to;
+  return (share) => ({
+    ...(share === 1
+      ? to.picture
+      : pictureBetween({ from, to, share: () => share, isLinear: kind === 'countdown' })),
+    bar: to.bar,
+    layout: to.layout,
+    columns: to.columns,
   });
-  return (share) => ({ ...pictureAt(share), bar: to.bar, layout: to.layout, columns: to.columns });
 }
 
 /** What the stage draws at a moment. */
