@@ -143,7 +143,7 @@ test('animation changes neither what is announced nor what is shown', async ({ s
     await expect(spoken).toContainText('Frame 1. Broker 1 appends “one”');
   });
 
-  await test.step('reduced motion shows the same frames without transitions', async () => {
+  await test.step('reduced motion shows the same frames, with trails instead of transitions', async () => {
     await simulator.open(`${EXPERIMENT}/6`);
     const moved = await simulator.stageContents();
     await setAnimation(simulator.page, false);
@@ -151,7 +151,9 @@ test('animation changes neither what is announced nor what is shown', async ({ s
     await simulator.page.keyboard.press('ArrowRight');
     await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '6');
     await simulator.idle();
-    expect(await simulator.stageContents()).toEqual(moved);
+    const still = await simulator.stageContents();
+    expect(still.filter((node) => !node.includes('data-testid=trail'))).toEqual(moved);
+    expect(still.length).toBeGreaterThan(moved.length);
   });
 });
 

@@ -59,7 +59,7 @@ test('a search for a look marks its entry in view', async ({ simulator, page }) 
   for (const [query, entry] of [
     ['orange boxes', 'Amber means'],
     ['hatched', 'A hatched record'],
-    ['hollow pin', 'waits for new records'],
+    ['hollow bar', 'does not wait for this follower'],
   ] as const) {
     await page.getByRole('searchbox').fill(query);
     const mark = page.getByTestId('marks').locator('mark').first();

@@ -19,7 +19,7 @@ interface Between {
 }
 
 /** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
-const NOTICEABLE_LAG_MS = 1_000;
+export const NOTICEABLE_LAG_MS = 1_000;
 /** After this many intervals, a heartbeat has been missed. */
 const MISSED_AFTER = 1.5;
 

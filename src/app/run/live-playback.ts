@@ -64,7 +64,8 @@ export class LivePlayback {
       this.runAhead();
       const skipToMs = pace.skipToMs;
       // A skip restarts a transition, so the last one would never end.
-      if (skipToMs !== null && this.index < world.until) await this.skipTo(skipToMs);
+      if (skipToMs !== null && this.index < world.until && !this.isDeciding)
+        await this.skipTo(skipToMs);
       if (!(await this.findFrame())) break;
       if (world.isCancelled()) return;
       if (this.index >= this.start.endsFrom) world.onedge();
@@ -73,7 +74,7 @@ export class LivePlayback {
       const passedMs = now - paintedAt > PAINT_MAX_MS ? 0 : Math.max(0, now - paintedAt);
       paintedAt = now;
       pace.advance(passedMs * world.rate(), this.nowMs);
-      this.playedMs += passedMs * world.rate() * pace.hurry;
+      this.playedMs += passedMs * world.rate() * (this.isDeciding ? 1 : pace.hurry);
     }
     if (!world.isCancelled()) await session.seek(this.index);
   }
@@ -96,6 +97,14 @@ export class LivePlayback {
         ? { frame: frame.index }
         : { nowMs: Math.max(nowMs, start.endMs) };
     void session.trimLive(start.runId, at);
+  }
+
+  /** A decision of the controller is what the user waits for, so what follows it makes up the time instead. */
+  private get isDeciding(): boolean {
+    const { event, cluster, view } = this.frame ?? {};
+    const isDecision =
+      event?.type === 'PartitionChanged' || event?.type === 'AlterPartitionAnswered';
+    return isDecision && cluster === undefined && (view?.nowMs ?? 0) - this.nowMs < NEAR_MS;
   }
 
   /** The cluster time of the playhead. */

@@ -15,9 +15,17 @@ const FLIGHT_MS = { usual: 650, proposal: 1_100 };
 /** A message appears, or a copy of a record drops into a fetch. Any other movement takes at least `LEAST_MS`. */
 const APPEAR_MS = 320;
 const LEAST_MS = 180;
-const CHANGE_MS = { leadership: 1_300, highWatermark: 800, fault: 450, follower: 340, log: 220 };
+const CHANGE_MS = {
+  leadership: 1_300,
+  highWatermark: 800,
+  fault: 450,
+  follower: 340,
+  log: 220,
+  scroll: 450,
+};
 /** In a step about something else, a record's journey takes this share of the time. */
 const ASIDE_SHARE = 0.7;
+const CROWDED_SHARE = 0.6;
 /** In a step about the high watermark, it and the bars take this much longer. */
 const SUBJECT_SHARE = 2;
 const REPLICATION: readonly Topic[] = [
@@ -36,18 +44,22 @@ const WAIT_MS = 250;
 const WAIT_UNIT_MS = 500;
 /** In this time, a ring fills from empty to full. */
 const RING_MS = 6_000;
+/** A log that is longer than this can scroll as it grows. */
+const SCROLLS_FROM = 4;
 const LIVE_FAST_FORWARD = 4;
 
-function shareFor(topics: readonly Topic[]): number {
+/** The share of their time that messages and small changes get. In live play and the cluster view, there are too many for all of it. */
+export function shareFor(topics: readonly Topic[], isCrowded: boolean): number {
+  if (isCrowded) return CROWDED_SHARE;
   return topics.length === 0 || topics.some((topic) => REPLICATION.includes(topic))
     ? 1
     : ASIDE_SHARE;
 }
 
-function flightMs({ kind, sentMs, dueMs }: MessageView, topics: readonly Topic[]): number {
+function flightMs({ kind, sentMs, dueMs }: MessageView, share: number): number {
   if (kind.startsWith('AlterPartition')) return FLIGHT_MS.proposal;
   const delayMs = Math.max(USUAL_DELAY_MS, (dueMs ?? 0) - sentMs);
-  return FLIGHT_MS.usual * shareFor(topics) + SLOWER_MS * Math.log10(delayMs / USUAL_DELAY_MS);
+  return share * (FLIGHT_MS.usual + SLOWER_MS * Math.log10(delayMs / USUAL_DELAY_MS));
 }
 
 /** From 0 at the requester to 1 at the receiver. */
@@ -59,9 +71,9 @@ function reachOf({ message, state, progress }: Flight): number {
 export function movementMs(given: {
   from: readonly Flight[];
   to: readonly Flight[];
-  topics: readonly Topic[];
+  share: number;
 }): number {
-  const { from, to, topics } = given;
+  const { from, to, share } = given;
   const left = new Map(from.map((flight) => [flight.key, flight]));
   let most = 0;
   for (const flight of to) {
@@ -72,11 +84,7 @@ export function movementMs(given: {
     const isSame = was?.message.id === message.id;
     if (way === 0 && was?.state === state && (isSame || state === 'waiting')) continue;
     const isNew = !isSame || was.state !== state;
-    most = Math.max(
-      most,
-      isNew ? APPEAR_MS * shareFor(topics) : LEAST_MS,
-      way * flightMs(message, topics),
-    );
+    most = Math.max(most, isNew ? APPEAR_MS * share : LEAST_MS, way * flightMs(message, share));
   }
   for (const { state } of left.values())
     most = Math.max(most, state === 'delivered' ? LEAST_MS : APPEAR_MS);
@@ -123,13 +131,18 @@ export function waitMs(
 }
 
 /** The change from one state to the next: the more it matters, the longer. */
-export function changeMs(before: ClusterView, after: ClusterView, step?: DirectedStep): number {
+export function changeMs(
+  before: ClusterView,
+  after: ClusterView,
+  step?: DirectedStep,
+  usualShare = 1,
+): number {
   const { topics = [], withheld = [] } = step ?? {};
   const share = withheld.includes('highWatermark')
     ? 0
     : topics[0] === 'highWatermark'
       ? SUBJECT_SHARE
-      : shareFor(topics);
+      : usualShare;
   const differs = (read: (view: ClusterView) => unknown): boolean =>
     JSON.stringify(read(before)) !== JSON.stringify(read(after));
   const isTruncated = after.brokers.some(
@@ -140,7 +153,8 @@ export function changeMs(before: ClusterView, after: ClusterView, step?: Directe
   if (share > 0 && differs(leaderWatermarks)) return CHANGE_MS.highWatermark * share;
   if (differs(faultsAndBeliefs)) return CHANGE_MS.fault;
   if (share > 0 && differs(followers)) return CHANGE_MS.follower * share;
-  return differs(logs) ? CHANGE_MS.log : 0;
+  const [was = 0, is = 0] = [before, after].map((view) => Math.max(...logs(view)));
+  return is > Math.max(was, SCROLLS_FROM) ? CHANGE_MS.scroll : differs(logs) ? CHANGE_MS.log : 0;
 }
 
 function leadership({ partition, open }: ClusterView): unknown {
@@ -172,7 +186,7 @@ function followers({ brokers }: ClusterView): unknown {
   ]);
 }
 
-function logs({ brokers }: ClusterView): unknown {
+function logs({ brokers }: ClusterView): readonly number[] {
   return brokers.map(({ log }) => log.endOffset);
 }
 

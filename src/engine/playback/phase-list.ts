@@ -9,10 +9,18 @@ import {
   countdownOf,
   movementMs,
   PAUSE_MS,
+  shareFor,
   UNSEEN_CHANGE_MS,
   waitMs,
 } from './durations';
-import { transitionWith, type DirectedStep, type Direction, type Phase, type Transition } from './transition';
+import { showsWholeCluster } from './resting-flights';
+import {
+  transitionWith,
+  type DirectedStep,
+  type Direction,
+  type Phase,
+  type Transition,
+} from './transition';
 
 /** The seconds beside a ring are worded anew for each phase, so a countdown has phases of about this playing time. */
 const COUNTDOWN_PHASE_MS = 200;
@@ -22,6 +30,7 @@ export class PhaseList {
   readonly flights: Map<string, Flight>;
   nowMs: Ms;
   private readonly phases: Phase[] = [];
+  private readonly share: number;
   private readonly step: DirectedStep | undefined;
 
   constructor(
@@ -34,6 +43,10 @@ export class PhaseList {
     this.flights = new Map(start.map((flight) => [flight.key, flight]));
     this.nowMs = before.view.nowMs;
     this.step = direction.stepAt(index);
+    this.share = shareFor(
+      this.step?.topics ?? [],
+      isLive(track.commands[step - 1]) || showsWholeCluster(track),
+    );
     if (index === 1 && direction.hasLeadIn) {
       for (const flight of start) this.set({ ...flight, state: 'waiting', progress: 1 });
       this.end('lead-in', PAUSE_MS.leadIn);
@@ -120,7 +133,7 @@ export class PhaseList {
     const { nowMs } = after.view;
     const isSeen = event.type !== 'ClockAdvanced' || this.track.lastFrameOf(step) === index;
     const durationMs = Math.max(
-      changeMs(before.view, after.view, this.step),
+      changeMs(before.view, after.view, this.step, this.share),
       this.movementMs(flights),
       isSeen ? PAUSE_MS.afterEvent : UNSEEN_CHANGE_MS,
     );
@@ -133,6 +146,6 @@ export class PhaseList {
 
   private movementMs(to: readonly Flight[]): number {
     const from = this.phases.at(-1)?.flights ?? this.start;
-    return movementMs({ from, to, topics: this.step?.topics ?? [] });
+    return movementMs({ from, to, share: this.share });
   }
 }

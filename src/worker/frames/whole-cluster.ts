@@ -11,7 +11,7 @@ import { mostImportant } from '../../engine/importance';
 import type { Frame } from '../../engine/frame';
 import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
-import { changeMs, movementMs } from '../../engine/playback/durations';
+import { changeMs, movementMs, shareFor } from '../../engine/playback/durations';
 import { transitionWith, type Direction, type Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -174,7 +174,9 @@ export function groupTransition(
   const { phases } = transitionTo(track, frame, direction);
   const durationMs = Math.max(
     ...framesOf(track, group).map((each) =>
-      changesLeader(each) ? HANDOVER_MS : changeMs(each.before.view, each.after.view),
+      changesLeader(each)
+        ? HANDOVER_MS
+        : changeMs(each.before.view, each.after.view, undefined, shareFor([], true)),
     ),
   );
   return transitionWith(
@@ -186,7 +188,7 @@ export function groupTransition(
             durationMs: Math.max(
               phase.durationMs,
               durationMs,
-              movementMs({ from: phase.flights, to: flights, topics: [] }),
+              movementMs({ from: phase.flights, to: flights, share: shareFor([], true) }),
             ),
           }
         : phase,

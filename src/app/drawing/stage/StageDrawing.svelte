@@ -105,8 +105,8 @@
         fill="var(--surface)"
       />
     {/each}
-    <!-- The tint and the edge lie over the rows, so that they are seen to sweep across one. -->
-    <path class="isr" d={enclosure} data-testid="isr-enclosure" />
+
+    <path d={enclosure} fill="var(--accent)" fill-opacity="0.07" />
     {#each halos as { box, opacity }, index (index)}<rect
         class="halo"
         data-testid="halo"
@@ -132,6 +132,8 @@
   {#if miniMap !== null}<MiniMap map={miniMap} {onwindow} />{/if}
   {#each cards as card (card.name)}<Card {card} />{/each}
   {#each lanes as lane (lane.brokerId)}<Lane {lane} />{/each}
+  <!-- The edge lies over the rows, so that it is seen to sweep across one. -->
+  <path class="isr" d={enclosure} data-testid="isr-enclosure" />
   {#if crown}<g pointer-events="none" data-testid="crown" opacity={crown.opacity}>
       <Icon {...crown} />
     </g>{/if}
@@ -176,8 +178,8 @@
     pointer-events: none;
   }
   .isr {
-    fill: var(--accent);
-    fill-opacity: 0.07;
+    fill: none;
+    pointer-events: none;
     stroke: var(--accent);
     stroke-width: 3;
   }

@@ -11,6 +11,7 @@ import { series } from '../../../../i18n/words';
 import { requestLabels } from '../../stage/layout/checks';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { boxAt, FreeSpace } from '../../stage/layout/free-space';
+import { otherRows } from '../../stage/layout/ground';
 import { flightsWith, type Keyframe } from '../../stage/layout/keyframe';
 import { centerOf } from '../../stage/layout/labels';
 import { clientOf, describeFlight, selectionOf, toneOf } from '../../stage/layout/message-words';
@@ -92,15 +93,17 @@ export function clusterRequests(
     const point = interpolateObject(
       from,
       pointOf(message.to, flight),
-    )(isDelivered ? 1 : 0.15 + 0.75 * progress);
+    )(isDelivered || state === 'failed' ? 1 : 0.15 + 0.75 * progress);
     const forms = [shapeOf(flight, { view, emphasis, size }), ENVELOPE].map((shape) => ({
       shape,
       box: boxAt(point, shape),
     }));
     const form = isDelivered
       ? forms[0]
-      : (space.place(forms.slice(0, 1), { reach: partition === null ? 320 : 120 }) ??
-        space.place(forms, { reach: 120 }));
+      : (space.place(forms.slice(0, 1), {
+          reach: partition === null ? 320 : 120,
+          avoids: state === 'failed' ? otherRows(message, { lanes: scene.rows }) : [],
+        }) ?? space.place(forms, { reach: 120 }));
     if (!form) return [];
     const mark: RequestMark = {
       ...form.shape,
@@ -121,6 +124,13 @@ export function clusterRequests(
   });
   return {
     requests: placed.map(({ mark }) => mark),
-    labels: requestLabels(placed, { view, emphasis, space, slots: [], lanes: [], lines: [] }),
+    labels: requestLabels(placed, {
+      view,
+      emphasis,
+      space,
+      slots: [],
+      lanes: scene.rows,
+      lines: [],
+    }),
   };
 }

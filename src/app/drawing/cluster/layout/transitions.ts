@@ -5,6 +5,7 @@ import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
 import { boxAt } from '../../stage/layout/free-space';
 import { centerOf } from '../../stage/layout/labels';
 import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';
+import type { RowMark } from './broker-rows';
 import { replicaBox, type Grid } from './grid';
 import { type ClusterScene, type Column } from './scene';
 
@@ -23,9 +24,19 @@ export interface Sliding {
   readonly loads: readonly number[];
 }
 
-/** The words change when the crowns are half-way, so that they never run ahead of the picture. */
+/** The words change when the crowns are half-way, so that they never run ahead of the picture. A broker's fault is their cause, and comes first. */
 export function wordsAt({ scene, former }: Slide, change: number): ClusterScene {
-  return former !== null && change < 0.5 ? former : scene;
+  if (former === null || change >= 0.5) return scene;
+  const isCause = (row: RowMark, index: number): boolean =>
+    row.texts.some(({ tone }) => tone === 'warn' || tone === 'bad') && row !== former.rows[index];
+  return scene.rows.some(isCause)
+    ? {
+        ...former,
+        rows: scene.rows.map((row, index) =>
+          isCause(row, index) ? row : (former.rows[index] ?? row),
+        ),
+      }
+    : former;
 }
 
 /** The way of a column's crown; empty unless it goes from one broker to another. */

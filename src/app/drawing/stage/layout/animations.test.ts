@@ -165,17 +165,21 @@ describe('a fetch is a pull', () => {
     expect(stillAt(frames, -1).fetches.map(({ state }) => state)).toEqual(['waiting', 'lost']);
   });
 
-  test('a leader that is cut off has the signs in its own row', async () => {
-    const still = stillAt(await kafka({ type: 'disconnect', node: 1 }, wait(600)), -1);
+  test('a leader that is cut off has the signs at its own row, and its responses stay behind them', async () => {
+    const still = stillAt(
+      await kafka({ type: 'disconnect', node: 1, holds: true }, produce('a'), wait(600)),
+      -1,
+    );
     const signs = still.links.filter(({ state }) => state === 'cut');
-    expect(signs.map(({ y }) => y < bottomOf(laneOf(still, 1).box))).toEqual([true, true, true]);
+    expect(signs.map(({ y }) => y < laneOf(still, 2).box.y)).toEqual([true, true, true]);
+    expect(still.fetches).toMatchObject([2, 3].map(() => ({ state: 'held', reach: 1 })));
   });
 
   test('a consumer’s waits at the high watermark', async () => {
     const still = stillAt(await framesOf('retries-and-idempotence'), -1);
     const { line, width, state } = defined(fetchOf(still, 'client'));
     expect(state).toBe('waiting');
-    expect(Math.abs(pointAlong(line, 1).x - width / 2 - lineOf(still).x)).toBeLessThan(10);
+    expect(Math.abs(pointAlong(line, 1).x + width / 2 - lineOf(still).x)).toBeLessThan(10);
   });
 });
 
@@ -210,6 +214,14 @@ describe('the high watermark is a minimum', () => {
       }
     },
   );
+
+  test('the bars of a deposed leader stay amber', async () => {
+    const { progress } = stillAt(await framesOf('log-truncation'), 28);
+    expect(progress.filter(({ leader }) => leader === 1).map(({ state }) => state)).toEqual([
+      'slowest',
+      'slowest',
+    ]);
+  });
 
   test('the line says when the minimum holds it', async () => {
     const still = stillAt(await framesOf('acks-and-min-isr'), -1);
@@ -353,6 +365,25 @@ describe('a rejection is a comparison', () => {
       expect(laneOf(after, 1).cells).toEqual(laneOf(before, 1).cells);
     },
   );
+});
+
+test('a record that makes the log scroll moves along with the others', async () => {
+  const frames = await kafka(
+    { type: 'produce', acks: 'all', values: range(20).map(String) },
+    wait(10),
+    produce('z'),
+    wait(2),
+  );
+  const pictures = played(frames.filter(({ step }) => step > 2)).filter((each) =>
+    laneOf(each, 1).cells.some(({ text }) => text === 'z'),
+  );
+  const distances = pictures.map((each) => {
+    const [last = 0, added = 0] = ['19', 'z'].map(
+      (value) => centerOf(defined(laneOf(each, 1).cells.find(({ text }) => text === value)).box).x,
+    );
+    return Math.round(added - last);
+  });
+  expect(new Set(distances)).toEqual(new Set([pictures[0]?.columns.pitch]));
 });
 
 test('with reduced motion, a trail leads from the producer to a record that has just arrived', async () => {

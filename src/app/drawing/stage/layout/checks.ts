@@ -16,7 +16,7 @@ import { operandName } from '../../../../models/common/operand-name';
 import { traffic as t } from '../messages/traffic';
 import { isAbout } from './emphasis';
 import { boxAt } from './free-space';
-import { otherRows, portOf, type Ground, type Port } from './ground';
+import { otherRows, portOf, type Ground, type Port, type Rows } from './ground';
 import {
   centerOf,
   fontOf,
@@ -121,7 +121,7 @@ export function gatesOf(requests: readonly Placed[], ground: Ground): readonly G
 function placeNear<Form extends { readonly box: Box }>(
   forms: readonly Form[],
   given: { message: MessageView; avoids?: readonly Box[]; reach: number },
-  ground: Pick<Ground, 'lines' | 'lanes' | 'space' | 'slots'>,
+  ground: Rows & Pick<Ground, 'lines' | 'space' | 'slots'>,
 ): Form | null {
   const { space, slots, lines } = ground;
   const avoids = [...slots, ...(given.avoids ?? [])];
@@ -281,7 +281,7 @@ function errorWordings(error: string): readonly (readonly string[])[] {
 /** An error that no comparison names gets a label. Anything else without words of its own is named while it is the subject. */
 export function requestLabels(
   requests: readonly Pick<Placed, 'flight' | 'mark' | 'box'>[],
-  ground: Pick<Ground, 'lines' | 'lanes' | 'view' | 'emphasis' | 'space' | 'slots'>,
+  ground: Rows & Pick<Ground, 'lines' | 'view' | 'emphasis' | 'space' | 'slots'>,
 ): readonly Label[] {
   const { view, emphasis } = ground;
   const { isFocused, isLeadIn, isComplete, selected, brokers } = emphasis;
@@ -303,7 +303,9 @@ export function requestLabels(
       isLeadIn ||
       tells ||
       message.id === selected ||
-      (isFocused && (isOnSubject || (isComplete && state !== 'waiting')));
+      (isFocused &&
+        ((isOnSubject && (state !== 'held' || emphasis.isNamed)) ||
+          (isComplete && state !== 'waiting')));
     if (
       state === 'delivered' ||
       state === 'checking' ||

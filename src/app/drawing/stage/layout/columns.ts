@@ -30,8 +30,8 @@ const WIDEST_CELL = 104;
 /** The room that a log leaves for fetches and notes, unless a lesson's log fits without scrolling. */
 const NOTE_ROOM = 110;
 
-function gapOf({ cellSize, rows, log }: StageLayout): number {
-  return cellSize < 46 ? 6 : rows !== null && log.width >= 330 ? 14 : 8;
+function gapOf({ cellSize, longestLog, log }: StageLayout): number {
+  return cellSize < 46 ? 6 : longestLog !== null && log.width >= 330 ? 14 : 8;
 }
 
 function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number {
@@ -47,7 +47,7 @@ function fittedWidth(layout: StageLayout, total: number): number {
   const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
   const roomy = Math.min(cellSize * 1.2, shareOf(log.width - ROOM_BESIDE_LOG, count));
   if (stacked) return Math.floor(roomy);
-  // In a short row, a note goes under the log or takes the empty slot's place.
+  // In a short row, a note goes on its lower edge.
   const tight = Math.min(
     cellSize * 1.2,
     shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),

@@ -11,7 +11,7 @@
  *     cut off       o--|?|(x)         a faulty link has its sign in the follower's own row
  */
 import { range, sort } from 'd3';
-import { isOnSlowLink } from '../../../../engine/playback/route';
+import { isOnSlowLink, stateOf } from '../../../../engine/playback/route';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
 import type { BrokerId, EndPoint, Offset } from '../../../../core/ids';
@@ -19,7 +19,7 @@ import type { Selection } from '../../../../core/model';
 import { brokerOf } from '../../../../core/view';
 import { batchOf, type Batch } from './batch';
 import { placedGate, type Placed } from './checks';
-import { cellBox } from './columns';
+import { boundaryX, cellBox } from './columns';
 import { boxAt, type Size } from './free-space';
 import { portOf, slotOf, type Ground } from './ground';
 import { centerOf, epochText, intersects, textBox, type Text, type Tone } from './labels';
@@ -61,7 +61,7 @@ const HEAD_START = 48;
 /** How far a rejected one bounces back. */
 const BOUNCE = 46;
 const EPOCH_WIDTH = 17;
-const POINTS = 24;
+const POINTS = 20;
 /** The line of a follower that is further behind than this runs under the longer logs. */
 const DETOUR_MAX = 180;
 /** Where else on its line a fetch can rest, the nearest first. */
@@ -145,10 +145,22 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
           ? rows
           : layout.lanes.length - rows;
     };
+    // Where the gap under the row has room, a consumer's fetch stops there, in front of its offset and clear of the bars.
+    const { height } = lookOf(undefined, ground);
+    const next = layout.lanes[lane.index + 1];
+    const gap =
+      (next === undefined ? layout.height : next.box.y - (next.progress ? 24 : 0)) -
+      bottomOf(lane.box);
+    const isUnder = ({ requester }: { requester: EndPoint }): boolean =>
+      requester === 'client' &&
+      !layout.stacked &&
+      gap >= height - 6 &&
+      (lane.progress === null || broker === view.partition.leader);
     let right = 0;
     const places = sort([...sent, ...idle, ...consumers], ({ offset }) => offset, rankOf).map(
       (each) => {
         const { width, beside } = lookOf(each.flight, ground);
+        if (isUnder(each)) return { ...each, x: boundaryX(columns, each.offset) - width / 2 };
         const left = Math.max(right, cellBox(columns, lane, each.offset).x);
         right = left + width + beside + 4;
         return { ...each, x: left + width / 2 };
@@ -162,7 +174,12 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
     return places.map(({ x, ...each }) => ({
       ...each,
       broker,
-      ...lineOf(each.requester, lane, { x: x - overflow, y }, ground),
+      ...lineOf(
+        each.requester,
+        lane,
+        isUnder(each) ? { x, y: bottomOf(lane.box) + height / 2 - 1 } : { x: x - overflow, y },
+        ground,
+      ),
     }));
   });
 }
@@ -180,20 +197,26 @@ function lineOf(
   const { view, layout, lanes } = ground;
   const lane = laneOf(layout, requester);
   if (lane === undefined) return { line: consumerLine(broker, to, ground), sign: null };
-  const { width, beside } = lookOf(undefined, ground);
+  const { width, height, beside } = lookOf(undefined, ground);
   const words = lanes[lane.index]?.elsewhere ?? null;
   const slot =
     words === null ? slotOf(lane, ground) : { ...slotOf(lane, ground), x: rightOf(textBox(words)) };
   const home = centerOf(slot);
   const others = view.partition.replicas.filter((id) => id !== broker.brokerId);
-  // If the broker is the one that is cut off, the signs are in its row.
+  // If the broker is the one that is cut off, the signs are at the edge of its row.
   const isCutOff = others.length > 1 && others.every((id) => hasFault(view, [id, broker.brokerId]));
   const isFaulty = !isCutOff && hasFault(view, [requester, broker.brokerId]);
   const edge = layout.width - 15;
-  const sign = isFaulty
-    ? { x: Math.min(edge, rightOf(slot) + (layout.stacked ? 14 : width + beside + 18)), y: home.y }
-    : null;
-  const from = sign ?? home;
+  // What a fault or a pause holds up waits in the follower's own row.
+  const door =
+    isFaulty || stateOf(view, requester) === 'paused'
+      ? {
+          x: Math.min(edge, rightOf(slot) + (layout.stacked ? 14 : width + beside + 18)),
+          y: home.y,
+        }
+      : null;
+  const sign = isFaulty ? door : null;
+  const from = door ?? home;
   const rows = lane.index - broker.index;
   // The line bends around the slots of the rows that it passes.
   const passed = layout.lanes
@@ -205,14 +228,17 @@ function lineOf(
     Math.max(Math.max(rightOf(slot), ...passed) + width / 2 + 6, from.x + 10, to.x) +
       9 * Math.abs(rows),
   );
-  const x = rows === 1 && sign === null ? (from.x + to.x) / 2 : (8 * side - from.x - to.x) / 6;
+  const x = rows === 1 && door === null ? (from.x + to.x) / 2 : (8 * side - from.x - to.x) / 6;
   const rise = to.y - from.y;
   const controls = [
-    { x, y: from.y + rise * (sign ? 0 : 0.2) },
+    { x, y: from.y + rise * (door ? 0 : 0.2) },
     { x, y: to.y - rise * (rows < 0 ? 0 : 0.3) },
   ] as const;
   const line = [home, from, ...curve({ from, controls, to, count: POINTS })];
-  return { line, sign: isCutOff ? (line.at(-1) ?? null) : sign };
+  return {
+    line,
+    sign: isCutOff ? (line.findLast(({ y }) => Math.abs(y - to.y) > height / 2 + 11) ?? to) : sign,
+  };
 }
 
 /** Along the lower edge of the broker's row, or down the right margin. */
@@ -233,8 +259,8 @@ function consumerLine(broker: Lane, to: Point, ground: Ground): Path {
         count: POINTS,
       }),
     ];
-  const corner = { x: broker.box.x, y: bottomOf(broker.box) + 1 };
-  const [middle, under] = [(x + corner.x) / 2, { x: to.x, y: corner.y + 3 }];
+  const corner = { x: broker.box.x, y: Math.max(to.y, bottomOf(broker.box) + 1) };
+  const [middle, under] = [(x + corner.x) / 2, { x: to.x, y: corner.y }];
   return [
     from,
     ...curve({
@@ -266,7 +292,7 @@ function reachOf(
     state === 'lost' ||
     (progress % 1 > 0 && isOnSlowLink(message, ground.view))
   ) {
-    if (sign === line.at(-1)) return bounced;
+    if (sign !== null && sign !== line[1]) return isBack ? 1 : sent;
     if (sign !== null)
       return Math.max(
         0,

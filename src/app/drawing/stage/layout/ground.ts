@@ -72,11 +72,12 @@ export function clientGate(lane: Lane, ground: Ground): Port {
     : { x: lane.box.x - (lane.progress === null ? 2 : 16), y, facing: LEFT };
 }
 
+export interface Rows {
+  readonly lanes: readonly Pick<LaneMark, 'brokerId' | 'box'>[];
+}
+
 /** The rows of the brokers that have nothing to do with a message. It would seem to be theirs if it rested there. */
-export function otherRows(
-  { from, to }: MessageView,
-  { lanes }: Pick<Ground, 'lanes'>,
-): readonly Box[] {
+export function otherRows({ from, to }: MessageView, { lanes }: Rows): readonly Box[] {
   return lanes.flatMap(({ brokerId, box }) =>
     brokerId === from || brokerId === to ? [] : grow(box, -4),
   );

@@ -5,9 +5,9 @@ import { rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { describeIsr } from './describe';
-import { type Emphasis } from './emphasis';
+import type { Emphasis } from './emphasis';
 import { enclosurePadding } from './enclosure';
-import { type LabelRequest } from './labels';
+import type { LabelRequest } from './labels';
 import type { StageLayout } from './layout';
 import type { View } from './replicas';
 

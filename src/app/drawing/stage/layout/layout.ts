@@ -418,7 +418,7 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
   const unwanted = width - 2 * margin - clientWidth - gutter - cardWidth - wanted;
   const trafficLane =
     contents.hasController && contents.hasClients
-      ? clamp(Math.min(spare * 0.76, unwanted), { min: 52, max: 270 })
+      ? clamp(Math.min(spare * 0.76, unwanted), { min: 52, max: longestLog === null ? 185 : 270 })
       : 40;
   // Rows are as long as the lesson's logs need, and the clients' messages get the rest.
   const rest = longestLog === null || hasDetails(contents) ? 0 : unwanted - trafficLane;

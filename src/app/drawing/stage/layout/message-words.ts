@@ -3,7 +3,15 @@ import type { MetadataRecord } from '../../../../core/controller-view';
 import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '../../../../core/flight';
 import type { Selection } from '../../../../core/model';
 import type { MessageView } from '../../../../core/view';
-import { capitalized, messageNamed, nodeNamed, quoted, series } from '../../../../i18n/words';
+import {
+  capitalized,
+  ended,
+  paragraph,
+  messageNamed,
+  nodeNamed,
+  quoted,
+  series,
+} from '../../../../i18n/words';
 import { labelText } from '../../../../models/kafka/narration/message-label';
 import { stage } from '../messages/stage';
 import { traffic as t } from '../messages/traffic';
@@ -49,7 +57,15 @@ export function faultWords(
 }
 
 /** `offset` is the one that a waiting fetch asks for. */
-export function describeFlight({ message, state, check }: Flight, view: View, offset = 0): string {
+export function describeFlight(flight: Flight, view: View, offset = 0): string {
+  const epoch = flight.message.requestLeaderEpoch ?? view.partition.leaderEpoch;
+  const words = flightWords(flight, view, offset);
+  return epoch === view.partition.leaderEpoch
+    ? words
+    : paragraph([ended(words.replace(/[.。]$/, '')), t().carriesEpoch(epoch)]);
+}
+
+function flightWords({ message, state, check }: Flight, view: View, offset: number): string {
   const { kind, from, to, summary } = message;
   const ends = endsOf(message);
   const [requester, receiver] = [nodeNamed(ends.requester), nodeNamed(ends.receiver)];

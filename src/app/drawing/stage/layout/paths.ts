@@ -81,7 +81,7 @@ export function curve(given: {
     const [t, s] = [step / count, 1 - step / count];
     const at = (axis: 'x' | 'y'): number =>
       s * s * s * from[axis] + 3 * s * t * (s * one[axis] + t * two[axis]) + t * t * t * to[axis];
-    return { x: at('x'), y: at('y') };
+    return { x: Math.round(at('x') * 10) / 10, y: Math.round(at('y') * 10) / 10 };
   });
 }
 

@@ -1,6 +1,6 @@
 /** What a view says about each replica, in the same terms for both models. No geometry. */
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../../core/ids';
-import { lagsOf } from '../../../../core/timeouts';
+import { NOTICEABLE_LAG_MS } from '../../../../core/timeouts';
 import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '../../../../core/view';
 import { isReplicaOffline } from '../../../../core/log-dir-view';
 
@@ -107,8 +107,9 @@ export function slowestFollowers(view: View, leader = actingLeader(view)): reado
   return slowest
     .filter(
       (each) =>
-        slowest.length < counting.length || !view.capabilities.network ||
-        lagsOf(view).some(({ brokerId }) => brokerId === each.brokerId),
+        slowest.length < counting.length ||
+        !view.capabilities.network ||
+        view.nowMs - (each.lagSinceMs ?? view.nowMs) >= NOTICEABLE_LAG_MS,
     )
     .map(({ brokerId }) => brokerId);
 }

@@ -5,6 +5,7 @@
  *     sender |[sent]  [held](x)        [bounced]  [arrived]| receiver
  */
 import { interpolateObject } from 'd3';
+import { stateOf } from '../../../../engine/playback/route';
 import { rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
 import type { Selection } from '../../../../core/model';
@@ -92,6 +93,14 @@ export function shapeOf(
       texts: stamped(width),
     };
   }
+  // In the cluster view, a follower still visibly asks.
+  if (message.kind === 'Fetch')
+    return {
+      ...ENVELOPE,
+      form: 'card',
+      height: 22,
+      texts: [{ text: '?', x: 0, y: 0, anchor: 'middle', bold: true }],
+    };
   if (/Metadata|Heartbeat|Fetch/.test(message.kind)) return ENVELOPE;
   const asked = message.handling?.request ?? message.summary;
   const all: Line[][] =
@@ -240,7 +249,7 @@ function requestOf(
       return from === 'controller' || (from === 'client' && !layout.stacked)
         ? towards(sign, start, size.width / 2 + 14)
         : beside({ ...sign, facing: { x: -1, y: 0 } }, size, 16);
-    return interpolateObject(first, last)(progress);
+    return interpolateObject(first, last)(stateOf(view, to) === 'paused' ? 1 : progress);
   };
   // A tilted corner, and the sign on it, stand out.
   const margin = ({ form }: RequestShape): number =>

@@ -402,7 +402,7 @@ test('records below the log start are deleted, and a reassignment marks its repl
   expect(picture.lanes[0]?.cells.slice(0, 2).map(({ deleted }) => deleted)).toEqual([true, false]);
   expect(notesOf(picture, 'log-start')).toEqual(['Log start 1']);
   expect(notesOf(picture, 'reassignment')).toEqual([
-    'To be removed',
-    'Adding this replica, reassignment in progress',
+    'To be removed reassignment in progress',
+    'Adding this replica reassignment in progress',
   ]);
 });

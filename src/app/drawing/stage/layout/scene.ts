@@ -215,15 +215,37 @@ function occupiedIn(lane: LaneMark): readonly Box[] {
 
 /** The picture between two scenes, which follows `share`. The ISR's outline follows the rows as they move. */
 export function pictureBetween(
-  given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout'>> & {
+  given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout' | 'columns'>> & {
     share: () => number;
     isLinear?: boolean;
   },
 ): Picture {
   const { from, to } = given;
-  const { picture, moved } = tween({ ...given, from: from.picture, to: to.picture });
+  const scroll = (to.columns.first - from.columns.first) * to.columns.pitch;
+  const { picture, moved } = tween({
+    ...given,
+    from: from.picture,
+    to: scroll === to.columns.pitch ? scrollingIn(to.picture, scroll) : to.picture,
+    // The controller shows its decision before the ISR and the crown follow it.
+    switchesAt:
+      from.isr.join() === to.isr.join() && from.picture.crown?.y === to.picture.crown?.y
+        ? 0.5
+        : 0.01,
+  });
   if (from.picture.enclosure === to.picture.enclosure) return picture;
   return withGetter(picture, 'enclosure', () =>
     enclosurePath(to.layout, picture.lanes, { from: from.isr, to: to.isr, change: moved() }),
   );
+}
+
+/** A record that makes the logs scroll appears where its slot was, and moves along with them. */
+function scrollingIn(picture: Picture, scroll: number): Picture {
+  const lanes = picture.lanes.map((lane) => ({
+    ...lane,
+    cells: lane.cells.map((cell) => ({
+      ...cell,
+      enters: { box: { ...cell.box, x: cell.box.x + scroll } },
+    })),
+  }));
+  return { ...picture, lanes };
 }

@@ -42,6 +42,7 @@ type Fields = Record<string, unknown>;
 interface Clock {
   readonly moved: () => number;
   readonly solid: () => number;
+  readonly switchesAt: number;
   movesUntil: number;
 }
 
@@ -51,11 +52,14 @@ export function tween<Picture extends object>(given: {
   to: Picture;
   share: () => number;
   isLinear?: boolean;
+  /** How far things have moved when the other values change. */
+  switchesAt?: number;
 }): { picture: Picture; moved: () => number } {
-  const { from, to, share, isLinear = false } = given;
+  const { from, to, share, isLinear = false, switchesAt = 0.5 } = given;
   const clock: Clock = {
     moved: () => (isLinear ? share() : phase(share(), { from: 0, to: clock.movesUntil })),
     solid: () => phase(share(), { from: SOLID_FROM, to: 1 }),
+    switchesAt,
     movesUntil: PAUSE_FROM,
   };
   return {
@@ -122,7 +126,7 @@ function valueBetween(from: unknown, to: unknown, name: string, clock: Clock): u
     return isMark(from) ? fieldsBetween(from, to, clock) : fading(to, 'enters', clock);
   if (isMark(from)) return fading(from, 'leaves', clock);
   if (isFields(to) && JSON.stringify(from) === JSON.stringify(to)) return to;
-  return () => (clock.moved() < 0.5 ? from : to);
+  return () => (clock.moved() < clock.switchesAt ? from : to);
 }
 
 /** A mark that moves meanwhile is seen for most of its way. One that stands has gone before another takes its place. */

@@ -16,6 +16,7 @@ export const traffic = messages('traffic', {
   lost: 'not delivered',
   held: 'message held',
   heldMany: (count: number) => `${count} held`,
+  carriesEpoch: (epoch: number) => `The request has leader epoch ${epoch}.`,
   message: (kind: string, from: string, to: string, content: string) =>
     `${kind} from ${from} to ${to}: ${content}`,
   rejection: (receiver: string, requester: string, request: string, error: string) =>

@@ -17,6 +17,7 @@ export const traffic: Translation<typeof english> = {
   lost: '未送达',
   held: '被扣留',
   heldMany: (count) => `${count} 条被扣留`,
+  carriesEpoch: (epoch) => `该请求带有 leader epoch ${epoch}。`,
   message: (kind, from, to, content) => `从 ${from} 到 ${to} 的 ${kind}：${content}`,
   rejection: (receiver, requester, request, error) =>
     `${receiver} 以 ${error} 拒绝了 ${requester} 的请求（${request}）。`,
