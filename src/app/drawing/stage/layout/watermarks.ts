@@ -7,7 +7,7 @@
  *     broker 2 ====|=====
  *     broker 3 ====|
  */
-import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '../../../../core/ids';
 import { paragraph } from '../../../../i18n/words';
 import { descriptions as d } from '../messages/descriptions';
@@ -126,7 +126,7 @@ export function watermarksOf(given: Given): readonly Watermark[] {
     const lines = [{ text, bold: true }];
     const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
     // The flag leaves the space above the broker's name to the ISR's label.
-    const max = layout.log.x + layout.log.width + 8 - size.width;
+    const max = rightOf(lane.box) + 2 - size.width;
     const y = Math.min(
       lane.box.y - size.height + (layout.head === 'badge' ? 6 : 0),
       lane.cellY - size.height - 3,
