@@ -1,5 +1,5 @@
 import { violations } from './axe';
-import { scenariosOfPart } from './scenario-files';
+import { scenariosOfModel, scenariosOfPart } from './scenario-files';
 import { expect, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
 import { preventFirefoxFullscreen, present } from './presentation';
@@ -35,7 +35,10 @@ for (const size of SIZES) {
     const { page } = simulator;
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const scenarios = await scenariosOfPart(1);
+    const scenarios = [
+      ...(await scenariosOfPart(1)),
+      ...(await scenariosOfModel('minikafka')).slice(0, 1),
+    ];
     expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
     const problems = await presentationProblems(simulator, scenarios, {
       minFontPx: MIN_FONT_PX,

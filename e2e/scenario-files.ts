@@ -20,6 +20,10 @@ async function allScenarios(): Promise<readonly Scenario[]> {
   return modules.map(({ scenario }) => scenario);
 }
 
+export async function scenariosOfModel(modelId: string): Promise<readonly Scenario[]> {
+  return (await allScenarios()).filter((scenario) => scenario.modelId === modelId);
+}
+
 /** The scenarios are dealt into parts, one test each, so that a long pass keeps all workers busy. */
 export const PARTS = Array.from({ length: 16 }, (_, index) => index + 1);
 

@@ -386,6 +386,15 @@ export function effectiveMinIsrOf(view: ClusterView<unknown>): number {
   return isCapped ? Math.min(minInsyncReplicas, view.partition.replicas.length) : minInsyncReplicas;
 }
 
+/** min.insync.replicas as a leader counts it: its own setting, capped at its replicas since Kafka 3.7. */
+export function leaderMinIsrOf({
+  minInsyncReplicas,
+  uncappedMinIsr,
+  followers,
+}: BrokerInternals): number {
+  return Math.min(minInsyncReplicas, uncappedMinIsr ? Infinity : followers.length + 1);
+}
+
 /** How many produce requests wait, whether or not the view lists them. */
 export function waiterCount({ waiters, unlisted }: ClusterView<unknown>): number {
   return waiters.length + (unlisted?.waiters ?? 0);

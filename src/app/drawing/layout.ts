@@ -11,7 +11,7 @@ export {
   type StageSize,
 } from './stage/layout/layout';
 export type { PlainScene } from './stage/layout/plain';
-export { cardBox } from './stage/layout/ground';
+export { cardBox } from './stage/layout/backdrop';
 export { contentsOf, type Scene } from './stage/layout/scene';
 export { GLYPHS } from './timeline/layout/glyphs';
 export { clockText } from './timeline/layout/clock';

@@ -85,6 +85,21 @@ test.each(sampled([false, true], 2))(
   },
 );
 
+test('a busy cluster does not hurry through an ISR shrink', async () => {
+  const { session, commands } = await playing(busyKafka(200, '1'));
+  await pass(2_000);
+  commands.perform({ type: 'crash', node: 3 });
+  const shares = [];
+  for (let paint = 0; paint < 800; paint += 1) {
+    await pass(PAINT_MS);
+    const { moment } = session;
+    if (moment?.before?.view.partition.isr.length === 2) break;
+    if (moment?.frame.view.partition.isr.length === 2) shares.push(moment.progress);
+  }
+  // The enclosure moves for 1.3 s of the fake clock.
+  expect(new Set(shares).size).toBeGreaterThan(1_000 / PAINT_MS);
+});
+
 test('a pause ends the run at the moment shown, and an action there starts the clock again @full', async () => {
   const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
   for (const ms of [2_900, 700, 130, 1_010]) {

@@ -4,7 +4,7 @@ import type { Ms } from '../../core/ids';
 import type { Topic } from '../../core/subject';
 import { lagsOf, silencesOf } from '../../core/timeouts';
 import type { BrokerView, ClusterView, MessageView } from '../../core/view';
-import type { DirectedStep } from './transition';
+import type { PlannedStep } from './transition';
 
 export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, afterEvent: 120 };
 export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
@@ -134,7 +134,7 @@ export function waitMs(
 export function changeMs(
   before: ClusterView,
   after: ClusterView,
-  step?: DirectedStep,
+  step?: PlannedStep,
   usualShare = 1,
 ): number {
   const { topics = [], withheld = [] } = step ?? {};

@@ -4,17 +4,17 @@ import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';
 import { flightOf } from './route';
-import { transitionWith, type Direction, type Transition } from './transition';
+import { transitionWith, type PlaybackPlan, type Transition } from './transition';
 
 /** The transition to a frame of a model without a network, from the messages that the events of its step imply. */
 export function impliedTransition(
   track: TrackHandle,
   frame: Frame,
-  direction: Direction,
+  plan: PlaybackPlan,
 ): Transition {
   const { index, event, after } = frame;
   if (index === 0) return transitionWith([], []);
-  const list = new PhaseList(track, frame, direction, flightsAt(track, index - 1));
+  const list = new PhaseList(track, frame, plan, flightsAt(track, index - 1));
   const messages = track
     .impliedMessages(index)
     .flatMap(({ message, travelsAt }) => (travelsAt === index ? message : []));

@@ -7,7 +7,7 @@ import { PhaseList } from './phase-list';
 import {
   attemptOf,
   checkOnArrival,
-  directed,
+  planned,
   firstAt,
   hasEffect,
   isObstructed,
@@ -16,7 +16,7 @@ import {
   restingFlights,
 } from './resting-flights';
 import { flightAt, flightOf } from './route';
-import { transitionWith, type Direction, type Transition } from './transition';
+import { transitionWith, type PlaybackPlan, type Transition } from './transition';
 
 /**
  * The transition to a frame of a model with a network. It follows what happened to the messages, and ends a phase whenever
@@ -26,7 +26,7 @@ import { transitionWith, type Direction, type Transition } from './transition';
 export function networkTransition(
   track: TrackHandle,
   frame: Frame,
-  direction: Direction,
+  plan: PlaybackPlan,
 ): Transition {
   const {
     index,
@@ -34,13 +34,13 @@ export function networkTransition(
     before: { view },
     after,
   } = frame;
-  const place = { track, index, view: after.view, direction };
+  const place = { track, index, view: after.view, plan };
   const resting = restingFlights(place);
   if (index === 0) return transitionWith([], resting);
   const list = new PhaseList(
     track,
     frame,
-    direction,
+    plan,
     restingFlights({ ...place, index: index - 1, view }),
   );
   const { travels } = track.traffic({ from: index, to: index + 1 });
@@ -87,7 +87,7 @@ export function networkTransition(
   }
 
   function send(message: MessageView): void {
-    const flight = directed(flightOf(message, 'moving', 0), place);
+    const flight = planned(flightOf(message, 'moving', 0), place);
     const known = list.flights.get(flight.key);
     if (isResponse(message)) {
       if (flight.check !== null && known?.state === 'waiting') list.check(known, flight.check);
@@ -105,7 +105,7 @@ export function networkTransition(
   function arrive({ key, message }: Flight, at: number): void {
     const check = checkOnArrival(place, travels, at);
     const flightIn = (state: Flight['state']): Flight => ({
-      ...directed(flightOf(message, state), place),
+      ...planned(flightOf(message, state), place),
       key,
     });
     const stays = resting.find((each) => each.message.id === message.id && each.state === 'failed');
@@ -120,7 +120,7 @@ export function networkTransition(
 
   // Metadata that is under way comes and goes with the subject of the step.
   for (const message of view.messages) {
-    if (message.kind !== 'Metadata' || index !== direction.stepAt(index)?.firstFrame) continue;
+    if (message.kind !== 'Metadata' || index !== plan.stepAt(index)?.firstFrame) continue;
     if (hasNews(place, message)) list.set(flightAt(message, view, view.nowMs));
     else if (!hasEffect(place, message)) list.remove((each) => each.message.id === message.id);
   }

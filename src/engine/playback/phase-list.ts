@@ -16,8 +16,8 @@ import {
 import { showsWholeCluster } from './resting-flights';
 import {
   transitionWith,
-  type DirectedStep,
-  type Direction,
+  type PlannedStep,
+  type PlaybackPlan,
   type Phase,
   type Transition,
 } from './transition';
@@ -31,23 +31,23 @@ export class PhaseList {
   nowMs: Ms;
   private readonly phases: Phase[] = [];
   private readonly share: number;
-  private readonly step: DirectedStep | undefined;
+  private readonly step: PlannedStep | undefined;
 
   constructor(
     private readonly track: TrackHandle,
     private readonly frame: Frame,
-    private readonly direction: Direction,
+    private readonly plan: PlaybackPlan,
     private readonly start: readonly Flight[],
   ) {
     const { index, step, before } = frame;
     this.flights = new Map(start.map((flight) => [flight.key, flight]));
     this.nowMs = before.view.nowMs;
-    this.step = direction.stepAt(index);
+    this.step = plan.stepAt(index);
     this.share = shareFor(
       this.step?.topics ?? [],
       isLive(track.commands[step - 1]) || showsWholeCluster(track),
     );
-    if (index === 1 && direction.hasLeadIn) {
+    if (index === 1 && plan.hasLeadIn) {
       for (const flight of start) this.set({ ...flight, state: 'waiting', progress: 1 });
       this.end('lead-in', PAUSE_MS.leadIn);
       this.end('lead-in', PAUSE_MS.afterLeadIn);
@@ -101,7 +101,7 @@ export class PhaseList {
       check: { ...check, comparison: null },
     });
     this.set({ ...request, state: 'checking', progress: 1, check });
-    if (check.comparison !== null && (check.error !== null || this.direction.showsEpochs)) {
+    if (check.comparison !== null && (check.error !== null || this.plan.showsEpochs)) {
       this.end('handle', COMPARISON_MS.meet);
       this.end('pause', COMPARISON_MS.stay);
     }

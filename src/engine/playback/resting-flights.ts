@@ -20,13 +20,13 @@ import {
   type Check,
   type Flight,
 } from '../../core/flight';
-import type { BrokerId, FrameIndex } from '../../core/ids';
+import type { FrameIndex } from '../../core/ids';
 import type { FramedTransition } from '../../core/message-transition';
 import { topicOfMessage, type Topic } from '../../core/subject';
 import { brokerOf, type ClusterView, type MessageView } from '../../core/view';
 import type { TrackHandle } from '../track-handle';
 import { faultyLinkOf, flightAt, flightOf, stateOf } from './route';
-import type { Direction } from './transition';
+import type { PlaybackPlan } from './transition';
 
 /** Requests that processes repeat for as long as they run, and their responses. */
 const BACKGROUND = /^(Fetch|ListOffsets|Heartbeat|BrokerRegistration)(Reply)?$/;
@@ -41,11 +41,11 @@ export interface Place {
   readonly track: TrackHandle;
   readonly index: FrameIndex;
   readonly view: ClusterView;
-  readonly direction: Direction;
+  readonly plan: PlaybackPlan;
 }
 
 export function restingFlights(place: Place): readonly Flight[] {
-  const { track, index, view, direction } = place;
+  const { track, index, view, plan } = place;
   const flights = new Map<string, Flight>();
   const add = (flight: Flight): void => void flights.set(flight.key, flight);
   const { travels } = track.traffic({ from: index, to: index + 1 });
@@ -75,11 +75,11 @@ export function restingFlights(place: Place): readonly Flight[] {
     if (earlier && view.messages.includes(earlier.message) && hasEffect(place, earlier.message))
       add({ ...earlier, key: `${earlier.key} ${earlier.message.id}` });
     if (hasNews(place, message) || isObstructed(message, view) || hasEffect(place, message))
-      add(directed(flightAt(message, view, view.nowMs), place));
+      add(planned(flightAt(message, view, view.nowMs), place));
     else if (isFetch(message) && !showsWholeCluster(track)) add(flightOf(message, 'waiting'));
   }
   return [...flights.values()].map((flight) =>
-    index === 0 && direction.hasLeadIn && flight.state === 'waiting'
+    index === 0 && plan.hasLeadIn && flight.state === 'waiting'
       ? { ...flight, state: 'moving', progress: 0 }
       : flight,
   );
@@ -134,13 +134,13 @@ function isAbout(topics: readonly Topic[], message: MessageView): boolean {
 }
 
 /** Most elections make the followers' fetches fail once, which would look like the subject of a step about something else. */
-function showsCheck(message: MessageView, { track, index, direction }: Place): boolean {
+function showsCheck(message: MessageView, { track, index, plan }: Place): boolean {
   if (showsWholeCluster(track)) return false;
-  return !isFetch(message) || isAbout(direction.stepAt(index)?.topics ?? [], message);
+  return !isFetch(message) || isAbout(plan.stepAt(index)?.topics ?? [], message);
 }
 
 /** A flight without a check that is not shown here. */
-export function directed(flight: Flight, place: Place): Flight {
+export function planned(flight: Flight, place: Place): Flight {
   return flight.check === null || showsCheck(flight.message, place)
     ? flight
     : { ...flight, check: null };
@@ -148,8 +148,8 @@ export function directed(flight: Flight, place: Place): Flight {
 
 /** An error stays until the step ends, or until its requester tries again. */
 function stayingErrors(place: Place): readonly Flight[] {
-  const { track, index, view, direction } = place;
-  const step = direction.stepAt(index);
+  const { track, index, view, plan } = place;
+  const step = plan.stepAt(index);
   const first = step?.firstFrame ?? track.stepStarts[track.stepOf(index)] ?? 0;
   const from = step === undefined ? index : Math.max(first, index - FRAMES_BACK_MAX);
   const { travels } = track.traffic({ from, to: index + 1 });
@@ -167,7 +167,7 @@ function stayingErrors(place: Place): readonly Flight[] {
     const check = message.kind === 'Produce' ? checkOnArrival(place, travels, recent + at) : null;
     if (check !== null) errors.set(attemptOf(message), { ...flightOf(message, 'failed'), check });
     else if (errorIn(message) !== null)
-      errors.set(attemptOf(message), directed(flightOf(message, 'failed'), place));
+      errors.set(attemptOf(message), planned(flightOf(message, 'failed'), place));
   });
   return [...errors.values()];
 }
@@ -229,9 +229,9 @@ function isBackground({ kind, summary, background }: MessageView): boolean {
 }
 
 /** Whether a message is worth showing even if no frame comes of it. Metadata is only where it is the subject. */
-export function hasNews({ direction, index }: Place, message: MessageView): boolean {
+export function hasNews({ plan, index }: Place, message: MessageView): boolean {
   return message.kind === 'Metadata'
-    ? isAbout(direction.stepAt(index)?.topics ?? [], message)
+    ? isAbout(plan.stepAt(index)?.topics ?? [], message)
     : !isBackground(message);
 }
 

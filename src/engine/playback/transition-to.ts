@@ -2,14 +2,10 @@ import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { impliedTransition } from './implied-transition';
 import { networkTransition } from './network-transition';
-import { NO_DIRECTION, type Transition } from './transition';
+import { DEFAULT_PLAN, type Transition } from './transition';
 
 /** How playback reaches a frame. It depends only on the run and its lesson, and costs at most the replay of a few blocks. */
-export function transitionTo(
-  track: TrackHandle,
-  frame: Frame,
-  direction = NO_DIRECTION,
-): Transition {
+export function transitionTo(track: TrackHandle, frame: Frame, plan = DEFAULT_PLAN): Transition {
   const { network } = frame.after.view.capabilities;
-  return (network ? networkTransition : impliedTransition)(track, frame, direction);
+  return (network ? networkTransition : impliedTransition)(track, frame, plan);
 }

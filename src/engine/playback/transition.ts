@@ -44,15 +44,15 @@ export interface Phase {
 }
 
 /** What a lesson says about its playback. */
-export interface Direction {
+export interface PlaybackPlan {
   readonly hasLeadIn: boolean;
   /** Until leader epochs are introduced, the controller accepts a proposal without showing them. */
   readonly showsEpochs: boolean;
   /** The step that a frame leads to. */
-  stepAt(frame: FrameIndex): DirectedStep | undefined;
+  stepAt(frame: FrameIndex): PlannedStep | undefined;
 }
 
-export interface DirectedStep {
+export interface PlannedStep {
   readonly firstFrame: FrameIndex;
   /** Without topics, everything is its subject. */
   readonly topics: readonly Topic[];
@@ -60,7 +60,7 @@ export interface DirectedStep {
   readonly withheld: readonly Topic[];
 }
 
-export const NO_DIRECTION: Direction = {
+export const DEFAULT_PLAN: PlaybackPlan = {
   hasLeadIn: false,
   showsEpochs: true,
   stepAt: () => undefined,

@@ -10,7 +10,7 @@ import { groupAround } from '../../engine/partitions/frame-group';
 import { metricTotalsAt } from '../../engine/partitions/metric-totals';
 import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import { modelOf } from '../../models';
-import type { Direction, Transition } from '../../engine/playback/transition';
+import type { PlaybackPlan, Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -87,7 +87,7 @@ export function frameData(
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
-    transition: shownTransition(track, frame, script.direction),
+    transition: shownTransition(track, frame, script.plan),
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
@@ -123,14 +123,10 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
 }
 
 /** How playback reaches a frame's picture. */
-export function shownTransition(
-  track: TrackHandle,
-  frame: Frame,
-  direction?: Direction,
-): Transition {
+export function shownTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
   return showsWholeCluster(track)
-    ? groupTransition(track, frame, direction)
-    : transitionTo(track, frame, direction);
+    ? groupTransition(track, frame, plan)
+    : transitionTo(track, frame, plan);
 }
 
 /** A line of the Events list. */

@@ -71,9 +71,9 @@ export function highlightResponse(track: TrackHandle, range: FrameRange) {
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */
-export function durationsResponse(track: TrackHandle, range: FrameRange, { direction }: Script) {
+export function durationsResponse(track: TrackHandle, range: FrameRange, { plan }: Script) {
   const frames = track.frames(rangeOf(range, SENTENCES_MAX));
-  const durations = frames.map((frame) => shownTransition(track, frame, direction).durationMs);
+  const durations = frames.map((frame) => shownTransition(track, frame, plan).durationMs);
   return { type: 'durations', durations } as const;
 }
 

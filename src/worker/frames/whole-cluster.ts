@@ -12,7 +12,11 @@ import type { Frame } from '../../engine/frame';
 import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
 import { changeMs, movementMs, shareFor } from '../../engine/playback/durations';
-import { transitionWith, type Direction, type Transition } from '../../engine/playback/transition';
+import {
+  transitionWith,
+  type PlaybackPlan,
+  type Transition,
+} from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { TrackHandle } from '../../engine/track-handle';
 import { cutLog, produceWindow } from '../../engine/window';
@@ -157,21 +161,16 @@ function changesLeader({ before, after }: Frame): boolean {
 }
 
 /** The first frame of a group makes all its changes, and playback passes the others. */
-export function groupTransition(
-  track: TrackHandle,
-  frame: Frame,
-  direction?: Direction,
-): Transition {
+export function groupTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
   const group = groupAround(track, frame.index);
-  if (group.first === group.last && !changesLeader(frame))
-    return transitionTo(track, frame, direction);
-  const { flights } = transitionTo(track, track.frame(group.last), direction);
+  if (group.first === group.last && !changesLeader(frame)) return transitionTo(track, frame, plan);
+  const { flights } = transitionTo(track, track.frame(group.last), plan);
   if (frame.index > group.first) {
     const { nowMs } = frame.after.view;
     const phase = { durationMs: PASSING_MS, fromMs: nowMs, toMs: nowMs };
     return transitionWith([{ ...phase, kind: 'change', pace: 'slow-motion', flights }], flights);
   }
-  const { phases } = transitionTo(track, frame, direction);
+  const { phases } = transitionTo(track, frame, plan);
   const durationMs = Math.max(
     ...framesOf(track, group).map((each) =>
       changesLeader(each)

@@ -105,7 +105,7 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;
   return {
     ...NO_SCRIPT,
-    direction: { ...NO_SCRIPT.direction, showsEpochs: staging.coloursEpochs },
+    plan: { ...NO_SCRIPT.plan, showsEpochs: staging.coloursEpochs },
     stagingAt: () => staging,
     stepEndingAt: (frame) =>
       frame === point.frame && named !== undefined ? { firstFrame, named } : undefined,

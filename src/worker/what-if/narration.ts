@@ -2,7 +2,7 @@
 import type { NamedSubject } from '../../core/subject';
 import { mostImportant } from '../../engine/importance';
 import { nameOfMark } from '../../engine/mark';
-import { NO_DIRECTION } from '../../engine/playback/transition';
+import { DEFAULT_PLAN } from '../../engine/playback/transition';
 import { chosen } from '../../i18n/messages';
 import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
 import { DebriefCase } from '../debrief/debrief-case';
@@ -105,7 +105,7 @@ function scriptOf({ track, staging: given }: Narrated, stops: Script['stops']): 
   return {
     stops,
     askedAt: [],
-    direction: { ...NO_DIRECTION, showsEpochs: staging.coloursEpochs },
+    plan: { ...DEFAULT_PLAN, showsEpochs: staging.coloursEpochs },
     stagingAt: () => staging,
     stepEndingAt: (frame) => stops.find((stop) => stop.frame === frame),
   };

@@ -6,6 +6,7 @@
   import type { StageLayout } from './layout/layout';
   import { linePath, type Path } from './layout/paths';
   import type { Picture } from './layout/picture';
+  import { rowRadius } from './layout/rows';
   import { setStage } from './marks/context';
   import Card from './marks/Card.svelte';
   import Comparison from './marks/Comparison.svelte';
@@ -101,7 +102,7 @@
         y={box.y}
         width={box.width}
         height={box.height}
-        rx={Math.min(12, box.height / 5)}
+        rx={rowRadius(box)}
         fill="var(--surface)"
       />
     {/each}

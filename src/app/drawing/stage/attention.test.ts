@@ -3,7 +3,7 @@ import { render } from 'svelte/server';
 import { expect, test } from 'vitest';
 import { scenarios } from '../../../content/catalogue';
 import type { FrameData } from '../../../worker/protocol';
-import { DESKTOP, framesOf } from './layout/testing/pictures';
+import { DESKTOP, framesOf, momentAt } from './layout/testing/pictures';
 import Stage from './Stage.svelte';
 
 const STATE =
@@ -56,3 +56,20 @@ test.each(scenarios.filter(({ chapter }) => chapter === 'The course'))(
     }
   },
 );
+
+test('the ISR’s edge lies over the rows, so that a crashed broker cannot hide it', async () => {
+  const moment = momentAt(
+    await framesOf('leader-failover'),
+    ({ view }) => view.partition.leader === 2,
+    0.9,
+  );
+  const { body } = render(Stage, {
+    props: { moment, width: DESKTOP.width, height: DESKTOP.height },
+  });
+  expect(body.match(/(?<=data-testid=")(broker-\d|isr-enclosure)/g)).toEqual([
+    'broker-1',
+    'broker-2',
+    'broker-3',
+    'isr-enclosure',
+  ]);
+});

@@ -1,4 +1,4 @@
-import type { BrokerView, BrokerInternals } from '../../../core/view';
+import { leaderMinIsrOf, type BrokerView, type BrokerInternals } from '../../../core/view';
 import {
   facetsOf,
   MBEAN_PARTITION,
@@ -57,12 +57,6 @@ const partition = (name: string, read: Read): BrokerMetric =>
 /** As the leader counts: its followers and itself. */
 const replicas = ({ followers }: BrokerInternals): number => followers.length + 1;
 
-/** min.insync.replicas as this leader counts it (P.effectiveMinIsr). */
-const minimum = (internals: BrokerInternals): number =>
-  internals.uncappedMinIsr === true
-    ? internals.minInsyncReplicas
-    : Math.min(internals.minInsyncReplicas, replicas(internals));
-
 const one = (holds: boolean): number => (holds ? 1 : 0);
 const leads = ({ role }: BrokerInternals): boolean => role === 'leader';
 
@@ -73,9 +67,9 @@ const replicationFactor = (internals: BrokerInternals): number =>
 const isUnderReplicated = (internals: BrokerInternals): boolean =>
   replicationFactor(internals) - internals.isr.length > 0;
 const isUnderMin = (internals: BrokerInternals): boolean =>
-  internals.isr.length < minimum(internals);
+  internals.isr.length < leaderMinIsrOf(internals);
 const isAtMin = (internals: BrokerInternals): boolean =>
-  internals.isr.length === minimum(internals);
+  internals.isr.length === leaderMinIsrOf(internals);
 
 const log = (name: string, read: Read): BrokerMetric =>
   bean('kafka.log:type=Log', `${name},${MBEAN_PARTITION}`, 'gauge', (internals, broker) =>

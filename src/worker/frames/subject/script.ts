@@ -3,7 +3,7 @@ import type { EventType } from '../../../core/event';
 import type { FrameIndex } from '../../../core/ids';
 import { jmxNamesOf } from '../../../core/metric-name';
 import type { NamedSubject, Topic } from '../../../core/subject';
-import { NO_DIRECTION, type Direction } from '../../../engine/playback/transition';
+import { DEFAULT_PLAN, type PlaybackPlan } from '../../../engine/playback/transition';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Scenario } from '../../../lessons/scenario';
 import { modelOf } from '../../../models';
@@ -19,7 +19,7 @@ interface Stop extends EndingStep {
 }
 
 export interface Script {
-  readonly direction: Direction;
+  readonly plan: PlaybackPlan;
   /** In the order of their frames, as far as the run follows its scenario. */
   readonly stops: readonly Stop[];
   /** The frames at which a question is asked. */
@@ -41,7 +41,7 @@ const UNSTAGED: Staging = {
 
 /** The script of a run without a scenario. */
 export const NO_SCRIPT: Script = {
-  direction: NO_DIRECTION,
+  plan: DEFAULT_PLAN,
   stops: [],
   askedAt: [],
   stagingAt: () => UNSTAGED,
@@ -106,8 +106,10 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
   const withheldAt = (frame: FrameIndex): readonly Topic[] =>
-    (scenario.withholds ?? []).filter((topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic));
-  const direction: Direction = {
+    (scenario.withholds ?? []).filter(
+      (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
+    );
+  const plan: PlaybackPlan = {
     hasLeadIn:
       track.rows.capabilities.network &&
       track.partitionNames.length === 0 &&
@@ -115,11 +117,17 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     showsEpochs: coloursEpochs,
     stepAt(frame) {
       const step = steps.find((each) => each.frame >= frame);
-      return step && { firstFrame: step.firstFrame, topics: step.named.topics ?? [], withheld: withheldAt(frame) };
+      return (
+        step && {
+          firstFrame: step.firstFrame,
+          topics: step.named.topics ?? [],
+          withheld: withheldAt(frame),
+        }
+      );
     },
   };
   return {
-    direction,
+    plan,
     stops,
     askedAt: scenario.steps
       .slice(0, shared)

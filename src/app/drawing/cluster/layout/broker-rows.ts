@@ -20,6 +20,8 @@ export interface RowMark {
   readonly brokerId: BrokerId;
   readonly box: Box;
   readonly state: Broker['state'];
+  /** Of its process, its disks or its links. */
+  readonly hasFault: boolean;
   readonly badge: Point | null;
   readonly texts: readonly Text[];
   readonly disks: readonly DiskMark[];
@@ -122,6 +124,7 @@ export function rowMark(
     brokerId,
     box,
     state,
+    hasFault: hasFault || state !== 'running',
     badge: hasBadge ? { x: box.x + 31, y: middleOf(words) } : null,
     disks: grid.diskStrip > 0 ? diskMarks(broker, partitions, shelf) : [],
     load: bar && { box: bar.box, share: state === 'running' ? leads / partitions.length : 0 },

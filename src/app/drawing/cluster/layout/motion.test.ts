@@ -3,7 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { defined } from '../../../../core/testing/defined';
 import { sampled } from '../../../../testing/sweep';
 import type { FrameData } from '../../../../worker/protocol';
-import { centerOf } from '../../stage/layout/labels';
+import { otherRows } from '../../stage/layout/backdrop';
+import { boxAt } from '../../stage/layout/free-space';
+import { centerOf, intersects } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
 import { DESKTOP, framesOf, momentAt } from '../../stage/layout/testing/pictures';
 import { clusterPictureOf } from './testing/pictures';
@@ -33,6 +35,22 @@ test.each(LESSONS)('in %s, nothing covers text or a record on a whole frame', as
     }),
   );
   expect(problems).toEqual([]);
+});
+
+test('a rejected request does not rest in the row of a broker that has nothing to do with it', async () => {
+  const frames = [...(await framesOf('restarting-a-cluster')), ...(await framesOf('disk-failure'))];
+  const misplaced = frames.flatMap((frame) => {
+    const failed = frame.transition.flights.find(
+      ({ state, message }) => state === 'failed' && message.to === 'client',
+    );
+    if (failed === undefined) return [];
+    const { requests, rows } = clusterPictureOf({ before: null, frame, progress: 1 }, DESKTOP);
+    const others = otherRows(failed.message, { lanes: rows });
+    return requests
+      .filter(({ key }) => key.startsWith(failed.key))
+      .map((mark) => others.some((row) => intersects(row, boxAt(mark, mark))));
+  });
+  expect(new Set(misplaced)).toEqual(new Set([false]));
 });
 
 test('no heading changes while a healthy cluster takes writes @full', async () => {

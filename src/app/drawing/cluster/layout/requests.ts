@@ -11,7 +11,7 @@ import { series } from '../../../../i18n/words';
 import { requestLabels } from '../../stage/layout/checks';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { boxAt, FreeSpace } from '../../stage/layout/free-space';
-import { otherRows } from '../../stage/layout/ground';
+import { otherRows } from '../../stage/layout/backdrop';
 import { flightsWith, type Keyframe } from '../../stage/layout/keyframe';
 import { centerOf } from '../../stage/layout/labels';
 import { clientOf, describeFlight, selectionOf, toneOf } from '../../stage/layout/message-words';

@@ -5,7 +5,6 @@ import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
 import { boxAt } from '../../stage/layout/free-space';
 import { centerOf } from '../../stage/layout/labels';
 import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';
-import type { RowMark } from './broker-rows';
 import { replicaBox, type Grid } from './grid';
 import { type ClusterScene, type Column } from './scene';
 
@@ -27,16 +26,8 @@ export interface Sliding {
 /** The words change when the crowns are half-way, so that they never run ahead of the picture. A broker's fault is their cause, and comes first. */
 export function wordsAt({ scene, former }: Slide, change: number): ClusterScene {
   if (former === null || change >= 0.5) return scene;
-  const isCause = (row: RowMark, index: number): boolean =>
-    row.texts.some(({ tone }) => tone === 'warn' || tone === 'bad') && row !== former.rows[index];
-  return scene.rows.some(isCause)
-    ? {
-        ...former,
-        rows: scene.rows.map((row, index) =>
-          isCause(row, index) ? row : (former.rows[index] ?? row),
-        ),
-      }
-    : former;
+  const rows = scene.rows.map((row, index) => (row.hasFault ? row : (former.rows[index] ?? row)));
+  return rows.every((row, index) => row === former.rows[index]) ? former : { ...former, rows };
 }
 
 /** The way of a column's crown; empty unless it goes from one broker to another. */

@@ -16,7 +16,7 @@ import { operandName } from '../../../../models/common/operand-name';
 import { traffic as t } from '../messages/traffic';
 import { isAbout } from './emphasis';
 import { boxAt } from './free-space';
-import { otherRows, portOf, type Ground, type Port, type Rows } from './ground';
+import { otherRows, portOf, type Backdrop, type Port, type Rows } from './backdrop';
 import {
   centerOf,
   fontOf,
@@ -81,18 +81,18 @@ function checked(requests: readonly Placed[]): readonly Placed[] {
   );
 }
 
-export function controllerGate(ground: Ground): Placed['gate'] {
-  return { ...portOf({ end: 'controller', peer: 0 }, ground), size: GATE_SIZE };
+export function controllerGate(backdrop: Backdrop): Placed['gate'] {
+  return { ...portOf({ end: 'controller', peer: 0 }, backdrop), size: GATE_SIZE };
 }
 
 /** Takes room for a broker's gate, as near to its place as there is any. */
-export function placedGate(gate: Placed['gate'], { space }: Ground): Placed['gate'] {
+export function placedGate(gate: Placed['gate'], { space }: Backdrop): Placed['gate'] {
   const { box } = space.place([{ box: gateBox(gate) }], { reach: 120 }) ?? { box: gateBox(gate) };
   return { ...gate, ...centerOf(box) };
 }
 
 /** The controller's gate is always there. A broker's appears for a check. */
-export function gatesOf(requests: readonly Placed[], ground: Ground): readonly GateMark[] {
+export function gatesOf(requests: readonly Placed[], backdrop: Backdrop): readonly GateMark[] {
   const gates = new Map<string, GateMark>();
   const add = (key: string, { x, y, facing, size }: Placed['gate'], tone: Tone): void =>
     void gates.set(key, {
@@ -104,8 +104,9 @@ export function gatesOf(requests: readonly Placed[], ground: Ground): readonly G
       open: Number(tone === 'ok'),
       tone,
     });
-  const controller = controllerGate(ground);
-  if (ground.cards.some(({ name }) => name === 'controller')) add('controller', controller, 'ink');
+  const controller = controllerGate(backdrop);
+  if (backdrop.cards.some(({ name }) => name === 'controller'))
+    add('controller', controller, 'ink');
   for (const { flight, gate } of checked(requests)) {
     const isAtController = endsOf(flight.message).receiver === 'controller';
     add(
@@ -121,11 +122,11 @@ export function gatesOf(requests: readonly Placed[], ground: Ground): readonly G
 function placeNear<Form extends { readonly box: Box }>(
   forms: readonly Form[],
   given: { message: MessageView; avoids?: readonly Box[]; reach: number },
-  ground: Rows & Pick<Ground, 'lines' | 'space' | 'slots'>,
+  backdrop: Rows & Pick<Backdrop, 'lines' | 'space' | 'slots'>,
 ): Form | null {
-  const { space, slots, lines } = ground;
+  const { space, slots, lines } = backdrop;
   const avoids = [...slots, ...(given.avoids ?? [])];
-  const rows = otherRows(given.message, ground);
+  const rows = otherRows(given.message, backdrop);
   return (
     space.place(forms.slice(0, 2), { reach: 24, avoids: [...avoids, ...rows, ...lines] }) ??
     space.place(forms, { reach: 70, avoids: [...avoids, ...rows] }) ??
@@ -180,9 +181,9 @@ function comparisonForm(given: {
 /** Requests that fail alike share one comparison. */
 export function comparisonsOf(
   requests: readonly Placed[],
-  ground: Ground,
+  backdrop: Backdrop,
 ): readonly ComparisonMark[] {
-  const { emphasis, lanes, cards } = ground;
+  const { emphasis, lanes, cards } = backdrop;
   const said = new Set<string>();
   return checked(requests).flatMap(({ flight, gate, atGate, box: own }) => {
     const { key, message, state, check } = flight;
@@ -240,7 +241,11 @@ export function comparisonsOf(
             ];
       return places.map((place) => ({ texts, box: boxAt(place, { width, height }) }));
     });
-    const form = placeNear(forms, { message, avoids: [grow(atGate, 4)], reach: Infinity }, ground);
+    const form = placeNear(
+      forms,
+      { message, avoids: [grow(atGate, 4)], reach: Infinity },
+      backdrop,
+    );
     if (form === null) return [];
 
     const middle = centerOf(form.box);
@@ -281,9 +286,9 @@ function errorWordings(error: string): readonly (readonly string[])[] {
 /** An error that no comparison names gets a label. Anything else without words of its own is named while it is the subject. */
 export function requestLabels(
   requests: readonly Pick<Placed, 'flight' | 'mark' | 'box'>[],
-  ground: Rows & Pick<Ground, 'lines' | 'view' | 'emphasis' | 'space' | 'slots'>,
+  backdrop: Rows & Pick<Backdrop, 'lines' | 'view' | 'emphasis' | 'space' | 'slots'>,
 ): readonly Label[] {
-  const { view, emphasis } = ground;
+  const { view, emphasis } = backdrop;
   const { isFocused, isLeadIn, isComplete, selected, brokers } = emphasis;
   const said = new Set<string>();
   // Of messages that say the same, the one furthest right has the label.
@@ -342,6 +347,6 @@ export function requestLabels(
         tooltip: mark.description,
       };
     });
-    return placeNear(forms, { message, reach: error === null ? 160 : Infinity }, ground) ?? [];
+    return placeNear(forms, { message, reach: error === null ? 160 : Infinity }, backdrop) ?? [];
   });
 }

@@ -31,7 +31,7 @@ const WIDEST_CELL = 104;
 const NOTE_ROOM = 110;
 
 function gapOf({ cellSize, longestLog, log }: StageLayout): number {
-  return cellSize < 46 ? 6 : longestLog !== null && log.width >= 330 ? 14 : 8;
+  return cellSize < 46 ? 6 : longestLog !== null && log.width >= 330 ? 12 : 8;
 }
 
 function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number {
@@ -45,11 +45,11 @@ function fittedWidth(layout: StageLayout, total: number): number {
   if (longestLog === null) return 0;
   const count = Math.max(total, longestLog + 1);
   const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
-  const roomy = Math.min(cellSize * 1.2, shareOf(log.width - ROOM_BESIDE_LOG, count));
+  const roomy = Math.min(cellSize * 1.38, shareOf(log.width - ROOM_BESIDE_LOG, count));
   if (stacked) return Math.floor(roomy);
   // In a short row, a note goes on its lower edge.
   const tight = Math.min(
-    cellSize * 1.2,
+    cellSize * 1.38,
     shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),
     shareOf(log.width, count),
   );
@@ -103,11 +103,14 @@ export function isInWindow({ first, end }: Columns, offset: Offset): boolean {
   return offset >= first && offset < end;
 }
 
-/** The cell at an offset, or the nearest one in the window. */
+/** The left edge of an offset's cell, or of the nearest one in the window. */
+export function columnX({ first, end, x, pitch }: Columns, offset: Offset): number {
+  return x + (clamp(offset, { min: first, max: end - 1 }) - first) * pitch;
+}
+
 export function cellBox(columns: Columns, lane: Lane, offset: Offset): Box {
-  const { first, end, x, pitch, cellWidth, cellHeight } = columns;
-  const column = clamp(offset, { min: first, max: end - 1 }) - first;
-  return { x: x + column * pitch, y: lane.cellY, width: cellWidth, height: cellHeight };
+  const { cellWidth: width, cellHeight: height } = columns;
+  return { x: columnX(columns, offset), y: lane.cellY, width, height };
 }
 
 /** The boundary before an offset, where an exclusive end is drawn, or the window's nearest edge. */

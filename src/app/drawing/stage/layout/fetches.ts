@@ -21,7 +21,7 @@ import { batchOf, type Batch } from './batch';
 import { placedGate, type Placed } from './checks';
 import { boundaryX, cellBox } from './columns';
 import { boxAt, type Size } from './free-space';
-import { portOf, slotOf, type Ground } from './ground';
+import { portOf, slotOf, type Backdrop } from './backdrop';
 import { centerOf, epochText, intersects, textBox, type Text, type Tone } from './labels';
 import { laneOf, type Lane } from './layout';
 import { describeFlight, selectionOf, toneOf } from './message-words';
@@ -54,12 +54,14 @@ export interface FetchPath {
   readonly line: Path;
   /** The place for the sign of a faulty link between two brokers. */
   readonly sign: Point | null;
+  /** Whether that is at the broker's row, and not in the follower's. */
+  readonly isBrokerCutOff: boolean;
 }
 
 /** How far a request is drawn when it has just been sent. */
 const HEAD_START = 48;
-/** How far a rejected one bounces back. */
-const BOUNCE = 46;
+/** How far a rejected one bounces back, which keeps it out of the next row. */
+const BOUNCE = { wide: 46, stacked: 20 };
 const EPOCH_WIDTH = 17;
 const POINTS = 20;
 /** The line of a follower that is further behind than this runs under the longer logs. */
@@ -67,7 +69,7 @@ const DETOUR_MAX = 180;
 /** Where else on its line a fetch can rest, the nearest first. */
 const DETOURS = range(1, 51).flatMap((step) => [-step / 50, step / 50]);
 
-function lookOf(flight: Flight | undefined, { layout, emphasis }: Ground) {
+function lookOf(flight: Flight | undefined, { layout, emphasis }: Backdrop) {
   const height = Math.min(32, (layout.rows?.progress ?? 0) - 2);
   const batch =
     flight === undefined || flight.state === 'waiting'
@@ -86,7 +88,7 @@ function lookOf(flight: Flight | undefined, { layout, emphasis }: Ground) {
   };
 }
 
-function offsetOf({ message }: Flight, { view }: Ground): Offset {
+function offsetOf({ message }: Flight, { view }: Backdrop): Offset {
   const asked = message.handling?.request ?? message.summary;
   if (asked.says === 'fetchFrom' || asked.says === 'readFrom') return asked.offset;
   return (
@@ -97,8 +99,8 @@ function offsetOf({ message }: Flight, { view }: Ground): Offset {
 }
 
 /** Every requester keeps its place at its broker while its fetch is away, so that the others need not move. */
-export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly FetchPath[] {
-  const { view, layout, columns } = ground;
+export function fetchPaths(flights: readonly Flight[], backdrop: Backdrop): readonly FetchPath[] {
+  const { view, layout, columns } = backdrop;
   return layout.lanes.flatMap((lane) => {
     const { brokerId: broker } = lane;
     const sent = flights
@@ -106,7 +108,7 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
       .map((flight) => ({
         requester: endsOf(flight.message).requester,
         flight,
-        offset: offsetOf(flight, ground),
+        offset: offsetOf(flight, backdrop),
       }));
     // A deposed leader still expects the fetches that a fault keeps from it.
     const isDeposed = view.brokers.some(
@@ -146,7 +148,7 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
           : layout.lanes.length - rows;
     };
     // Where the gap under the row has room, a consumer's fetch stops there, in front of its offset and clear of the bars.
-    const { height } = lookOf(undefined, ground);
+    const { height } = lookOf(undefined, backdrop);
     const next = layout.lanes[lane.index + 1];
     const gap =
       (next === undefined ? layout.height : next.box.y - (next.progress ? 24 : 0)) -
@@ -159,7 +161,7 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
     let right = 0;
     const places = sort([...sent, ...idle, ...consumers], ({ offset }) => offset, rankOf).map(
       (each) => {
-        const { width, beside } = lookOf(each.flight, ground);
+        const { width, beside } = lookOf(each.flight, backdrop);
         if (isUnder(each)) return { ...each, x: boundaryX(columns, each.offset) - width / 2 };
         const left = Math.max(right, cellBox(columns, lane, each.offset).x);
         right = left + width + beside + 4;
@@ -169,7 +171,7 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
     const overflow = Math.max(0, right - Math.min(layout.width, rightOf(lane.box) + 40));
     const y =
       lane.progress === null
-        ? lane.cellY + layout.cellSize + lookOf(undefined, ground).height / 2 + 2
+        ? lane.cellY + layout.cellSize + lookOf(undefined, backdrop).height / 2 + 2
         : centerOf(lane.progress).y + 1;
     return places.map(({ x, ...each }) => ({
       ...each,
@@ -178,7 +180,7 @@ export function fetchPaths(flights: readonly Flight[], ground: Ground): readonly
         each.requester,
         lane,
         isUnder(each) ? { x, y: bottomOf(lane.box) + height / 2 - 1 } : { x: x - overflow, y },
-        ground,
+        backdrop,
       ),
     }));
   });
@@ -192,59 +194,66 @@ function lineOf(
   requester: EndPoint,
   broker: Lane,
   to: Point,
-  ground: Ground,
-): Pick<FetchPath, 'line' | 'sign'> {
-  const { view, layout, lanes } = ground;
+  backdrop: Backdrop,
+): Pick<FetchPath, 'line' | 'sign' | 'isBrokerCutOff'> {
+  const { view, layout, lanes } = backdrop;
   const lane = laneOf(layout, requester);
-  if (lane === undefined) return { line: consumerLine(broker, to, ground), sign: null };
-  const { width, height, beside } = lookOf(undefined, ground);
+  if (lane === undefined)
+    return { line: consumerLine(broker, to, backdrop), sign: null, isBrokerCutOff: false };
+  const { width, height, beside } = lookOf(undefined, backdrop);
   const words = lanes[lane.index]?.elsewhere ?? null;
   const slot =
-    words === null ? slotOf(lane, ground) : { ...slotOf(lane, ground), x: rightOf(textBox(words)) };
+    words === null
+      ? slotOf(lane, backdrop)
+      : { ...slotOf(lane, backdrop), x: rightOf(textBox(words)) };
   const home = centerOf(slot);
   const others = view.partition.replicas.filter((id) => id !== broker.brokerId);
   // If the broker is the one that is cut off, the signs are at the edge of its row.
-  const isCutOff = others.length > 1 && others.every((id) => hasFault(view, [id, broker.brokerId]));
-  const isFaulty = !isCutOff && hasFault(view, [requester, broker.brokerId]);
+  const isBrokerCutOff =
+    others.length > 1 && others.every((id) => hasFault(view, [id, broker.brokerId]));
+  const isFaulty = !isBrokerCutOff && hasFault(view, [requester, broker.brokerId]);
   const edge = layout.width - 15;
   // What a fault or a pause holds up waits in the follower's own row.
-  const door =
+  const stop =
     isFaulty || stateOf(view, requester) === 'paused'
       ? {
           x: Math.min(edge, rightOf(slot) + (layout.stacked ? 14 : width + beside + 18)),
           y: home.y,
         }
       : null;
-  const sign = isFaulty ? door : null;
-  const from = door ?? home;
+  const sign = isFaulty ? stop : null;
+  const from = stop ?? home;
   const rows = lane.index - broker.index;
   // The line bends around the slots of the rows that it passes.
   const passed = layout.lanes
     .slice(Math.min(lane.index, broker.index + 1), Math.max(lane.index, broker.index) + 1)
-    .map((each) => rightOf(slotOf(each, ground)))
+    .map((each) => rightOf(slotOf(each, backdrop)))
     .filter((right) => right - rightOf(slot) < DETOUR_MAX);
   const side = Math.min(
     edge,
     Math.max(Math.max(rightOf(slot), ...passed) + width / 2 + 6, from.x + 10, to.x) +
       9 * Math.abs(rows),
   );
-  const x = rows === 1 && door === null ? (from.x + to.x) / 2 : (8 * side - from.x - to.x) / 6;
+  const x = rows === 1 && stop === null ? (from.x + to.x) / 2 : (8 * side - from.x - to.x) / 6;
   const rise = to.y - from.y;
   const controls = [
-    { x, y: from.y + rise * (door ? 0 : 0.2) },
+    { x, y: from.y + rise * (stop ? 0 : 0.2) },
     { x, y: to.y - rise * (rows < 0 ? 0 : 0.3) },
   ] as const;
   const line = [home, from, ...curve({ from, controls, to, count: POINTS })];
   return {
     line,
-    sign: isCutOff ? (line.findLast(({ y }) => Math.abs(y - to.y) > height / 2 + 11) ?? to) : sign,
+    isBrokerCutOff,
+    sign: isBrokerCutOff
+      ? (line.findLast(({ y }) => Math.abs(y - to.y) > height / 2 + 11) ?? to)
+      : sign,
   };
 }
 
 /** Along the lower edge of the broker's row, or down the right margin. */
-function consumerLine(broker: Lane, to: Point, ground: Ground): Path {
-  const { stacked, width } = ground.layout;
-  const { x, y } = portOf({ end: 'client', peer: broker.brokerId, client: 'consumer' }, ground);
+function consumerLine(broker: Lane, to: Point, backdrop: Backdrop): Path {
+  const { stacked, width } = backdrop.layout;
+  const { x, y } = portOf({ end: 'client', peer: broker.brokerId, client: 'consumer' }, backdrop);
   const from = { x, y };
   if (stacked)
     return [
@@ -278,21 +287,24 @@ function consumerLine(broker: Lane, to: Point, ground: Ground): Path {
 
 function reachOf(
   { message, state, progress, check }: Flight,
-  { line, sign }: FetchPath,
+  { line, sign, isBrokerCutOff }: FetchPath,
   clearance: number,
-  ground: Ground,
+  backdrop: Backdrop,
 ): number {
   const isBack = isResponse(message);
   const sent = Math.min(0.5, HEAD_START / lengthOf(line));
-  const bounced = Math.max(0.3, 1 - BOUNCE / lengthOf(line));
+  const bounced = Math.max(
+    0.3,
+    1 - BOUNCE[backdrop.layout.stacked ? 'stacked' : 'wide'] / lengthOf(line),
+  );
   if (state === 'waiting' || state === 'checking' || state === 'checked') return 1;
   if (state === 'failed' || (check !== null && state === 'moving')) return bounced;
   if (
     state === 'held' ||
     state === 'lost' ||
-    (progress % 1 > 0 && isOnSlowLink(message, ground.view))
+    (progress % 1 > 0 && isOnSlowLink(message, backdrop.view))
   ) {
-    if (sign !== null && sign !== line[1]) return isBack ? 1 : sent;
+    if (isBrokerCutOff) return isBack ? 1 : sent;
     if (sign !== null)
       return Math.max(
         0,
@@ -300,26 +312,26 @@ function reachOf(
       );
     // Any nearer, the records would look as if they were stored.
     return isBack || state === 'lost'
-      ? Math.min(0.5, (ground.columns.cellWidth / 2 + clearance) / lengthOf(line))
+      ? Math.min(0.5, (backdrop.columns.cellWidth / 2 + clearance) / lengthOf(line))
       : bounced;
   }
-  if (!isBack) return ground.emphasis.isLeadIn ? 0 : sent + (1 - sent) * progress;
+  if (!isBack) return backdrop.emphasis.isLeadIn ? 0 : sent + (1 - sent) * progress;
   return 1 - progress;
 }
 
 /** Those that wait at a broker get their places first. */
 export function fetchesOf(
   paths: readonly FetchPath[],
-  ground: Ground,
+  backdrop: Backdrop,
 ): readonly Placed<FetchMark>[] {
   const placed = sort(paths, ({ flight }) => flight?.state !== 'waiting').flatMap(
-    (path) => fetchOn(path, ground) ?? [],
+    (path) => fetchOn(path, backdrop) ?? [],
   );
   return sort(placed, ({ mark }) => mark.key);
 }
 
-function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
-  const { view, layout, columns, lanes, space, emphasis } = ground;
+function fetchOn(path: FetchPath, backdrop: Backdrop): Placed<FetchMark> | null {
+  const { view, layout, columns, lanes, space, emphasis } = backdrop;
   const { flight, line, requester, broker, offset } = path;
   const lane = laneOf(layout, broker);
   const follower = typeof requester === 'number' ? brokerOf(view, requester) : undefined;
@@ -327,7 +339,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const { key, message, state } = flight;
   // Only a request that is still under way outlasts its follower.
   if (follower && isDown(follower) && (state === 'waiting' || isResponse(message))) return null;
-  const { batch, width, height, beside } = lookOf(flight, ground);
+  const { batch, width, height, beside } = lookOf(flight, backdrop);
   const isRequest = state === 'waiting' || !isResponse(message);
   const error = errorIn(message);
   const carried =
@@ -347,7 +359,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const others = lanes.flatMap(({ brokerId, slot }) =>
     brokerId === requester ? [] : (slot ?? []),
   );
-  const wanted = reachOf(flight, path, width / 2 + extra + 13, ground);
+  const wanted = reachOf(flight, path, width / 2 + extra + 13, backdrop);
   const reach =
     state === 'delivered'
       ? wanted
@@ -382,7 +394,7 @@ function fetchOn(path: FetchPath, ground: Ground): Placed<FetchMark> | null {
   const showsWatermark = view.capabilities.network && !emphasis.withheld.includes('highWatermark');
   const source = cellBox(columns, lane, offset);
   const lid = { x: end.x, y: end.y - height / 2 - 1, facing: { x: 0, y: 1 }, size: width + 10 };
-  const gate = flight.check === null ? lid : placedGate(lid, ground);
+  const gate = flight.check === null ? lid : placedGate(lid, backdrop);
   return {
     flight,
     box,

@@ -2,7 +2,7 @@
 import type { Box } from '../../../ui/layout/geometry';
 import { topicOfMessage, type Topic } from '../../../../core/subject';
 import type { Placed } from './checks';
-import type { Ground } from './ground';
+import type { Backdrop } from './backdrop';
 import type { Outline, Picture } from './picture';
 
 /** The names of cards and the test ids of labels. */
@@ -26,21 +26,23 @@ const MARKS: Partial<Record<Topic, readonly string[]>> = {
 
 export function halosOf(
   marks: Pick<Picture, 'comparisons' | 'labels' | 'watermarks'> & { requests: readonly Placed[] },
-  { emphasis, cards }: Ground,
+  { emphasis, cards }: Backdrop,
 ): readonly Outline[] {
   const { isFocused, selected, topics, brokers } = emphasis;
   if (!isFocused || selected !== null) return [];
   const labels = [...marks.labels, ...marks.watermarks.flatMap(({ flag }) => flag ?? [])];
   const boxesOf = (topic: Topic): Box[] => [
-    ...marks.requests.toSorted((one, other) => other.box.x - one.box.x).flatMap(({ flight: { key, message }, box }) => {
-      const isOwn = [message.from, message.to].every(
-        (end) => typeof end !== 'number' || brokers.includes(end),
-      );
-      const own = topicOfMessage(message);
-      const comparison = marks.comparisons.find((each) => each.key === key);
-      const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
-      return isOwn && isOnTopic && topic !== 'metadata' ? (comparison?.box ?? box) : [];
-    }),
+    ...marks.requests
+      .toSorted((one, other) => other.box.x - one.box.x)
+      .flatMap(({ flight: { key, message }, box }) => {
+        const isOwn = [message.from, message.to].every(
+          (end) => typeof end !== 'number' || brokers.includes(end),
+        );
+        const own = topicOfMessage(message);
+        const comparison = marks.comparisons.find((each) => each.key === key);
+        const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
+        return isOwn && isOnTopic && topic !== 'metadata' ? (comparison?.box ?? box) : [];
+      }),
     ...(MARKS[topic] ?? []).flatMap(
       (name) =>
         (cards.find((card) => card.name === name) ?? labels.find(({ testId }) => testId === name))

@@ -103,7 +103,7 @@ export const ROW_GAP = { least: 5, labelled: 19 };
 /** On a phone, a request to the controller is checked between the rows and the controller's card. */
 const CHECK_HEIGHT = 28;
 /** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
-const LESSON_PITCH = 76;
+const LESSON_PITCH = 78;
 export const ROOM_BESIDE_LOG = 160;
 /** The room that the cards and their margins take where there is plenty. */
 const ROOMY_SIDES = 560;

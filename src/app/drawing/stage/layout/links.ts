@@ -8,7 +8,7 @@ import { capitalized, listed, nodeNamed, paragraph } from '../../../../i18n/word
 import { traffic as t } from '../messages/traffic';
 import type { FetchPath } from './fetches';
 import { boxAt, square } from './free-space';
-import { portOf, type Ground } from './ground';
+import { portOf, type Backdrop } from './backdrop';
 import { centerOf } from './labels';
 import { bracket, pointAlong, type Path } from './paths';
 import { seconds, type View } from './replicas';
@@ -96,12 +96,12 @@ export function describeFault({ from, to, oneWay, words }: Fault): string {
 /** From a row or a card to another one, with the place for a sign near the first. */
 function lineBetween(
   { owner, peer }: Pick<Fault, 'owner' | 'peer'>,
-  ground: Ground,
+  backdrop: Backdrop,
 ): { line: Path; sign: Point } {
-  const { stacked, cluster } = ground.layout;
+  const { stacked, cluster } = backdrop.layout;
   const [{ x, y }, end] = [
-    portOf({ end: owner, peer }, ground),
-    portOf({ end: peer, peer: owner }, ground),
+    portOf({ end: owner, peer }, backdrop),
+    portOf({ end: peer, peer: owner }, backdrop),
   ];
   const to = { x: end.x, y: end.y };
   const margin = rightOf(cluster) + (stacked ? 14 : 24);
@@ -120,8 +120,8 @@ function lineBetween(
   return { line: [{ x, y }, sign, to], sign };
 }
 
-export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly LinkMark[] {
-  const { view, emphasis, space } = ground;
+export function linkMarks(paths: readonly FetchPath[], backdrop: Backdrop): readonly LinkMark[] {
+  const { view, emphasis, space } = backdrop;
   const faults = faultsOf(view);
   const pathOf = ({ from, to }: Fault) =>
     paths.find(
@@ -143,7 +143,7 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
     // Nothing travels between these two, and the broker is seen to be cut off already.
     if (path === undefined && typeof peer === 'number' && marked.size === marked.add(owner).size)
       return [];
-    const { line, sign } = path ?? lineBetween(fault, ground);
+    const { line, sign } = path ?? lineBetween(fault, backdrop);
     const direction =
       (from === (path?.requester ?? owner) ? 1 : -1) *
       Math.sign((sign?.x ?? 0) - (line[0]?.x ?? 0));
@@ -165,7 +165,7 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
   });
   const heartbeats = (emphasis.added.includes('heartbeats') ? beatingBrokers(view) : []).flatMap(
     (from) => {
-      const { line, sign } = lineBetween({ owner: from, peer: 'controller' }, ground);
+      const { line, sign } = lineBetween({ owner: from, peer: 'controller' }, backdrop);
       const description = t().oneWayLink(nodeNamed(from), nodeNamed('controller'), t().heartbeat);
       return signed(
         { key: `heartbeat ${from}`, from, to: 'controller', state: 'heartbeat', line, description },
@@ -173,7 +173,7 @@ export function linkMarks(paths: readonly FetchPath[], ground: Ground): readonly
       );
     },
   );
-  return [...healthyLinks(faults, ground), ...marks, ...heartbeats];
+  return [...healthyLinks(faults, backdrop), ...marks, ...heartbeats];
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
@@ -188,8 +188,8 @@ function beatingBrokers(view: View): readonly BrokerId[] {
 }
 
 /** The way of a proposal while it is pending, and the producer's connection where the user can click it to break it. */
-function healthyLinks(faults: readonly Fault[], ground: Ground): readonly LinkMark[] {
-  const { view, layout, emphasis } = ground;
+function healthyLinks(faults: readonly Fault[], backdrop: Backdrop): readonly LinkMark[] {
+  const { view, layout, emphasis } = backdrop;
   const { leader } = view.clients?.producers[0] ?? view.partition;
   const hasProducer =
     !layout.stacked && emphasis.use === 'free play' && !emphasis.unusedCards.includes('producer');
@@ -204,7 +204,7 @@ function healthyLinks(faults: readonly Fault[], ground: Ground): readonly LinkMa
   return links
     .filter((link) => !faults.some(({ owner, peer }) => owner === link.owner && peer === link.peer))
     .map(({ key, owner, peer }) => {
-      const { line, sign } = lineBetween({ owner, peer }, ground);
+      const { line, sign } = lineBetween({ owner, peer }, backdrop);
       const description = capitalized(t().link(nodeNamed(peer), nodeNamed(owner), t().connected));
       return { key, from: peer, to: owner, state: 'open', line, ...sign, description };
     });

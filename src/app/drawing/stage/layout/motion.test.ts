@@ -76,7 +76,7 @@ test('the records of the first ten lessons are larger than usual', async () => {
   for (const id of partOne) {
     const { columns } = stillOf(defined((await framesOf(id))[0]), LAPTOP);
     // A record is 56 wide where nothing is known of the run.
-    expect(columns.cellWidth, id).toBeGreaterThan(56);
+    expect(columns.cellWidth, id).toBeGreaterThanOrEqual(1.3 * 56);
   }
 });
 

@@ -18,7 +18,7 @@ import { valuesText } from './clients';
 import { cellBox } from './columns';
 import { isAbout, type Emphasis } from './emphasis';
 import { boxAt, square, type Size } from './free-space';
-import { clientGate, otherRows, portOf, slotOf, type Ground, type Port } from './ground';
+import { clientGate, otherRows, portOf, slotOf, type Backdrop, type Port } from './backdrop';
 import {
   centerOf,
   epochText,
@@ -165,7 +165,7 @@ function towards(from: Point, to: Point, distance: number): Point {
 /** The record that a response to a producer is about. */
 function storedAt(
   { from, summary, handling }: MessageView,
-  { layout, columns }: Ground,
+  { layout, columns }: Backdrop,
 ): Box | null {
   const lane = laneOf(layout, from);
   const offset = summary.says === 'appended' ? summary.offset : (handling?.appendedAt ?? null);
@@ -173,13 +173,13 @@ function storedAt(
 }
 
 /** Records go into the log, and their acknowledgement to their own row of the producer's card. */
-function destinationOf(message: MessageView, port: Port, ground: Ground): Point {
-  const lane = laneOf(ground.layout, message.to);
-  if (message.kind === 'Produce' && lane !== undefined) return centerOf(slotOf(lane, ground));
+function destinationOf(message: MessageView, port: Port, backdrop: Backdrop): Point {
+  const lane = laneOf(backdrop.layout, message.to);
+  if (message.kind === 'Produce' && lane !== undefined) return centerOf(slotOf(lane, backdrop));
   const values = valuesText(message.records.map(({ value }) => value));
   const rows =
     message.kind === 'ProduceReply'
-      ? ground.cards.find(({ name }) => name === 'producer')?.rows
+      ? backdrop.cards.find(({ name }) => name === 'producer')?.rows
       : [];
   const row = rows?.findLast(({ texts }) => `${texts[0]?.text} `.startsWith(`${values} `));
   return row
@@ -190,38 +190,38 @@ function destinationOf(message: MessageView, port: Port, ground: Ground): Point 
 export function requestsOf(
   flights: readonly Flight[],
   links: readonly LinkMark[],
-  ground: Ground,
+  backdrop: Backdrop,
 ): readonly Placed<RequestMark>[] {
-  return chosenRequests(flights, ground.emphasis).flatMap(
-    (flight) => requestOf(flight, links, ground) ?? [],
+  return chosenRequests(flights, backdrop.emphasis).flatMap(
+    (flight) => requestOf(flight, links, backdrop) ?? [],
   );
 }
 
 function requestOf(
   flight: Flight,
   links: readonly LinkMark[],
-  ground: Ground,
+  backdrop: Backdrop,
 ): Placed<RequestMark> | null {
-  const { view, layout, emphasis, space, slots } = ground;
+  const { view, layout, emphasis, space, slots } = backdrop;
   const { key, message, state, progress, check } = flight;
   const { from, to } = message;
   const client = clientOf(message, view);
   const [start, end] = [
-    portOf({ end: from, peer: to, client }, ground),
-    portOf({ end: to, peer: from, client }, ground),
+    portOf({ end: from, peer: to, client }, backdrop),
+    portOf({ end: to, peer: from, client }, backdrop),
   ];
   const home = isResponse(message) ? end : start;
   const receiver = laneOf(layout, endsOf(message).receiver);
-  const wanted = receiver && { ...clientGate(receiver, ground), size: layout.cellSize - 8 };
+  const wanted = receiver && { ...clientGate(receiver, backdrop), size: layout.cellSize - 8 };
   const gate =
     wanted === undefined
-      ? controllerGate(ground)
+      ? controllerGate(backdrop)
       : check === null
         ? wanted
-        : placedGate(wanted, ground);
+        : placedGate(wanted, backdrop);
   const look = { view, emphasis, size: Math.min(layout.cellSize - 4, layout.spacious ? 42 : 30) };
   const shape = shapeOf(flight, look);
-  const record = storedAt(message, ground);
+  const record = storedAt(message, backdrop);
   const isBounced =
     typeof check?.error === 'string' && !['checking', 'checked', 'lost'].includes(state);
   const sign = links.find(
@@ -249,7 +249,10 @@ function requestOf(
       return from === 'controller' || (from === 'client' && !layout.stacked)
         ? towards(sign, start, size.width / 2 + 14)
         : beside({ ...sign, facing: { x: -1, y: 0 } }, size, 16);
-    return interpolateObject(first, last)(stateOf(view, to) === 'paused' ? 1 : progress);
+    return interpolateObject(
+      first,
+      last,
+    )(state === 'held' && stateOf(view, to) === 'paused' ? 1 : progress);
   };
   // A tilted corner, and the sign on it, stand out.
   const margin = ({ form }: RequestShape): number =>
@@ -264,12 +267,12 @@ function requestOf(
   const forms = [shape, shapeOf(flight, { ...look, isShort: true })].map(formOf);
   const placed =
     state === 'delivered'
-      ? { shape, box: boxAt(destinationOf(message, end, ground), shape) }
+      ? { shape, box: boxAt(destinationOf(message, end, backdrop), shape) }
       : (space.place(forms, {
           reach: 70,
           avoids: [
             ...slots,
-            ...(progress % 1 === 0 || state !== 'moving' ? otherRows(message, ground) : []),
+            ...(progress % 1 === 0 || state !== 'moving' ? otherRows(message, backdrop) : []),
           ],
         }) ??
         space.place(forms, { reach: 160, avoids: slots }) ??
@@ -277,7 +280,7 @@ function requestOf(
   if (placed === null) return null;
   const origin =
     record === null
-      ? destinationOf({ ...message, kind: '', to: from }, start, ground)
+      ? destinationOf({ ...message, kind: '', to: from }, start, backdrop)
       : centerOf(record);
   const isToClient = endsOf(message).requester === 'client';
   return {

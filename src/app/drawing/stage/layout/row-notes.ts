@@ -6,7 +6,7 @@ import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
 import { series } from '../../../../i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
-import type { Ground } from './ground';
+import type { Backdrop } from './backdrop';
 import { fontOf, labelPadding, labelSize, LINE_HEIGHT, type Label, type Line } from './labels';
 import type { Lane } from './layout';
 import type { Note } from './note';
@@ -23,13 +23,13 @@ const NEWS = [
 ];
 const WRAPPED_WIDTH = 130;
 
-export function rowNotes(notes: readonly Note[], ground: Ground): readonly Label[] {
-  const { layout, emphasis } = ground;
+export function rowNotes(notes: readonly Note[], backdrop: Backdrop): readonly Label[] {
+  const { layout, emphasis } = backdrop;
   return layout.lanes.flatMap((lane) => {
     const placed = new Map<Note['topic'], Label>();
     for (const note of candidates(notes, lane, emphasis)) {
       if (placed.has(note.topic) || (placed.size > 0 && !emphasis.isComplete)) continue;
-      const label = fit(note, lane, ground);
+      const label = fit(note, lane, backdrop);
       if (label !== null) placed.set(note.topic, label);
     }
     return [...placed.values()];
@@ -58,7 +58,7 @@ function candidates(
 function fit(
   note: Note,
   lane: Lane,
-  { layout, space, slots, lines: crossed, emphasis }: Ground,
+  { layout, space, slots, lines: crossed, emphasis }: Backdrop,
 ): Label | null {
   const { testId, ring, tone, wordings } = note;
   const right = rightOf(lane.box) - (layout.hasEpochColumn && emphasis.coloursEpochs ? 54 : 6);

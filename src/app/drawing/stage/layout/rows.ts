@@ -70,3 +70,7 @@ export function withRows(layout: StageLayout, view: View): StageLayout {
     }),
   };
 }
+
+export function rowRadius({ height }: Lane['box']): number {
+  return Math.min(12, height / 5);
+}

@@ -9,13 +9,13 @@ import type { Internal } from '../../../../core/internals';
 import type { FrameData } from '../../../../worker/protocol';
 import { stage as t } from '../messages/stage';
 import { comparisonsOf, controllerGate, gateBox, gatesOf, requestLabels } from './checks';
-import { columnsOf } from './columns';
+import { columnsOf, columnX, type Columns } from './columns';
 import { crownOf } from './crown';
 import { emphasisOf, isComplete, type Attention } from './emphasis';
 import { enclosurePath } from './enclosure';
 import { fetchesOf, fetchPaths } from './fetches';
 import { boxAt, FreeSpace, square } from './free-space';
-import type { Ground } from './ground';
+import type { Backdrop } from './backdrop';
 import { halosOf } from './halo';
 import { isrLabels } from './isr-labels';
 import { flightsWith, type Keyframe } from './keyframe';
@@ -66,7 +66,7 @@ export function contentsOf(
 }
 
 /** A keyframe's picture, and what is needed to draw more on it. */
-export interface Scene extends Pick<Ground, 'layout' | 'columns' | 'cards'> {
+export interface Scene extends Pick<Backdrop, 'layout' | 'columns' | 'cards'> {
   readonly picture: Picture;
   /** The brokers in the enclosure. */
   readonly isr: readonly BrokerId[];
@@ -133,15 +133,15 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     })),
   ];
   const lines: Box[] = [];
-  const ground: Ground = { view, layout, columns, emphasis, lanes, cards, space, slots, lines };
-  if (layout.hasThirdCard) space.take(gateBox(controllerGate(ground)));
+  const backdrop: Backdrop = { view, layout, columns, emphasis, lanes, cards, space, slots, lines };
+  if (layout.hasThirdCard) space.take(gateBox(controllerGate(backdrop)));
   const paths = fetchPaths(
     flights.filter(({ message }) => isFetch(message)),
-    ground,
+    backdrop,
   );
 
-  const links = linkMarks(paths, ground);
-  const fetches = fetchesOf(paths, ground);
+  const links = linkMarks(paths, backdrop);
+  const fetches = fetchesOf(paths, backdrop);
   // A waiting fetch comes and goes, and a note must not move for that. A line to a fault is only dotted.
   for (const { line, sign } of paths)
     if (sign === null)
@@ -150,23 +150,23 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
 
   const rings = rowNotes(
     notes.filter(({ ring }) => ring !== undefined),
-    ground,
+    backdrop,
   );
   const requests = requestsOf(
     flights.filter(({ message }) => !isFetch(message)),
     links,
-    ground,
+    backdrop,
   );
   const all = [...requests, ...fetches];
-  const comparisons = comparisonsOf(all, ground);
+  const comparisons = comparisonsOf(all, backdrop);
   const labels = [
     ...tags,
     ...rings,
-    ...requestLabels(all, ground),
-    ...sessionRings(ground),
+    ...requestLabels(all, backdrop),
+    ...sessionRings(backdrop),
     ...rowNotes(
       notes.filter(({ ring }) => ring === undefined),
-      ground,
+      backdrop,
     ),
   ];
   const isr = view.open && !emphasis.withheld.includes('isr') ? view.partition.isr : [];
@@ -191,8 +191,8 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     }),
     fetches: fetches.map(({ mark }) => mark),
     requests: requests.map(({ mark }) => mark).sort((one, other) => (one.key < other.key ? -1 : 1)),
-    gates: gatesOf(all, ground),
-    halos: halosOf({ requests: all, comparisons, labels, watermarks }, ground),
+    gates: gatesOf(all, backdrop),
+    halos: halosOf({ requests: all, comparisons, labels, watermarks }, backdrop),
   };
   return { layout, columns, cards, picture, isr, bar };
 }
@@ -221,11 +221,11 @@ export function pictureBetween(
   },
 ): Picture {
   const { from, to } = given;
-  const scroll = (to.columns.first - from.columns.first) * to.columns.pitch;
+
   const { picture, moved } = tween({
     ...given,
     from: from.picture,
-    to: scroll === to.columns.pitch ? scrollingIn(to.picture, scroll) : to.picture,
+    to: to.columns.first > from.columns.first ? scrollingIn(to.picture, from.columns) : to.picture,
     // The controller shows its decision before the ISR and the crown follow it.
     switchesAt:
       from.isr.join() === to.isr.join() && from.picture.crown?.y === to.picture.crown?.y
@@ -238,13 +238,13 @@ export function pictureBetween(
   );
 }
 
-/** A record that makes the logs scroll appears where its slot was, and moves along with them. */
-function scrollingIn(picture: Picture, scroll: number): Picture {
+/** Records that make the logs scroll appear where their slots were, and move along with them. */
+function scrollingIn(picture: Picture, former: Columns): Picture {
   const lanes = picture.lanes.map((lane) => ({
     ...lane,
     cells: lane.cells.map((cell) => ({
       ...cell,
-      enters: { box: { ...cell.box, x: cell.box.x + scroll } },
+      enters: { box: { ...cell.box, x: columnX(former, cell.offset) } },
     })),
   }));
   return { ...picture, lanes };

@@ -3,14 +3,14 @@ import { bottomOf } from '../../../ui/layout/geometry';
 import { silencesOf } from '../../../../core/timeouts';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
-import { cardBox, type Ground } from './ground';
+import { cardBox, type Backdrop } from './backdrop';
 import { labelSize, type Label } from './labels';
 import { seconds } from './replicas';
 
-export function sessionRings(ground: Ground): readonly Label[] {
-  const { view, layout, space, slots } = ground;
+export function sessionRings(backdrop: Backdrop): readonly Label[] {
+  const { view, layout, space, slots } = backdrop;
   if (!layout.hasThirdCard) return [];
-  const card = cardBox('controller', ground);
+  const card = cardBox('controller', backdrop);
   return silencesOf(view).flatMap(({ brokerId, elapsedMs, limitMs }) => {
     const [name, silence, limit] = [stage().broker(brokerId), seconds(elapsedMs), seconds(limitMs)];
     const tone = elapsedMs < limitMs ? 'warn' : 'bad';

@@ -7,13 +7,14 @@
  *     broker 2 ====|=====
  *     broker 3 ====|
  */
+import { leaderMinIsrOf } from '../../../../core/view';
 import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '../../../../core/ids';
 import { paragraph } from '../../../../i18n/words';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { boundaryX } from './columns';
-import type { Ground } from './ground';
+import type { Backdrop } from './backdrop';
 import { labelPadding, labelSize, widthOf, type Label, type Text } from './labels';
 import { laneOf, type Lane } from './layout';
 import {
@@ -48,7 +49,7 @@ export interface FollowerProgress extends Tweened {
   readonly description: string;
 }
 
-type Given = Pick<Ground, 'view' | 'layout' | 'columns' | 'emphasis'>;
+type Given = Pick<Backdrop, 'view' | 'layout' | 'columns' | 'emphasis'>;
 
 /** A bar at offset 0 is this long, so that it can be seen. */
 const STUB = 14;
@@ -80,10 +81,7 @@ function replicasOf({
 function holdingMinIsr(view: View, leader: Broker): number | null {
   const { internals, highWatermark, log } = leader;
   if (internals?.strictMinIsr !== true || highWatermark >= log.endOffset) return null;
-  const minimum = Math.min(
-    internals.minInsyncReplicas,
-    internals.uncappedMinIsr ? Infinity : internals.followers.length + 1,
-  );
+  const minimum = leaderMinIsrOf(internals);
   const isAhead = followersOf(view, leader).every(
     ({ counts, offset }) => !counts || (offset ?? 0) > highWatermark,
   );

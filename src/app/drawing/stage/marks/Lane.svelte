@@ -3,6 +3,7 @@
 <script lang="ts">
   import { reusedKeys } from '../../../ui/layout/reused-keys';
   import type { LaneMark } from '../layout/lanes';
+  import { rowRadius } from '../layout/rows';
   import Cell from './Cell.svelte';
   import { markHasFocus } from './focus';
   import Icon from './Icon.svelte';
@@ -32,7 +33,7 @@
       y={box.y}
       width={box.width}
       height={box.height}
-      rx={Math.min(12, box.height / 5)}
+      rx={rowRadius(box)}
       fill={down ? 'var(--down)' : 'transparent'}
       fill-opacity="0.85"
       stroke="var(--{lane.role === 'crashed' ? 'bad' : 'line2'})"

@@ -22,7 +22,7 @@ export const legend = messages('legend', {
   leaderEpoch:
     'A hexagon is the leader epoch that a broker knows or a request carries. A circle is a broker’s number.',
   fetch:
-    'A fetch. It leaves a follower or a consumer empty, waits at the leader, and carries the records back. A dashed one was lost.',
+    'A fetch. A follower or a consumer sends it. It waits at the leader, and carries the records back. A dashed one was lost.',
   watermarkResponse: 'A fetch response that brings only the high watermark',
   flag: 'The leader’s high watermark, at the end of the shortest bar that counts. A follower’s is a thin line.',
   progress:

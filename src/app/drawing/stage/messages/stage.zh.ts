@@ -28,5 +28,5 @@ export const stage: Translation<typeof english> = {
   offline: '副本离线',
   brokerWord: 'broker',
   epochWord: 'epoch',
-  highWatermarkHeld: (offset, size, minimum) => `高水位 ${offset}：ISR ${size} < 下限 ${minimum}`,
+  highWatermarkHeld: (offset, size, minimum) => `高水位 ${offset}：ISR 大小 ${size} < ${minimum}`,
 };

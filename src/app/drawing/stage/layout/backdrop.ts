@@ -18,7 +18,7 @@ import type { LaneMark } from './lanes';
 import { laneOf, type Lane, type StageLayout } from './layout';
 import type { View } from './replicas';
 
-export interface Ground {
+export interface Backdrop {
   readonly view: View;
   readonly layout: StageLayout;
   readonly columns: Columns;
@@ -47,7 +47,10 @@ const [LEFT, RIGHT, UP, DOWN] = [
 const GATE_ROOM = 110;
 
 /** A card's box, or where it would be. */
-export function cardBox(name: CardName, { cards, layout }: Pick<Ground, 'cards' | 'layout'>): Box {
+export function cardBox(
+  name: CardName,
+  { cards, layout }: Pick<Backdrop, 'cards' | 'layout'>,
+): Box {
   const { stacked, width, height, cluster } = layout;
   const edge = stacked ? { x: 0, y: height } : { x: width, y: cluster.y };
   return (
@@ -57,14 +60,14 @@ export function cardBox(name: CardName, { cards, layout }: Pick<Ground, 'cards' 
 }
 
 /** Where a broker's next record goes. */
-export function slotOf(lane: Lane, { view, columns }: Ground): Box {
+export function slotOf(lane: Lane, { view, columns }: Backdrop): Box {
   return cellBox(columns, lane, brokerOf(view, lane.brokerId)?.log.endOffset ?? 0);
 }
 
 /** Where a broker checks a client's request: at the edge of its row if there is room in front of that, or else at its slot. */
-export function clientGate(lane: Lane, ground: Ground): Port {
-  const { stacked, producer } = ground.layout;
-  const slot = slotOf(lane, ground);
+export function clientGate(lane: Lane, backdrop: Backdrop): Port {
+  const { stacked, producer } = backdrop.layout;
+  const slot = slotOf(lane, backdrop);
   const y = middleOf(slot);
   if (stacked) return { x: rightOf(slot) + 7, y, facing: RIGHT };
   return lane.progress !== null && lane.box.x - rightOf(producer) < GATE_ROOM
@@ -86,10 +89,10 @@ export function otherRows({ from, to }: MessageView, { lanes }: Rows): readonly 
 /** Where `end` meets the messages of `peer`. */
 export function portOf(
   ends: { end: EndPoint; peer: EndPoint; client?: CardName },
-  ground: Ground,
+  backdrop: Backdrop,
 ): Port {
   const { end, peer, client = 'producer' } = ends;
-  const { layout } = ground;
+  const { layout } = backdrop;
   const lane = laneOf(layout, end);
   if (lane !== undefined) {
     const y = lane.cellY + layout.cellSize / 2;
@@ -100,10 +103,10 @@ export function portOf(
         facing: LEFT,
       };
     return layout.stacked
-      ? clientGate(lane, ground)
+      ? clientGate(lane, backdrop)
       : { x: lane.box.x - (layout.head === 'badge' ? 0 : 14), y, facing: LEFT };
   }
-  const box = cardBox(end === 'client' && peer !== 'controller' ? client : 'controller', ground);
+  const box = cardBox(end === 'client' && peer !== 'controller' ? client : 'controller', backdrop);
   const y = box.y + Math.min(68, box.height * 0.6);
   if (end === 'controller')
     return layout.stacked
