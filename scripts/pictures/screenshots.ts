@@ -71,14 +71,13 @@ export async function takeScreenshots(
       locale: 'en-US',
       timezoneId: 'UTC',
       colorScheme: 'light',
-      reducedMotion: 'reduce',
       serviceWorkers: 'block',
     });
     await page.goto(url + hash);
     await idle(page);
     await prepare?.(page);
     await idle(page);
-    await page.screenshot({ path: `${folder}/${name}.png` });
+    await page.screenshot({ path: `${folder}/${name}.png`, animations: 'disabled' });
     await page.close();
     files.push(`${name}.png`);
   }
