@@ -386,7 +386,7 @@ export function effectiveMinIsrOf(view: ClusterView<unknown>): number {
   return isCapped ? Math.min(minInsyncReplicas, view.partition.replicas.length) : minInsyncReplicas;
 }
 
-/** min.insync.replicas as a leader counts it: its own setting, capped at its replicas since Kafka 3.7. */
+/** A leader's own min.insync.replicas, capped at the number of replicas since Kafka 3.7 (P.effectiveMinIsr). */
 export function leaderMinIsrOf({
   minInsyncReplicas,
   uncappedMinIsr,
