@@ -14,7 +14,11 @@ export function flightAt(message: MessageView, view: ClusterView<unknown>, nowMs
     return flightOf(message, 'held');
   // A message without a delay is still at its sender when it is sent.
   const progress = Math.min(1, (nowMs - sentMs) / Math.max(1, dueMs - sentMs));
-  return flightOf(message, 'moving', isOnSlowLink(message, view) && progress % 1 > 0 ? 0.5 : progress);
+  return flightOf(
+    message,
+    'moving',
+    isOnSlowLink(message, view) && progress % 1 > 0 ? 0.5 : progress,
+  );
 }
 
 export function flightOf(

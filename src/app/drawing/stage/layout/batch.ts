@@ -19,7 +19,10 @@ export function batchOf(
   look: { size: number; emphasis: Emphasis },
 ): Batch | null {
   const { records, summary, kind } = message;
-  const { size, emphasis: { coloursEpochs, withheld } } = look;
+  const {
+    size,
+    emphasis: { coloursEpochs, withheld },
+  } = look;
   const [first] = records;
   if (first === undefined) return null;
   const count =
@@ -41,6 +44,9 @@ export function batchOf(
     epoch: coloursEpochs || first.leaderEpoch === null ? first.leaderEpoch : 0,
     corner: null,
     isStack: count > 1,
-    isCommitted: kind === 'ClientReply' || withheld.includes('uncommitted') || (summary.says === 'reply' && summary.highWatermark >= (first.offset ?? 0) + count),
+    isCommitted:
+      kind === 'ClientReply' ||
+      withheld.includes('uncommitted') ||
+      (summary.says === 'reply' && summary.highWatermark >= (first.offset ?? 0) + count),
   };
 }

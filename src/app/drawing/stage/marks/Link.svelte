@@ -32,7 +32,12 @@
       stroke="var(--{SIGNS[status].tone})"
       stroke-width="2"
     >
-      {#if link.direction}<path d="M8-6l7 6-7 6z" transform="scale({link.direction} 1)" fill="var(--{SIGNS[status].tone})" stroke="none" />{/if}
+      {#if link.direction}<path
+          d="M8-6l7 6-7 6z"
+          transform="scale({link.direction} 1)"
+          fill="var(--{SIGNS[status].tone})"
+          stroke="none"
+        />{/if}
       <circle r={SIGN_RADIUS} fill="var(--surface)" />
       <path d={SIGNS[status].d} fill="none" stroke-linecap="round" stroke-linejoin="round" />
     </g>
