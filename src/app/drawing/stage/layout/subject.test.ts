@@ -341,5 +341,5 @@ test('a solved challenge shows the event that solved it, not the election before
   });
   const picture = pictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
   expect(haloedIn(picture)).toEqual(['duplicate 2']);
-  expect(notesIn(picture)).toEqual({ 2: 'Retry recognized not appended again' });
+  expect(notesIn(picture)).toEqual({ 2: 'Retry recognized, not appended again' });
 });

@@ -27,7 +27,7 @@ function wordsIn(texts: readonly Text[]): string {
 }
 
 export function requestPart(request: RequestMark): Part {
-  return { name: wordsIn(request.texts) || '✉', box: boxAt(request, request) };
+  return { name: wordsIn(request.texts) || 'envelope', box: boxAt(request, request) };
 }
 
 export function labelPart({ lines, box }: Label): Part {
