@@ -144,6 +144,14 @@ describe('a fetch is a pull', () => {
       expect(intersects(boxAt(point, { width: 1, height: 1 }), laneOf(still, 3).box)).toBe(true);
   });
 
+  test('a response that a paused follower cannot read stops short of its log', async () => {
+    const still = stillAt(await kafka({ type: 'pause', node: 3 }, produce('a'), wait(100)), -1);
+    const fetch = defined(fetchOf(still, 3));
+    expect(fetch).toMatchObject({ state: 'held', batch: { text: 'a' } });
+    expect(fetch.reach).toBeGreaterThan(0);
+    expect(fetch.reach).toBeLessThan(0.5);
+  });
+
   test('one that a leader is about to answer as it steps down is not lost', async () => {
     const frames = await kafka({ type: 'shutdown', broker: 1 }, wait(200));
     expect(frames.some(({ event }) => event.type === 'FetchAnswered' && event.error !== null)).toBe(
@@ -225,7 +233,7 @@ describe('the high watermark is a minimum', () => {
 
   test('the line says when the minimum holds it', async () => {
     const still = stillAt(await framesOf('acks-and-min-isr'), -1);
-    expect(lineOf(still).flag?.lines[0]?.text).toBe('High watermark 3: ISR size 1 < 2');
+    expect(lineOf(still).flag?.lines[0]?.text).toBe('High watermark 3: ISR size 1 < min 2');
   });
 
   test('and never in a version of Kafka in which it does not', async () => {

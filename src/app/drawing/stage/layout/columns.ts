@@ -27,6 +27,8 @@ export interface Columns {
 /** Cells get wider for long values, but not if fewer than this many would fit. */
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
+/** A lesson's records are at most this many times as wide as high. */
+const WIDEST_ASPECT = 1.38;
 /** The room that a log leaves for fetches and notes, unless a lesson's log fits without scrolling. */
 const NOTE_ROOM = 110;
 
@@ -45,11 +47,11 @@ function fittedWidth(layout: StageLayout, total: number): number {
   if (longestLog === null) return 0;
   const count = Math.max(total, longestLog + 1);
   const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
-  const roomy = Math.min(cellSize * 1.38, shareOf(log.width - ROOM_BESIDE_LOG, count));
+  const roomy = Math.min(cellSize * WIDEST_ASPECT, shareOf(log.width - ROOM_BESIDE_LOG, count));
   if (stacked) return Math.floor(roomy);
   // In a short row, a note goes on its lower edge.
   const tight = Math.min(
-    cellSize * 1.38,
+    cellSize * WIDEST_ASPECT,
     shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),
     shareOf(log.width, count),
   );

@@ -28,5 +28,6 @@ export const stage: Translation<typeof english> = {
   offline: '副本离线',
   brokerWord: 'broker',
   epochWord: 'epoch',
-  highWatermarkHeld: (offset, size, minimum) => `高水位 ${offset}：ISR 大小 ${size} < ${minimum}`,
+  highWatermarkHeld: (offset, size, minimum) =>
+    `高水位 ${offset}：ISR 大小 ${size} < 下限 ${minimum}`,
 };
