@@ -108,15 +108,18 @@ export function installTools() {
 
     /**
      * Animates to the next frame of the run. The first display frame, which shows the new state, is tagged `first`.
-     * After it comes one sample for each display frame that changes the page.
+     * After it comes one sample for each display frame of the animation, including its pauses.
      */
     async playFrame(key) {
+      await until(() => document.querySelector('[data-idle]') !== null);
+      const page = document.querySelector('[data-idle]');
       await timeUntilPainted(`${key}:first`, () => press('ArrowRight'));
       let changed = false;
       const observer = new MutationObserver(() => (changed = true));
       observer.observe(document.body, ANY_CHANGE);
       for (let unchanged = 0; unchanged < 3; changed = false) {
         await painted();
+        changed ||= page.dataset.idle === undefined;
         unchanged = changed ? 0 : unchanged + 1;
         if (changed) end(key);
         else start();

@@ -54,6 +54,8 @@
   const fixedLabels = $derived(chooseLabels(markers, scale));
   const current = $derived(markers[reachedStep(markers, index) ?? -1]);
   const labels = $derived(hasLabels ? withCurrent(fixedLabels, current, scale) : []);
+  // In most paints it moves by less than a pixel, which is not worth the browser's work.
+  const playheadX = $derived(Math.round(scale.center(position)));
 
   /** The mouse's position in the slider. */
   let mouse = $state.raw<Point | null>(null);
@@ -71,7 +73,7 @@
     <Steps {markers} {labels} {current} {index} {layout} />
   </div>
   <!-- The element that moves has almost no style, because that is computed again for every paint. -->
-  <div class="playhead" data-playhead style:transform="translateX({scale.center(position)}px)">
+  <div class="playhead" data-playhead style:transform="translateX({playheadX}px)">
     <div class="needle" style:height="{layout.ticksTop + 2}px"></div>
   </div>
   <div
