@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Moment } from '../app/run/moment';
   import { motionOf } from '../app/run/motion';
-  import { clockText, timelineMessages as t } from '../app/drawing/layout';
+  import { runningClockText, timelineMessages as t } from '../app/drawing/layout';
 
   /** The time since the start of the run, and whether it passes in slow motion or fast-forward. */
   const { moment }: { moment: Moment } = $props();
@@ -9,7 +9,7 @@
 </script>
 
 <p data-testid="clock">
-  <b>{clockText(elapsedMs, false)}</b>
+  <b>{runningClockText({ elapsedMs, pace })}</b>
   {#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
       .fastForward}{/if}
 </p>

@@ -14,5 +14,5 @@ export type { PlainScene } from './stage/layout/plain';
 export { cardBox } from './stage/layout/backdrop';
 export { contentsOf, type Scene } from './stage/layout/scene';
 export { GLYPHS } from './timeline/layout/glyphs';
-export { clockText } from './timeline/layout/clock';
+export { clockText, runningClockText } from './timeline/layout/clock';
 export { timeline as timelineMessages } from './timeline/messages/timeline';

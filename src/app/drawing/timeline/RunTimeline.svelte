@@ -41,7 +41,7 @@
 <Timeline width={given.width}>
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
-      <RunTransport startMs={overview.startMs} {stacked} {detailed} />
+      <RunTransport {stacked} {detailed} />
       <RunTracks
         {run}
         {overview}

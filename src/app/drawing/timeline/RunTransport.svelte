@@ -1,18 +1,16 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import { motionOf, type Pace } from '../../run/motion';
-  import { clockText } from './layout/clock';
+  import { runningClockText } from './layout/clock';
   import { timeline as t } from './messages/timeline';
   import Transport from './Transport.svelte';
 
   /** The playback controls of the run in context. */
-  const { startMs, stacked, detailed }: { startMs: number; stacked: boolean; detailed: boolean } =
-    $props();
+  const { stacked, detailed }: { stacked: boolean; detailed: boolean } = $props();
   const { session, player, debriefing } = getRunContext();
 
   const motion = $derived(session.moment === null ? null : motionOf(session.moment));
-  const elapsedMs = $derived(Math.round((motion?.nowMs ?? startMs) - startMs));
-  const clock = $derived(clockText(elapsedMs, detailed));
+  const clock = $derived(motion === null ? '' : runningClockText(motion, detailed));
   // It takes the place of the speed's label. A debrief has its own button to go on.
   const hasLiveButton = $derived(
     player.canGoLive &&

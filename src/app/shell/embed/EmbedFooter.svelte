@@ -4,7 +4,7 @@
   import { ownUrl, type Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
-  import { clockText } from '../../drawing/layout';
+  import { runningClockText } from '../../drawing/layout';
   import LegendButton from '../../ui/LegendButton.svelte';
 
   /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
@@ -29,7 +29,7 @@
       </svg>
     </button>
     {#if session.moment !== null}
-      <span class="clock">{clockText(motionOf(session.moment).elapsedMs, false)}</span>
+      <span class="clock">{runningClockText(motionOf(session.moment))}</span>
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>
