@@ -28,5 +28,5 @@ export const stage = messages('stage', {
   brokerWord: 'broker',
   epochWord: 'epoch',
   highWatermarkHeld: (offset: number, size: number, minimum: number) =>
-    `High watermark ${offset}: ISR size ${size} < min ${minimum}`,
+    `High watermark ${offset}: ${size} in ISR, min ${minimum}`,
 });
