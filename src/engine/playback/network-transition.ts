@@ -81,8 +81,8 @@ export function networkTransition(
       ({ state, message }) => state === 'checked' || (state === 'lost' && !isFetch(message)),
     );
     list.advanceTo(toMs, (nowMs) => {
-      for (const { state, message, check } of list.flights.values())
-        if (state === 'moving') list.set({ ...flightAt(message, view, nowMs), check });
+      for (const { key, state, message, check } of list.flights.values())
+        if (state === 'moving') list.set({ ...flightAt(message, view, nowMs), key, check });
     });
   }
 

@@ -120,7 +120,8 @@ export function wordsOf(message: MessageView, emphasis: Emphasis, view: View): r
       return [t().response];
     case 'preferred':
     case 'unclean':
-      return [t()[`${summary.says}Election`], t().byOperator];
+      // An operator has no card, so the line that stays in little room names the sender.
+      return [t().byOperator, t()[`${summary.says}Election`]];
     case 'readReplica':
       return [t().readFromBroker(summary.broker)];
     case 'alive':

@@ -31,7 +31,7 @@ export const traffic = messages('traffic', {
   heartbeat: 'Heartbeat',
   preferredElection: 'Preferred leader election',
   uncleanElection: 'Unclean election',
-  byOperator: 'requested by an operator',
+  byOperator: 'Operator’s request',
   newIsr: (members: string) => `New ISR: ${members}`,
   newLeader: (broker: number) => `New leader: broker ${broker}`,
   noLeader: 'No leader',
