@@ -23,7 +23,7 @@ export default {
     await tour.click(button('Next'), '“Next”');
     await tour.pause(5);
     await tour.say(
-      'The pins under the leader’s log show how far each follower has fetched. The high watermark follows the slowest.',
+      'The bars under the leader’s log show how far each follower has fetched. The high watermark follows the slowest.',
     );
     await tour.say('The arrow keys move by a single event.');
     await tour.press('ArrowLeft', 4);
