@@ -7,11 +7,14 @@ const questions = kafka.flatMap(({ steps }) => steps.flatMap(({ question }) => q
 
 /** What all of Kafka's scenarios teach, taken together. */
 describe('Kafka’s scenarios', () => {
-  it('are at least thirty, each with a question and with what it is taken from', () => {
+  it('are at least thirty, each with what it is taken from, and all but the overview with a question', () => {
     expect(kafka.length).toBeGreaterThanOrEqual(30);
-    for (const { id, sources = [], steps } of kafka) {
+    for (const { id, chapter, sources = [], steps } of kafka) {
       expect(sources.length, id).toBeGreaterThan(0);
-      expect(steps.filter(({ question }) => question !== undefined).length, id).toBeGreaterThan(0);
+      expect(
+        steps.some(({ question }) => question !== undefined),
+        id,
+      ).toBe(chapter !== 'Overview');
     }
   });
 

@@ -133,7 +133,9 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       expect(new Set(labels).size).toBe(labels.length);
       for (const label of labels) expect(label.length, label).toBeLessThanOrEqual(LABEL_MAX);
       expect(labels).toContain(scenario.opensAt);
-      expect(labels.indexOf(scenario.opensAt) === 0).toBe(scenario.chapter === 'The course');
+      expect(labels.indexOf(scenario.opensAt) === 0).toBe(
+        ['The course', 'Overview'].includes(scenario.chapter),
+      );
       expect(labels.indexOf(scenario.opensAt)).toBeLessThan(labels.length - 1);
       const questions = scenario.steps.flatMap(({ question }) =>
         question === undefined

@@ -3,6 +3,7 @@ import type { LessonTexts, ScenarioTexts } from '../i18n/lesson-texts';
 import { byLesson } from './course/by-lesson';
 import { exercises } from './exercises.zh';
 import { texts as failedLogDirStallsWrites } from './library/kafka/zh/failed-log-dir-stalls-writes';
+import { texts as replicationInOneMinute } from './library/kafka/zh/replication-in-one-minute';
 import { texts as slowLeaderDisk } from './library/kafka/zh/slow-leader-disk';
 import { texts as slowDiskFlapping } from './library/kafka/zh/slow-disk-flapping';
 import { texts as consumerOnAFrozenFollower } from './library/kafka/zh/consumer-on-a-frozen-follower';
@@ -24,6 +25,7 @@ const chapters: Readonly<Record<Chapter, string>> = {
   'My lessons': '我的课程',
   'The course': '课程',
   'MiniKafka: ISR and fencing': 'MiniKafka：ISR 与隔离',
+  Overview: '概览',
   'Committing records': '提交',
   'Leaving the ISR': '掉出 ISR',
   'Rejoining the ISR': '回到 ISR',
@@ -46,6 +48,7 @@ export const lessons: LessonTexts = {
     'two-ways-acks-all-fails': twoWays,
     'captured-set': capturedSet,
     'min-insync': minInsync,
+    'replication-in-one-minute': replicationInOneMinute,
     'failed-log-dir-stalls-writes': failedLogDirStallsWrites,
     'slow-leader-disk': slowLeaderDisk,
     'slow-disk-flapping': slowDiskFlapping,

@@ -17,6 +17,7 @@ export const CHAPTERS = [
   'Templates',
   'The course',
   'MiniKafka: ISR and fencing',
+  'Overview',
   'Committing records',
   'Leaving the ISR',
   'Rejoining the ISR',
