@@ -40,38 +40,44 @@ test('the playhead and the focus ring cross no words', async ({ simulator, page,
     browserName === 'firefox',
     'a screenshot adds a style, which the page’s policy rejects',
   );
-  for (const [frame, words] of [
-    [2, 'leader, epoch 0'],
-    [19, 'paused'],
-    [25, 'Broker 1 is the leader'],
-  ] as const) {
-    await simulator.open(`#/kafka/frozen-leader/${frame}`);
-    const { x, y, width } = await boxOf(timelineOf(page).getByText(words).last());
-    const clip = { x, y: y + 3, width, height: 6 };
-    await simulator.timeline.focus();
-    const crossed = await page.screenshot({ clip });
+  await simulator.open('#/kafka/frozen-leader/0');
+  await simulator.press('End');
+  const label = page.getByTestId('timeline-step').first();
+  const inBands = ['leader, epoch 0', 'paused'].map((words) =>
+    timelineOf(page).getByText(words).first(),
+  );
+  for (const words of [label, ...inBands]) {
+    const { x, y, width } = await boxOf(words);
+    const clip = { x, y: y + 3, width: Math.min(width, 40), height: 6 };
+    const clear = await page.screenshot({ clip });
+    if (words === label) await simulator.timeline.focus();
+    else await page.mouse.click(x + 15, y + 5);
+    expect(clear.equals(await page.screenshot({ clip })), await words.innerText()).toBe(true);
     await simulator.press('End');
     await simulator.timeline.blur();
-    expect(crossed.equals(await page.screenshot({ clip })), words).toBe(true);
   }
 });
 
-test('the timeline is readable and leads to every step', async ({ simulator, page }) => {
+test('the timeline is readable and leads to every step @rest', async ({ simulator, page }) => {
   await test.step('a step is reached by its label, or by its tick if the label has no room', async () => {
     const { timeline } = simulator;
-    await simulator.open('#/kafka/slow-follower/granted');
+    await simulator.open('#/kafka/slow-follower/proposed');
     const frame = await simulator.frame();
-    await expect(timeline).toHaveAttribute('aria-valuetext', /, step Controller shrinks the ISR$/);
+    await expect(timeline).toHaveAttribute(
+      'aria-valuetext',
+      /, step Leader proposes ISR \{1, 2\}$/,
+    );
+    const { x } = await boxOf(page.locator('[data-playhead]'));
     await simulator.press('End');
     const steps = page.getByTestId('timeline-step');
-    await expect(steps.filter({ hasText: 'Controller shrinks the ISR' })).toHaveCount(0);
+    await expect(steps.filter({ hasText: 'Leader proposes ISR {1, 2}' })).toHaveCount(0);
     const box = await boxOf(timeline);
-    const x = box.x + (box.width * (frame + 0.5)) / ((await simulator.frame()) + 1);
-    await page.mouse.move(x, box.bottom - 31);
+
+    await page.mouse.move(x, box.bottom - 29);
     await expect(page.getByTestId('timeline-tooltip')).toHaveText(
-      `Controller shrinks the ISR (frame ${frame})`,
+      `Leader proposes ISR {1, 2} (frame ${frame})`,
     );
-    await page.mouse.click(x, box.bottom - 31);
+    await page.mouse.click(x, box.bottom - 29);
     await expect(timeline).toHaveAttribute('aria-valuenow', String(frame));
     const label = await boxOf(steps.filter({ hasText: 'Leader appends “b”' }));
     await page.mouse.click(label.x + 50, label.y + 8);
@@ -103,18 +109,24 @@ test('the timeline is readable and leads to every step', async ({ simulator, pag
     }
   });
 
-  await test.step('nothing beyond an unanswered question is shown, from frame 0 on', async () => {
-    // Wide enough for the names of two neighbouring steps.
+  await test.step('nothing that answers an open question is shown, from frame 0 on', async () => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await simulator.open('#/minikafka/shrink-recover-fence/0');
     const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
-    const shrink = page.getByTestId('timeline-step').filter({ hasText: 'Broker 2 leaves the ISR' });
+    const marks = timelineOf(page).locator('[data-mark="isrShrank"]');
     await expect(page.getByTestId('timeline-hidden')).toBeVisible();
-    await expect(outOfSync.or(shrink)).toHaveCount(0);
+    await expect(
+      page
+        .getByTestId('timeline-step')
+        .filter({ hasText: /Step \d/ })
+        .first(),
+    ).toBeVisible();
+    const whileOpen = await marks.count();
+    await expect(outOfSync).toHaveCount(0);
     await simulator.press('Shift+ArrowRight');
-    await expect(outOfSync.or(shrink)).toHaveCount(0);
+    await expect(outOfSync).toHaveCount(0);
     await page.locator('.choices').getByRole('button').first().click();
-    await expect(shrink).toBeVisible();
+    await expect(marks).toHaveCount(whileOpen + 1);
     await simulator.press('Home');
     await expect(outOfSync).toBeVisible();
   });

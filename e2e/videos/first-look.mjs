@@ -38,6 +38,7 @@ export default {
       { locator: slider, x: 0.5, y: 0.3 },
       'along the timeline',
     );
+    await tour.press('Shift+ArrowRight');
     await tour.keepPoster();
 
     await tour.chapter('Why');

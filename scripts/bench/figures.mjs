@@ -12,6 +12,12 @@ const SIDE_BY_SIDE = '#/compare/slow-follower~slow-follower/0';
 /** Four brokers and six partitions. */
 const CLUSTER = '#/kafka/topic-across-brokers/0';
 
+const DRAGGED_LESSONS = [
+  'follower-leaves-the-isr',
+  'deposed-leader-is-fenced',
+  'one-crash-many-partitions',
+];
+
 /** The first frames of the scenario are not animated. */
 const PLAYBACK = { rounds: 40, roundsMin: 2 };
 
@@ -51,6 +57,7 @@ export class Figures {
     const kafkaRuns = await this.longRuns('Kafka', runFiles.kafka, lengths);
     await this.longRuns('MiniKafka', runFiles.miniKafka, lengths);
     await this.dragging(kafkaRuns, lengths[1]);
+    await this.draggingLessons();
     await this.draggingFault(runFiles.fault);
     if (this.urls.length === 1) await this.movingSliders();
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
@@ -148,6 +155,21 @@ export class Figures {
       (page, key, round) =>
         act(page, 'drag', key, { from: round / rounds, to: (round + 1) / rounds, moves }),
     );
+  }
+
+  /** Each lesson is crossed once forwards and once backwards, in sixths. */
+  async draggingLessons() {
+    const moves = this.size.dragMoves / 2;
+    const edge = (round) => 1 - Math.abs(1 - round / 6);
+    for (const id of DRAGGED_LESSONS.slice(0, this.size.lessonsMax)) {
+      await this.measureInPages(
+        { name: `Drag frame, ${id}`, continuous: true },
+        this.urls.map((url) => `${url}#/kafka/${id}/0`),
+        { rounds: 12, baselinesPerRound: 8 },
+        (page, key, round) =>
+          act(page, 'drag', key, { from: edge(round), to: edge(round + 1), moves }),
+      );
+    }
   }
 
   async draggingFault(file) {

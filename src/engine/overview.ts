@@ -1,7 +1,9 @@
 import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids';
+import type { PlayingAxis } from './frame-times';
 import { IMPORTANCE, mostImportant, type Importance } from './importance';
 import type { Mark } from './mark';
 import type { Rows } from './rows';
+import type { Stretch } from './stretch';
 import { withTimeSamples } from './time-samples';
 
 /**
@@ -35,6 +37,8 @@ export interface Overview {
   readonly marks: readonly MarkedFrame[];
   /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
   readonly gaps: readonly Gap[];
+  /** Only if it was requested. */
+  readonly playing?: PlayingAxis;
 }
 
 /** A stretch of a broker's row; `from` inclusive, `to` exclusive. */
@@ -56,10 +60,9 @@ interface Level {
   readonly value: Offset | null;
 }
 
-/** Samples a run to `columns` (at least 1) columns; reads rows only. */
-export function overviewOf(rows: Rows, columns: number): Overview {
-  const evenly = sampledFrames(rows.kinds.length, 2 * columns);
-  const samples = withTimeSamples(evenly, rows.nowMs, columns / 2);
+/** Samples a run to `columns` (at least 1) columns, and the frames of a `zoomed` range to as many again. Reads rows only. */
+export function overviewOf(rows: Rows, columns: number, zoomed?: Stretch): Overview {
+  const samples = samplesOf(rows, columns, zoomed);
   return {
     frames: rows.kinds.length,
     startMs: rows.nowMs[0] ?? 0,
@@ -76,9 +79,22 @@ export function overviewOf(rows: Rows, columns: number): Overview {
     ...(rows.underReplicated.length > 0 && {
       underReplicated: levels(samples, (at) => underReplicatedAfterGroup(rows, at)),
     }),
-    marks: eventMarks(rows, columns),
+    marks: eventMarks(rows, columns, zoomed ?? { from: 0, to: rows.kinds.length }),
     gaps: gaps(rows, columns),
   };
+}
+
+/** The frames that stand for a run, in order: all of a short one. */
+export function samplesOf(
+  { nowMs }: Rows,
+  columns: number,
+  zoomed?: Stretch,
+): readonly FrameIndex[] {
+  const sample = (times: readonly Ms[]): readonly FrameIndex[] =>
+    withTimeSamples(sampledFrames(times.length, 2 * columns), times, columns / 2);
+  if (zoomed === undefined) return sample(nowMs);
+  const closer = sample(nowMs.slice(zoomed.from, zoomed.to)).map((frame) => zoomed.from + frame);
+  return [...new Set([...sample(nowMs), ...closer])].sort((one, other) => one - other);
 }
 
 /** More virtual ms than this without a frame are worth a word: nothing that is under way takes so long by itself. */
@@ -202,9 +218,14 @@ interface MarkedFrame {
 }
 
 /** The mark of every frame; with more frames than columns, that of each column's most important one. */
-function eventMarks({ marks, importances }: Rows, most: number): readonly MarkedFrame[] {
-  const columns = Math.min(most, marks.length);
-  const startOf = (column: number) => Math.floor((column * marks.length) / columns);
+function eventMarks(
+  { marks, importances }: Rows,
+  most: number,
+  range: Stretch,
+): readonly MarkedFrame[] {
+  const count = range.to - range.from;
+  const columns = Math.min(most, count);
+  const startOf = (column: number) => range.from + Math.floor((column * count) / columns);
   return Array.from({ length: columns }, (_, column) => {
     const from = startOf(column);
     const frame = mostImportant(importances, { from, to: startOf(column + 1) }) ?? from;

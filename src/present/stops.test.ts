@@ -19,6 +19,8 @@ const question = (askedAt: number, answeredAt: number): QuestionInfo => ({
   ask: 'What then?',
   choices: [],
   right: 0,
+  about: 'isr',
+  leadUp: null,
   corrects: null,
 });
 

@@ -16,6 +16,7 @@ import {
   overviewResponse,
   sentencesResponse,
   spaceTimeResponse,
+  timeRangeResponse,
 } from './frames/queries';
 import {
   lazy,
@@ -93,6 +94,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     return warning === null ? response : { ...response, warning };
   }),
   tryChart: whenIdle(lazy(async () => (await tryIts()).tryChart)),
+  previewScenario: opening(({ loader }, { scenarioId }) => loader.previewScenario(scenarioId)),
   copyScenario: opening(({ loader }, { scenarioId, at }) => loader.copyScenario(scenarioId, at)),
   portableId: lazy(async () => (await links()).portableId),
   openRun: opening(({ loader }, params) =>
@@ -102,8 +104,8 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   importRun: opening(({ loader }, { text, name }) =>
     loader.importRun({ text, name: name ?? null }),
   ),
-  perform: opening(({ loader, runs }, { runId, command, after }) =>
-    loader.perform(runs.get(runId), command, after),
+  perform: opening(({ loader, runs }, { runId, command, after, waitMs }) =>
+    loader.perform(runs.get(runId), command, after, waitMs),
   ),
   branch: opening(({ loader, runs }, { runId, after }) => loader.branch(runs.get(runId), after)),
   advanceLive: queued(advanceLive),
@@ -162,7 +164,8 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: scriptedQuery(framesResponse),
   notableFrames: query(notableFramesResponse),
-  overview: partitionQuery(overviewResponse),
+  overview: scriptedQuery(overviewResponse),
+  timeRange: scriptedQuery(timeRangeResponse),
   spaceTime: partitionQuery(spaceTimeResponse),
   sentences: partitionQuery(sentencesResponse),
   highlight: partitionQuery(highlightResponse),

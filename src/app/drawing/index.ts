@@ -9,6 +9,7 @@ export { default as Texts } from './stage/marks/Texts.svelte';
 export { getStage } from './stage/marks/context';
 export { default as RunTimeline } from './timeline/RunTimeline.svelte';
 export { default as Timeline } from './timeline/Timeline.svelte';
+export { default as TimelineKey } from './timeline/TimelineKey.svelte';
 export { default as Tracks } from './timeline/Tracks.svelte';
 export { default as Transport } from './timeline/Transport.svelte';
 export { isMark, scrub } from './timeline/scrub';

@@ -1,10 +1,8 @@
-import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { sampled, sampleSize } from '../../testing/sweep';
 import { metric } from '../testing/metrics';
 import {
   button,
-  byRole,
   click,
   dialog,
   expectAbsent,
@@ -62,17 +60,15 @@ test.each(sampled(['leader-crash', 'slow-follower'], 2))(
   },
 );
 
-test('an open prediction leaves what comes blank, in the view and on the timeline', async () => {
+test('an open prediction leaves what comes blank', async () => {
   await open(`#/kafka/slow-follower/before${VIEW}`);
   const asked = frame();
   await expectText(WORDS, `Frame ${asked},`);
   expect(textOf(await find(WORDS))).not.toMatch(new RegExp(`Frame ${asked + 1},|AlterPartition`));
-  const marks = async () => within(await byRole('group', 'Tracks')).getAllByRole('img').length;
-  const whileAsked = await marks();
+
   await click(button('3', 'caption'));
   await expectText(WORDS, `Frame ${asked + 1},`);
   await expectText(WORDS, 'AlterPartition');
-  expect(await marks()).toBeGreaterThan(whileAsked);
 });
 
 test('a model without messages shows its events', async () => {

@@ -1,5 +1,13 @@
+import type { Ms } from '../../core/ids';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
+
+/** What playback was doing when an action stopped it. */
+export interface Interrupted {
+  readonly wasLive: boolean;
+  /** The cluster time that had passed since the frame at which it has stopped. */
+  readonly waitedMs: Ms;
+}
 
 /**
  * Queues the user's actions on the open run, and stops playback. A command is shown from its first frame, so
@@ -10,19 +18,22 @@ import type { Session } from './session.svelte';
 export function actionQueue(
   session: Session,
   player: RunPlayer,
-): (action: (wasLive: boolean) => Promise<void> | void) => Promise<void> {
+): (action: (playback: Interrupted) => Promise<void> | void) => Promise<void> {
   let last = Promise.resolve();
   return (action) => {
     const { departures, generation } = session;
     const run = async (): Promise<void> => {
       if (departures !== session.departures) return;
-      const { isLive } = player;
+      const { isLive, waitedMs } = player;
       const atEnd = isLive || player.replaying || generation !== session.generation;
+      // Completing a wait would run past the state that the user is acting on.
+      if (waitedMs !== null) player.seek(Math.floor(session.wanted));
       player.stop();
       // Live play has to be trimmed to the moment shown first, which is then the end of the run.
       await session.settled();
       if (atEnd) await session.seek(session.lastFrame);
-      if (departures === session.departures) await action(isLive);
+      if (departures === session.departures)
+        await action({ wasLive: isLive, waitedMs: atEnd ? 0 : (waitedMs ?? 0) });
     };
     last = last.then(run, run);
     return last;

@@ -8,7 +8,7 @@ import { run as t } from './messages/run';
 import type { Outcome, Preview } from '../../worker/protocol';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
-import { actionQueue } from './action-queue';
+import { actionQueue, type Interrupted } from './action-queue';
 import type { UiContext } from '../ui/context';
 import { readSaved, writeSaved } from '../ui/local-storage';
 import { clockCommand } from './run-clock';
@@ -24,7 +24,9 @@ const AUTOPLAY_KEY = 'isrscope.playsAfterAction';
 export class Commands {
   /** The frame after which a command would run: the playhead, or the last frame during a replay. */
   readonly frame: number = $derived.by(() =>
-    this.player.replaying ? this.session.lastFrame : this.session.index,
+    this.player.replaying
+      ? this.session.lastFrame
+      : this.session.index - Number(this.player.waitedMs !== null),
   );
   /** Whether a command would continue this run; otherwise it starts a branch. */
   readonly continues: boolean = $derived.by(() => {
@@ -92,17 +94,18 @@ export class Commands {
     else {
       // Open the form now, or typing would trigger shortcuts. The playhead moves in the queue.
       this.ui.dialogs.open({ kind: 'command', type, values });
-      void this.enqueue(() => undefined);
+      if (this.player.waitedMs === null) void this.enqueue(() => undefined);
     }
   };
 
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
-    void this.enqueue(async (wasLive) => {
+    void this.enqueue(async (playback) => {
       // A setting that is changed from a debrief on is meant for the next experiment, which needs this one's faults repaired.
-      if (this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type))
-        await this.session.seek(this.session.lastFrame);
-      await this.performAndReplay(command, wasLive);
+      const isForNext =
+        this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type);
+      if (isForNext) await this.session.seek(this.session.lastFrame);
+      await this.performAndReplay(command, isForNext ? { ...playback, waitedMs: 0 } : playback);
     });
     if (!this.isInChallenge || command.type === 'advanceClock' || command.type === 'runUntil')
       return;
@@ -118,7 +121,7 @@ export class Commands {
     });
   };
 
-  /** Gives the commands of an experiment at the moment shown, or after one that is under way, and plays them up to its debrief. */
+  /** Gives the commands of an experiment at the frame shown, or after one that is under way, and plays them up to its debrief. */
   readonly runExperiment = (experiment: Experiment): void => {
     void this.enqueue(async () => {
       const { index, lastFrame } = this.session;
@@ -145,7 +148,10 @@ export class Commands {
     return moment?.frame.view.capabilities.network === true || run?.live.from !== null;
   }
 
-  private async performAndReplay(command: Command, wasLive = false): Promise<void> {
+  private async performAndReplay(
+    command: Command,
+    { wasLive = false, waitedMs = 0 }: Partial<Interrupted> = {},
+  ): Promise<void> {
     if (this.insert !== null && !this.isInChallenge) return this.insert(this.aimed(command));
     const { selection, moment } = this.session;
     const isGone =
@@ -155,11 +161,12 @@ export class Commands {
     if (isGone) void this.session.select({ kind: 'frame' });
     await this.announceSolved(async () => {
       // The step is shown from its first frame to its last.
-      await this.session.perform(this.aimed(command), () => {
+      const onshown = (): void => {
         const goesLive = this.player.canGoLive && (wasLive || this.startsClock(command));
         if (goesLive) this.player.continueLive();
         else this.player.replay();
-      });
+      };
+      await this.session.perform(this.aimed(command), onshown, waitedMs);
     });
   }
 
@@ -197,10 +204,13 @@ export class Commands {
 
   /** Advances the clock by `to` ms, until a condition holds, or (null) to the next event. */
   readonly runClock = (to: number | RunCondition | null): void => {
-    void this.enqueue(async () => {
+    void this.enqueue(async (playback) => {
       const command = await clockCommand(this.session, to);
       if (typeof command === 'string') this.ui.toast.show(command);
-      else await this.performAndReplay(command);
+      else
+        await this.performAndReplay(command, {
+          waitedMs: typeof to === 'number' ? playback.waitedMs : 0,
+        });
     });
   };
 

@@ -51,10 +51,12 @@ export interface RunOptions {
 export function createRunContext(options: RunOptions): RunContext {
   const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
   const session = new Session(simulator);
+  const predictions = new Predictions(session, asksQuestions);
   const caption: RunCaption = new RunCaption(
     session,
     () => player,
     () => selector,
+    predictions,
   );
   const { onplay, ontakeover } = caption;
   const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions, onplay, ontakeover });
@@ -79,7 +81,7 @@ export function createRunContext(options: RunOptions): RunContext {
     debriefing,
     commands,
     selector,
-    predictions: new Predictions(session, asksQuestions),
+    predictions,
     view: new ViewSetting(session),
     detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),

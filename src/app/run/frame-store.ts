@@ -12,7 +12,7 @@ const NEIGHBOURS = 12;
 /** Frames cached on each side of it. */
 const CACHED = 8 * NEIGHBOURS;
 
-/** The few frames of a run that the page caches. All show the same window of offsets. */
+/** The frames that the page caches: those near the playhead, or all of a lesson. All show the same window of offsets. */
 export class FrameStore {
   frames = NO_FRAMES;
   /** Offsets in the window. */
@@ -25,6 +25,8 @@ export class FrameStore {
   /** Counts calls of `replace`, so that frames requested before an undo or a change of run are not cached after it. */
   private replacements = 0;
   private isPrefetching = false;
+  /** How many frames from the start are loaded ahead and never evicted. */
+  private keptCount = 0;
 
   constructor(private readonly requests: RequestState) {}
 
@@ -58,7 +60,9 @@ export class FrameStore {
     const { replacements, contents } = this;
     const more = await this.fetch(index, { reach });
     if (replacements !== this.replacements || contents !== this.contents) return;
-    const near = [...this.frames].filter(([other]) => Math.abs(other - index) < CACHED);
+    const near = [...this.frames].filter(
+      ([other]) => other < this.keptCount || Math.abs(other - index) < CACHED,
+    );
     // Cached frames win, because an equal frame with a new identity would be drawn again.
     this.frames = new Map([...more, ...near]);
   }
@@ -74,6 +78,18 @@ export class FrameStore {
     }
   }
 
+  /** Loads and keeps the first `count` frames. It asks for a few at a time, so that no other request waits for long. */
+  async preload(count = this.keptCount): Promise<void> {
+    this.keptCount = count;
+    const { replacements, contents } = this;
+    for (let index = 0; index < count; index += 1) {
+      if (replacements !== this.replacements || contents !== this.contents) return;
+      // Whoever needs a frame that has failed asks again, and reports the failure.
+      if (!this.frames.has(index)) await this.load(index + NEIGHBOURS).catch(() => undefined);
+      if (!this.frames.has(index)) return;
+    }
+  }
+
   /** Forgets the frames from `first` on, which have changed, and caches `fresh` ones. */
   replaceFrom(first: FrameIndex, fresh: Frames): void {
     const kept = [...this.frames].filter(([index]) => index < first);
@@ -83,6 +99,7 @@ export class FrameStore {
   /** Starts over with these frames of a run. */
   replace(runId: string, frames: Frames): void {
     this.replacements += 1;
+    this.keptCount = 0;
     this.runId = runId;
     this.frames = frames;
   }

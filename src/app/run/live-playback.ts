@@ -9,7 +9,7 @@ import type { Session } from './session.svelte';
 const AHEAD_MS = 2_500;
 const AHEAD_FRAMES = 400;
 /** A pause keeps the frame that is being animated to, unless it is further off than this in cluster time. */
-const NEAR_MS = 50;
+export const NEAR_MS = 50;
 
 interface World {
   readonly rate: () => number;

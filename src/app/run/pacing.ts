@@ -1,3 +1,5 @@
+import { charactersOf } from '../../i18n/characters';
+
 /** With reduced motion, the least time for which a frame stays at normal speed. */
 export const STILL_MS = 500;
 /** The least real time for which a caption stays during playback, at any speed. */
@@ -6,6 +8,17 @@ export const CAPTION_MS = 2_000;
 export const PAINT_MAX_MS = 1_000;
 /** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */
 export const JUST_STARTED = 1e-6;
+
+const LEAST_HOLD_MS = 700;
+/** For each letter of a caption: on screen in all, and at most while nothing moves. */
+const LETTER_MS = { shown: 60, held: 28 };
+
+/** How long playback stays at a step whose caption has been on screen for `shownMs`. */
+export function readingHoldMs(caption: string, shownMs: number): number {
+  const letters = charactersOf(caption);
+  const max = LEAST_HOLD_MS + LETTER_MS.held * letters;
+  return Math.min(max, Math.max(LEAST_HOLD_MS, LETTER_MS.shown * letters - shownMs));
+}
 
 /** Resolves with the time of the next paint. A hidden tab does not paint. */
 export function nextPaint(): Promise<number> {

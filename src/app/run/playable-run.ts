@@ -1,11 +1,7 @@
 import type { FrameData } from '../../worker/protocol';
-import { CAPTION_MS } from './pacing';
+import { CAPTION_MS, readingHoldMs } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';
-
-/** How long playback stays at a lesson's step, so that its narration can be read. */
-const READ_MS = 700;
-const READ_MS_PER_CHARACTER = 28;
 
 /** A session's run. Its stops are the steps and questions of its lesson. */
 export class PlayableRun implements Playable {
@@ -50,10 +46,10 @@ export class PlayableRun implements Playable {
     return (await this.session.frameAt(frame))?.transition.durationMs ?? null;
   }
 
-  holdMs(frame: number): number {
+  holdMs(frame: number, playedMs: number): number {
     if (this.questions.includes(frame)) return Infinity;
     const narration = this.session.run?.beats.find((beat) => beat.frame === frame)?.text ?? null;
-    return narration === null ? 0 : READ_MS + READ_MS_PER_CHARACTER * narration.length;
+    return narration === null ? 0 : readingHoldMs(narration, playedMs);
   }
 
   groupOf(frame: number): FrameData['group'] {

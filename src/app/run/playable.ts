@@ -16,14 +16,14 @@ export interface Playable {
   readonly holds: readonly number[];
   /** Whether a pause completes the current transition. Otherwise it leaves messages where they are. */
   readonly pausesOnFrames?: boolean;
-  /** The real time below which no speed shortens a hold. */
+  /** The real time below which no speed shortens a hold together with the way to it. */
   readonly leastHoldMs?: number;
   /** Shows a position, clamped to the frames. Resolves once it is on screen, or has failed to load. */
   seek(position: number): Promise<void>;
   /** The playing time of the transition to a frame; null if the frame cannot be loaded. */
   transitionMs(frame: number): Promise<number | null>;
-  /** How long Play stays at one of `holds`, or at the start when it starts over. Infinity pauses there. */
-  holdMs(frame: number): number;
+  /** How long Play stays at one of `holds`, or at the start when it starts over. The way there took `playedMs`. Infinity pauses there. */
+  holdMs(frame: number, playedMs: number): number;
   /** The frames that a step passes at once with this one, both inclusive; undefined if it is alone. */
   groupOf?(frame: number): { readonly first: number; readonly last: number } | undefined;
   /** With reduced motion, how long the frame on screen stays, if that is longer than `STILL_MS`. */

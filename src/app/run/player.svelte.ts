@@ -24,7 +24,7 @@ export interface PlayerOptions {
  */
 export class Player {
   playing = $state(false);
-  /** Whether the last move was a pause. */
+  /** Whether the last move was a pause, or a seek to a position between two frames. */
   isPaused = $state(false);
   speed = $state<SpeedNumber>(2);
   /** Whether a transition is being animated, by playing or by a step. */
@@ -133,6 +133,7 @@ export class Player {
   readonly seek = (frame: number): void => {
     this.beginMove();
     this.options.ontakeover?.();
+    this.isPaused = !Number.isInteger(frame);
     if (this.pressSeeks !== null && this.pressSeeks++ > 0) this.dragging = true;
     void this.playable.seek(frame);
   };
@@ -214,7 +215,7 @@ export class Player {
     const { request, playable } = this;
     if (playable.wanted >= this.lastFrame) {
       await playable.seek(0);
-      await this.hold(playable.holdMs(0));
+      await this.hold(playable.holdMs(0, 0));
     }
     if (!this.isCancelled(request)) await this.playThroughHolds();
   }
@@ -227,11 +228,13 @@ export class Player {
       if (playable.wanted >= until) return true;
       const hold = nearestFrame(playable.holds, playable.wanted, 1);
       const target = Math.min(until, hold ?? this.lastFrame);
+      const startedAt = performance.now();
       await this.playTo(target);
-      const holdMs = playable.holdMs(target);
+      const passedMs = performance.now() - startedAt;
+      const holdMs = playable.holdMs(target, passedMs * this.rate);
       if (holdMs === Infinity || playable.position !== target) break;
       if (target === this.lastFrame && target < until) break;
-      if (!this.isCancelled(request)) await this.hold(holdMs);
+      if (!this.isCancelled(request)) await this.hold(holdMs, passedMs);
     }
     return false;
   }
@@ -286,8 +289,8 @@ export class Player {
     }
   }
 
-  private async hold(ms: number): Promise<void> {
-    if (ms > 0) await wait(Math.max(ms / this.rate, this.playable.leastHoldMs ?? 0));
+  private async hold(ms: number, passedMs = 0): Promise<void> {
+    if (ms > 0) await wait(Math.max(ms / this.rate, (this.playable.leastHoldMs ?? 0) - passedMs));
   }
 
   private stopFrom(position: number, direction: -1 | 1): number {

@@ -37,6 +37,8 @@ export class Playhead {
   restsAt = $state<number | null>(0);
   moment = $state.raw<Moment | null>(null);
   private phase = $state(0);
+  /** The one request that seeks have under way. A drag makes many more seeks than a long run can answer. */
+  private loading: Promise<unknown> | null = null;
 
   constructor(
     private readonly requests: RequestState,
@@ -85,9 +87,18 @@ export class Playhead {
     this.wanted = target;
     if (this.owner.run === null) return;
     const index = Math.ceil(target);
+    while (this.loading !== null && !frameStore.has(index)) {
+      await this.loading;
+      if (this.wanted !== target) return;
+    }
     if (!frameStore.has(index)) {
-      await this.requests.attempt(() => frameStore.load(index, 1));
-      if (this.wanted !== target || !frameStore.has(index)) return;
+      this.loading = this.requests
+        .attempt(() => frameStore.load(index, 1))
+        .finally(() => (this.loading = null));
+      await this.loading;
+      // While a newer position has no frames yet, this one is the nearest that can be shown.
+      const isOvertaken = this.wanted !== target && frameStore.has(Math.ceil(this.wanted));
+      if (isOvertaken || !frameStore.has(index)) return;
       // A drag jumps many times, and only the last jump needs its neighbours.
       setTimeout(() => {
         if (this.owner.run === null || Math.ceil(this.wanted) !== index) return;

@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { QuestionInfo, RunInfo } from '../../worker/protocol';
 import { FirstAnswers } from './first-answers';
+import { shownFrame } from './motion';
 import type { Session } from './session.svelte';
 
 /** The prediction question at the playhead, and the choices made during this visit. */
@@ -27,15 +28,20 @@ export class Predictions {
       ? this.question.askedAt
       : null,
   );
-  /** The frame of the first unanswered question at or after the playhead. The timeline shows nothing beyond it. */
+  /** The frame of the first unanswered question whose answer the picture has not reached. */
   readonly nextUnansweredAt: number | null = $derived.by(() => {
+    const { moment } = this.session;
+    const shown = moment === null ? 0 : shownFrame(moment).index;
+    return this.unanswered.find(({ answeredAt }) => answeredAt > shown)?.askedAt ?? null;
+  });
+  /** That question and the unanswered ones after it. The timeline hides what would answer them. */
+  readonly open: readonly QuestionInfo[] = $derived.by(() =>
+    this.unanswered.filter(({ askedAt }) => askedAt >= (this.nextUnansweredAt ?? Infinity)),
+  );
+  private readonly unanswered: readonly QuestionInfo[] = $derived.by(() => {
     const { run } = this.session;
-    if (run === null || !this.asksQuestions()) return null;
-    const next = run.questions.find(
-      (question) =>
-        question.askedAt >= this.session.index && !this.choices.has(keyOf(run, question)),
-    );
-    return next?.askedAt ?? null;
+    if (run === null || !this.asksQuestions()) return [];
+    return run.questions.filter((question) => !this.choices.has(keyOf(run, question)));
   });
 
   constructor(

@@ -5,6 +5,7 @@ import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'frames',
   'overview',
+  'timeRange',
   'spaceTime',
   'sentences',
   'highlight',

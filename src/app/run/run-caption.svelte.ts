@@ -1,6 +1,7 @@
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '../../worker/protocol';
 import { phaseOf, shownFrame } from './motion';
 import { PacedCaption } from './paced-caption.svelte';
+import type { Predictions } from './predictions.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Selector } from './selector.svelte';
 import type { Session } from './session.svelte';
@@ -14,10 +15,10 @@ interface Words {
 /**
  * The words under the stage.
  *
- * - A lesson that plays shows the narration of the step that it is heading for.
+ * - A lesson that plays, or is dragged through, shows the narration of the step that it is heading for.
  * - Free play shows its most important events at a reader's pace, and between them the state of the cluster.
  * - At rest after a command, it tells the most important thing that the command did.
- * - Stepping names an event before its movement begins, and scrubbing once it is in the picture. A step's narration replaces its last event.
+ * - Stepping names an event before its movement begins, and a jump once it is in the picture. A step's narration replaces its last event.
  * - A selected message is the subject of the picture, and so of the caption.
  */
 export class RunCaption {
@@ -46,8 +47,13 @@ export class RunCaption {
     const { run, index } = this.session;
     const { playing, isPaused } = this.player();
     if (run === null) return null;
-    if (playing || (isPaused && this.session.restsAt === null))
-      return wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
+    const isBetweenFrames = isPaused && this.session.restsAt === null;
+    // A drag passes a question without asking it, and the next narration is its answer.
+    const passed = isBetweenFrames
+      ? this.predictions.open.find(({ askedAt }) => askedAt < index)
+      : undefined;
+    if (passed !== undefined) return { text: passed.ask, step: null };
+    if (playing || isBetweenFrames) return wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
     return narrationOf(
       run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
     );
@@ -84,12 +90,11 @@ export class RunCaption {
     private readonly session: Session,
     private readonly player: () => RunPlayer,
     private readonly selector: () => Selector,
+    private readonly predictions: Predictions,
   ) {
     this.paced = new PacedCaption({
       isPlaying: () => player().playing,
-      // The way to a question has one caption, from before its movement begins.
-      reached: () =>
-        (session.run && questionAhead(session.run, session.index)) ?? this.pictured?.index ?? 0,
+      reached: () => this.pictured?.index ?? 0,
       generation: () => session.generation,
       narration: () => this.narrationToPace(),
       highlight: async (range) => {
@@ -125,19 +130,12 @@ function narrationOf(step: StepInfo | undefined): Words | null {
   return step === undefined || step.text === null ? null : { text: step.text, step };
 }
 
-/**
- * The narration while playing to a frame; null if its step has none. On the way to a question, the next narration would
- * give the answer away, and the last one may no longer be true, so the events speak for themselves.
- */
-function wordsOnTheWay(run: RunInfo, index: number): Words | null {
-  return questionAhead(run, index) === undefined
-    ? narrationOf(run.beats.find(({ frame }) => frame >= index))
-    : null;
-}
-
-/** The frame of a question that comes before the next step. */
-function questionAhead({ beats, questions }: RunInfo, index: number): number | undefined {
+/** The narration while playing to a frame; null if its step has none. A question that comes first has its own. */
+function wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
   const next = beats.find(({ frame }) => frame >= index);
-  return questions.find(({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1))
-    ?.askedAt;
+  const question = questions.find(
+    ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
+  );
+  if (question === undefined) return narrationOf(next);
+  return question.leadUp === null ? null : { text: question.leadUp, step: null };
 }

@@ -1,4 +1,6 @@
-import { LivePlayback } from './live-playback';
+import type { Ms } from '../../core/ids';
+import { LivePlayback, NEAR_MS } from './live-playback';
+import { motionOf } from './motion';
 import { JUST_STARTED, STILL_MS, wait } from './pacing';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
@@ -49,6 +51,15 @@ export class RunPlayer extends Player {
       if (!this.isCancelled(request)) await this.playLive();
     });
   };
+
+  /** While the playhead rests within a wait, the cluster time since the frame before. Otherwise null. */
+  get waitedMs(): Ms | null {
+    const { moment } = this.session;
+    if (!this.isPaused || !moment?.before || !moment.frame.view.capabilities.network) return null;
+    const { nowMs } = motionOf(moment);
+    const isWaiting = moment.frame.view.nowMs - nowMs > NEAR_MS;
+    return isWaiting ? Math.floor(nowMs - moment.before.view.nowMs) : null;
+  }
 
   /** Has Play stop at a frame, until the run changes or playback has passed it. */
   pauseAt(frame: number | null): void {

@@ -62,7 +62,7 @@ export class Selector {
       if (this.catchMessage(selection.message)) void this.openMenu({ selection, anchor });
       else this.inspect(selection);
     } else {
-      if (!this.keepsPlaying) this.player.stop();
+      if (!this.keepsPlaying && this.player.waitedMs === null) this.player.stop();
       void this.openMenu({ selection, anchor });
     }
   };
@@ -101,7 +101,7 @@ export class Selector {
     this.menuTarget = target;
     this.menuAnswer = null;
     await session.settled();
-    const frame = Math.ceil(session.wanted);
+    const frame = Math.ceil(session.wanted) - Number(this.player.waitedMs !== null);
     // The menu works without its explanation.
     const response = await session
       .request({ type: 'explain', frame, selection: target.selection })

@@ -198,7 +198,9 @@ export class Session {
     });
     // A Try it or a draft adds nothing to the catalogue, and dragging must not wait for that.
     const isListed = !this.run?.tryIt && !this.run?.draftOf;
-    if (done && (isListed || this.catalogue === null)) await this.refreshCatalogue();
+    const needsCatalogue =
+      request.type !== 'previewScenario' && (isListed || this.catalogue === null);
+    if (done && needsCatalogue) await this.refreshCatalogue();
     else if (!done && failure !== null) this.failure = failure;
     return done;
   }
@@ -216,12 +218,12 @@ export class Session {
   }
 
   /**
-   * Runs a command after the current frame, which extends the run or starts a branch. `onshown` is called before the
+   * Runs a command `waitMs` after the current frame, which extends the run or starts a branch. `onshown` is called before the
    * command's first frame is painted.
    */
-  async perform(command: Command, onshown?: () => void): Promise<boolean> {
+  async perform(command: Command, onshown?: () => void, waitMs = 0): Promise<boolean> {
     const done = await this.change(async () => {
-      const opened = await this.request({ type: 'perform', command, after: this.index });
+      const opened = await this.request({ type: 'perform', command, after: this.index, waitMs });
       const { run, frame } = opened;
       const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
@@ -281,6 +283,11 @@ export class Session {
   /** A frame, which is fetched if necessary; null if it cannot be loaded. */
   frameAt(index: number): Promise<FrameData | null> {
     return this.shown.playhead.frameAt(index);
+  }
+
+  /** Loads every frame of a run that has a playing axis, so that a drag never waits for the worker. */
+  preload(): Promise<void> {
+    return this.shown.frameStore.preload(this.overview?.playing?.times.length ?? 0);
   }
 
   /** The frames that stepping passes together with a frame; undefined if there are none, or it is not loaded. */
@@ -358,6 +365,7 @@ export class Session {
       if (columns !== frameStore.columns) return;
       // Seek instead of drawing these frames, because the playhead may have left them in the meantime.
       frameStore.frames = frames;
+      void frameStore.preload();
       await this.seek(this.wanted);
     });
   }

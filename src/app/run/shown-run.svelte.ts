@@ -6,7 +6,7 @@ import { Playhead } from './playhead.svelte';
 import type { RequestState } from './request-state.svelte';
 
 /** Samples of the timeline: about one for each of its pixels. */
-const OVERVIEW_COLUMNS = 1200;
+export const OVERVIEW_COLUMNS = 1200;
 /** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
 const OVERVIEW_GROWTH = 1 / 300;
 
@@ -81,7 +81,7 @@ export class ShownRun {
     const [frames, { overview }] = await Promise.all([
       // Dragging passes many runs, of which it shows one frame each.
       frameStore.fetch(target, { runId, ...((run.tryIt ?? run.draftOf) !== null && { reach: 1 }) }),
-      this.requests.send({ type: 'overview', runId, columns: OVERVIEW_COLUMNS }),
+      this.overviewOf(run),
     ]);
     if (runId !== this.run?.runId) this.listeners.onLeave();
     const laterSeek =
@@ -108,7 +108,7 @@ export class ShownRun {
     if (run === null || partition === this.partition) return;
     const [frames, { overview }] = await Promise.all([
       frameStore.fetch(Math.ceil(playhead.wanted)),
-      this.requests.send({ type: 'overview', runId: run.runId, columns: OVERVIEW_COLUMNS }),
+      this.overviewOf(run),
     ]);
     this.overview = overview;
     this.partition = partition;
@@ -125,9 +125,7 @@ export class ShownRun {
     const index = Math.min(Math.ceil(this.playhead.wanted), last);
     const [frames, overview] = await Promise.all([
       frameStore.fetch(index),
-      isTrimmed || isOverviewOld
-        ? this.requests.send({ type: 'overview', runId: run.runId, columns: OVERVIEW_COLUMNS })
-        : null,
+      isTrimmed || isOverviewOld ? this.overviewOf(run) : null,
     ]);
     this.revision = revision;
     this.run = run;
@@ -137,6 +135,20 @@ export class ShownRun {
     if (!isTrimmed) return;
     await this.playhead.seek(this.playhead.wanted);
     this.onFrameChanged();
+  }
+
+  private overviewOf(run: RunInfo): Promise<{ overview: Overview }> {
+    const { runId, tryIt, draftOf, isOwn, live, scenarioId, capabilities } = run;
+    // These are drawn in cluster time or keep growing, and change too often to time all their frames.
+    const isSandbox =
+      isOwn && (live.from !== null || (scenarioId === null && capabilities.network));
+    const hasPlayingAxis = !isSandbox && tryIt === null && draftOf === null;
+    return this.requests.send({
+      type: 'overview',
+      runId,
+      columns: OVERVIEW_COLUMNS,
+      hasPlayingAxis,
+    });
   }
 
   clear(): void {

@@ -42,6 +42,8 @@ const SLOWER_MS = 250;
 /** A wait takes WAIT_MS longer whenever it doubles, and never more than half of its cluster time. */
 const WAIT_MS = 250;
 const WAIT_UNIT_MS = 500;
+/** A wait gets at least its share of this, so that a small drag never skips much of a lesson's cluster time. */
+const WHOLE_LESSON_MS = 4_200;
 /** In this time, a ring fills from empty to full. */
 const RING_MS = 6_000;
 /** A log that is longer than this can scroll as it grows. */
@@ -120,13 +122,14 @@ export function countdownOf(wait: {
 /** Cluster time in which only timers run, and `share` of a ring fills. A live wait is proportional, so that it keeps its pace as it grows. */
 export function waitMs(
   clusterMs: Ms,
-  { isLivePlay, share }: { isLivePlay: boolean; share: number },
+  { isLivePlay, share, lessonMs }: { isLivePlay: boolean; share: number; lessonMs: Ms },
 ): number {
   if (isLivePlay) return clusterMs / LIVE_FAST_FORWARD;
-  const idleMs = Math.min(
-    clusterMs / 2,
-    Math.round(WAIT_MS * Math.log2(1 + clusterMs / WAIT_UNIT_MS)),
+  const wantedMs = Math.max(
+    WAIT_MS * Math.log2(1 + clusterMs / WAIT_UNIT_MS),
+    (WHOLE_LESSON_MS * clusterMs) / lessonMs,
   );
+  const idleMs = Math.min(clusterMs / 2, Math.round(wantedMs));
   return Math.max(idleMs, Math.round(share * RING_MS));
 }
 

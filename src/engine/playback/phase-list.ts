@@ -116,7 +116,11 @@ export class PhaseList {
     const { before, after, step } = this.frame;
     const isLivePlay = isLive(this.track.commands[step - 1]);
     const countdown = countdownOf({ before: before.view, after: after.view, fromMs, toMs });
-    const totalMs = waitMs(toMs - fromMs, { isLivePlay, share: countdown ?? 0 });
+    const totalMs = waitMs(toMs - fromMs, {
+      isLivePlay,
+      share: countdown ?? 0,
+      lessonMs: this.plan.lessonMs,
+    });
     const count = countdown === null ? 1 : Math.min(40, Math.ceil(totalMs / COUNTDOWN_PHASE_MS));
     this.remove(({ state }) => state === 'delivered');
     for (let part = 1; part <= count; part += 1) {

@@ -46,6 +46,8 @@ export interface Phase {
 /** What a lesson says about its playback. */
 export interface PlaybackPlan {
   readonly hasLeadIn: boolean;
+  /** The cluster time that the lesson covers; Infinity without one. */
+  readonly lessonMs: Ms;
   /** Until leader epochs are introduced, the controller accepts a proposal without showing them. */
   readonly showsEpochs: boolean;
   /** The step that a frame leads to. */
@@ -62,6 +64,7 @@ export interface PlannedStep {
 
 export const DEFAULT_PLAN: PlaybackPlan = {
   hasLeadIn: false,
+  lessonMs: Infinity,
   showsEpochs: true,
   stepAt: () => undefined,
 };

@@ -1,6 +1,7 @@
 import type { FrameIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
 import type { Selection } from '../../core/model';
+import { PLAYING_AXIS_FRAMES_MAX, type TimeRange } from '../../engine/frame-times';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { lastMetricChanges } from '../../engine/partitions/metric-totals';
@@ -8,6 +9,7 @@ import { spaceTimeOf } from '../../engine/space-time';
 import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
+import { clusterAxisOf, framesAround, playingAxisOf } from './axes';
 import { explainInCluster } from './explain-in-cluster';
 import { frameSentence, shownTransition } from './frame-data';
 import { framesWithPassages } from './passages';
@@ -78,9 +80,28 @@ export function durationsResponse(track: TrackHandle, range: FrameRange, { plan 
 }
 
 /** The whole run, sampled to the columns of the timeline. */
-export function overviewResponse(track: TrackHandle, { columns }: { columns: number }) {
-  const overview = overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX));
+export function overviewResponse(
+  track: TrackHandle,
+  { columns, hasPlayingAxis = false }: { columns: number; hasPlayingAxis?: boolean },
+  { plan }: Script,
+) {
+  const overview = {
+    ...overviewOf(track.rows, clamp(columns, 'columns', COLUMNS_MAX)),
+    ...(hasPlayingAxis &&
+      track.frameCount <= PLAYING_AXIS_FRAMES_MAX && { playing: playingAxisOf(track, plan) }),
+  };
   return { type: 'overview', overview } as const;
+}
+
+/** A closer look at a range of cluster time. */
+export function timeRangeResponse(
+  track: TrackHandle,
+  params: TimeRange & { columns: number },
+  { plan }: Script,
+) {
+  const columns = clamp(params.columns, 'columns', COLUMNS_MAX);
+  const overview = overviewOf(track.rows, columns, framesAround(track, params));
+  return { type: 'timeRange', overview, times: clusterAxisOf(track, params, plan) } as const;
 }
 
 /** The frames that tell the story of a run without narration. */

@@ -1,4 +1,5 @@
 import type { FrameIndex, Ms } from '../../core/ids';
+import type { FrameTimes } from '../../engine/frame-times';
 
 /** On the timeline's clock, which starts at 0. */
 export interface FaultSpan {
@@ -16,8 +17,7 @@ export interface FaultBar extends FaultSpan {
   readonly hasLength: boolean;
 }
 
-/** The times of some frames in order, from the first to the last. The others can be interpolated. */
-export type FrameTimes = readonly { readonly frame: FrameIndex; readonly ms: Ms }[];
+export type { FrameTimes };
 
 export interface RunFaults {
   readonly bars: readonly FaultBar[];

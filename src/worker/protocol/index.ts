@@ -16,12 +16,12 @@ export type * from './try-it';
 
 /**
  * The messages between the page and the worker. The worker holds the models, the runs and the storage; the page
- * requests frames and never holds a whole run. Every request gets exactly one response.
+ * requests frames and never holds the whole of a long run. Every request gets exactly one response.
  * The requests are declared in requests.ts.
  */
 
 /** Raise this when a message changes its shape. A worker responds to any other version with `failed`. */
-export const PROTOCOL_VERSION = 13;
+export const PROTOCOL_VERSION = 14;
 
 /** The name of a worker that stores nothing and does not coordinate with other tabs. */
 export const NO_STORE = 'memory';

@@ -3,6 +3,7 @@ import type { Experiment } from '../../core/experiment';
 import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
 import type { Selection } from '../../core/model';
 import type { Pair } from '../../engine/comparison/axis';
+import type { FrameTimes, TimeRange } from '../../engine/frame-times';
 import type { Language } from '../../i18n/messages';
 import type { AwaitedRecord } from '../../lessons/awaited-record';
 import type { Cut } from '../../lessons/edit';
@@ -117,6 +118,9 @@ export interface SimulatorRequests {
     Tagged<'tryChart', { chart: TryChart }>
   >;
 
+  /** Opens a scenario at its start, only to be watched. Nothing is stored, and it does not become the last visit. */
+  previewScenario: Call<{ scenarioId: string }, Opened>;
+
   /** Opens an ephemeral copy of a scenario's run. */
   copyScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
 
@@ -133,8 +137,8 @@ export interface SimulatorRequests {
   /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
   importRun: Call<{ text: string; name?: string | null }, Opened>;
 
-  /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch. */
-  perform: Call<OfRun & CommandAt, Opened>;
+  /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch, whose clock first runs for `waitMs`. */
+  perform: Call<OfRun & CommandAt & { waitMs?: Ms }, Opened>;
 
   /** Starts a branch after frame `after`, without a command. */
   branch: Call<OfRun & { after: FrameIndex }, Opened>;
@@ -212,7 +216,14 @@ export interface SimulatorRequests {
   // Queries about an open run. frames/queries.ts describes each.
   frames: Call<OfPartition & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
   notableFrames: Call<OfRun, Tagged<'notableFrames', { frames: readonly FrameIndex[] }>>;
-  overview: Call<OfPartition & { columns: number }, Tagged<'overview', { overview: Overview }>>;
+  overview: Call<
+    OfPartition & { columns: number; hasPlayingAxis?: boolean },
+    Tagged<'overview', { overview: Overview }>
+  >;
+  timeRange: Call<
+    OfPartition & TimeRange & { columns: number },
+    Tagged<'timeRange', { overview: Overview; times: FrameTimes }>
+  >;
   spaceTime: Call<OfPartition & FrameRange, Tagged<'spaceTime', { spaceTime: SpaceTime }>>;
   sentences: Call<
     OfPartition & FrameRange,

@@ -13,6 +13,7 @@ import type { Transition } from '../../engine/playback/transition';
 import type { ProduceWindow } from '../../engine/window';
 import type { MetricTotals } from '../../core/metric';
 import type { FrameGroup } from '../../engine/partitions/frame-group';
+import type { Probe } from '../../lessons/scenario';
 import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
@@ -275,6 +276,9 @@ export interface QuestionInfo extends GradedQuestion {
   /** Last frame of the step: where the answer is seen. */
   readonly answeredAt: FrameIndex;
   readonly ask: string;
+  readonly about: Probe['of'];
+  /** The caption on the way to it from the step before. The next step's would give the answer away. */
+  readonly leadUp: string | null;
 }
 
 /** An invariant and the first frame at which it broke. `expected` when the scenario says it breaks. */

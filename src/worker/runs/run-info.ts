@@ -6,6 +6,7 @@ import { textOf } from '../../i18n/phrases';
 import { commandName, offeredTypes } from '../../models';
 import type { Scenario } from '../../lessons/scenario';
 import { endsFrom } from '../../engine/runs-clock';
+import { playingCaption } from '../frames/headline';
 import { conclusionOf } from '../scenarios/conclusion';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
@@ -53,7 +54,11 @@ export function runInfo(
     draftOf: draftOf?.runId ?? null,
     faults: run.kind === 'own' || narration !== undefined ? faultBarsOf(track) : null,
     beats: lesson.beats,
-    questions: lesson.questions,
+    questions: lesson.questions.map((question) => {
+      const previous = lesson.beats.findLast(({ frame }) => frame <= question.askedAt)?.frame ?? 0;
+      const way = { from: previous + 1, to: question.askedAt + 1 };
+      return { ...question, leadUp: way.from < way.to ? playingCaption(track, way) : null };
+    }),
     conclusion: conclusionOf(taught, track),
     tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,

@@ -7,6 +7,7 @@ import { forkAt } from '../../engine/fork';
 import { endsFrom } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
 import { scenarioCommandCount } from '../scenarios/lesson';
+import { newRun } from './load-run';
 import type { RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
@@ -89,6 +90,15 @@ export class RunLoader {
     return await this.openOwnRunOf(scenario, (track) => frameIn(scenario, track, at));
   }
 
+  async previewScenario(scenarioId: string): Promise<ActiveRun> {
+    const scenario = await this.scenarios.find(scenarioId);
+    if (scenario === null) throw notFound('scenario', scenarioId);
+    const source = scenarioRun(scenario);
+    const run = { ...source.run, runId: `${scenario.id}@preview` };
+    const open = newRun(this.repository, run, await replay(source));
+    return this.runs.addUnstored({ ...open, playhead: 0, isEphemeral: true });
+  }
+
   /** An ephemeral copy of a scenario's run, which leaves the user's position in it and their last run as they are. */
   async copyScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
@@ -154,13 +164,17 @@ export class RunLoader {
     return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
   }
 
-  /** Starts a branch at the first possible point after frame `after`, optionally with a command. */
-  async branch(parent: ActiveRun, after: FrameIndex, command?: Command): Promise<ActiveRun> {
+  /** Starts a branch at the first possible point after frame `after`, and runs commands in it. */
+  async branch(
+    parent: ActiveRun,
+    after: FrameIndex,
+    commands: readonly Command[] = [],
+  ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
     const branch = fork.track.upTo(fork.step);
     const from = branch.frameCount;
-    if (command !== undefined) await runCommand(branch, command);
+    for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
     return await this.runs.add(this.branchOf(parent.open.run, fork.step, fork.frame), branch, {
       playhead: branch.frameCount - 1,
@@ -183,7 +197,12 @@ export class RunLoader {
   }
 
   /** Runs a command: at the end of a user's run that this tab writes, otherwise on a new branch. */
-  async perform(active: ActiveRun, input: Command, after: FrameIndex): Promise<ActiveRun> {
+  async perform(
+    active: ActiveRun,
+    input: Command,
+    after: FrameIndex,
+    waitMs = 0,
+  ): Promise<ActiveRun> {
     const { open, role } = active;
     const { run, track } = open;
     const command = checkCommand(input, 'command');
@@ -198,7 +217,8 @@ export class RunLoader {
       // The branch's title must not repeat one that the other tab has used.
       await this.repository.refresh();
     }
-    return await this.branch(active, after, command);
+    const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
+    return await this.branch(active, after, [...wait, command]);
   }
 
   /** Undoes the newest command or edit of a user's run. Commands that came from the scenario cannot be undone. */

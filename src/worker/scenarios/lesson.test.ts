@@ -5,7 +5,6 @@ import { openTrack } from '../../models/load';
 import { loadLanguageAndLessons } from '../../content/load-language';
 import { choose, ENGLISH } from '../../i18n/messages';
 import { lessonOf } from './lesson';
-import type { QuestionInfo } from '../protocol';
 
 const played = await Promise.all(
   scenarios.map(async (scenario) => {
@@ -15,7 +14,7 @@ const played = await Promise.all(
   }),
 );
 
-function questionsOf(runs: typeof played): readonly QuestionInfo[] {
+function questionsOf(runs: typeof played) {
   return runs.flatMap(({ scenario, track }) => lessonOf(scenario, track, gradeQuestions).questions);
 }
 

@@ -18,7 +18,7 @@ const USER_STEPS_MAX = 500;
 /** The scenario's narration and questions for the steps that a run shares with it. */
 export interface Lesson {
   readonly beats: readonly StepInfo[];
-  readonly questions: readonly QuestionInfo[];
+  readonly questions: readonly Omit<QuestionInfo, 'leadUp'>[];
   /** The language of the narration and the questions. */
   readonly language: Language;
   /** What the scenario is taken from. */
@@ -132,7 +132,7 @@ function questionsOf(
   scenario: Scenario,
   track: TrackHandle,
   { shared, grade }: { shared: StepNumber; grade: Grader },
-): readonly QuestionInfo[] {
+): readonly Omit<QuestionInfo, 'leadUp'>[] {
   const localized = localizeScenario(scenario);
   return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
     if (asked === undefined) return [];
@@ -144,6 +144,7 @@ function questionsOf(
     // The editor and the command line report such a question to its author.
     if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
     const graded = grade(scenario, question, frames);
-    return [{ step, askedAt: from - 1, answeredAt, ask: question.ask, ...graded }];
+    const { ask, about } = question;
+    return [{ step, askedAt: from - 1, answeredAt, ask, about: about.of, ...graded }];
   });
 }

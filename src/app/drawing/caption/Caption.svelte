@@ -79,7 +79,7 @@
   /** Whether Why has more to say than the caption. Playback does not change it, so that the button does not flicker. */
   const hasReason = $derived.by(() => {
     if (player.isLive) hadReason = true;
-    else if (!player.playing)
+    else if (!player.playing && !player.dragging)
       hadReason =
         session.selection.kind !== 'frame' || caption.answer === null || addsReason(caption.answer);
     return hadReason;

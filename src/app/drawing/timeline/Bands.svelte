@@ -19,7 +19,7 @@
   const { names, bands, idle, layout, scale, until, coloursEpochs }: Props = $props();
 
   const top = $derived(layout.bands[0]?.top ?? 0);
-  const hiddenWidth = $derived(scale.right - scale.start(until) - 2);
+  const hiddenWidth = $derived(scale.right - scale.start(until));
 </script>
 
 {#each layout.bands as row, index (index)}
@@ -44,6 +44,13 @@
         {#if segment.label !== null}<span class="label">{segment.label}</span>{/if}
       </div>
     {/each}
+    {#if until < scale.frames}
+      <div
+        class="segment unknown"
+        style:left="{scale.start(until)}px"
+        style:width="{hiddenWidth}px"
+      ></div>
+    {/if}
   </div>
 {/each}
 {#each idle as { frame, x, label, description } (frame)}
@@ -55,12 +62,12 @@
   <div
     class="hidden"
     data-testid="timeline-hidden"
-    style:left="{scale.start(until) + 2}px"
-    style:width="{Math.max(0, hiddenWidth)}px"
+    style:left="{scale.start(until)}px"
+    style:width="{hiddenWidth}px"
     style:top="{top}px"
     style:height="{(layout.bands.at(-1)?.bottom ?? top) - top}px"
   >
-    {firstThatFits([t().hiddenFuture, t().hiddenFutureShort], hiddenWidth - 16)}
+    <span>{firstThatFits([t().hiddenFuture, t().hiddenFutureShort], hiddenWidth - 16)}</span>
   </div>
 {/if}
 
@@ -154,8 +161,8 @@
   }
   .hidden {
     justify-content: center;
-    border-radius: 4px;
-    background: var(--bg);
-    box-shadow: inset 0 0 0 1px var(--line);
+  }
+  .hidden span {
+    background: var(--surface);
   }
 </style>

@@ -1,14 +1,12 @@
 <script lang="ts">
   import type { Overview } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
-  import EventGlyphs from './EventGlyphs.svelte';
   import type { Layout } from './layout/layout';
-  import { placeMarks } from './layout/marks';
   import { offsetLines } from './layout/offset-lines';
   import type { FrameScale } from './layout/scale';
   import { timeline as t } from './messages/timeline';
 
-  /** The rows of the Internals level: the leader's log end offset, the high watermark, and the events. */
+  /** The rows of the Internals level: the leader's log end offset, the high watermark, and the name of the events' row. */
   interface Props {
     readonly overview: Overview;
     readonly rows: NonNullable<Layout['details']>;
@@ -19,7 +17,6 @@
   const { session } = getRunContext();
 
   const lines = $derived(offsetLines(overview, rows.offsets, scale, until));
-  const marks = $derived(placeMarks(overview.marks, scale));
   // The values at the playhead come from the frame, because the lines of a long run are only samples.
   const view = $derived(session.moment?.frame.view);
   const leader = $derived(view?.brokers.find(({ brokerId }) => brokerId === view.partition.leader));
@@ -44,7 +41,6 @@
       </g>
     {/each}
   </g>
-  <EventGlyphs {marks} y={(rows.events.top + rows.events.bottom) / 2} />
 </svg>
 
 <style>

@@ -4,7 +4,13 @@
   import type { PlacedMark } from './layout/marks';
   import { placedPath } from './layout/placed-path';
 
-  const { marks, y }: { marks: readonly PlacedMark[]; y: number } = $props();
+  interface Props {
+    readonly marks: readonly PlacedMark[];
+    readonly y: number;
+    /** Whether the size of a mark tells its importance. */
+    readonly isGraded: boolean;
+  }
+  const { marks, y, isGraded }: Props = $props();
 
   /** A glyph is 12 px wide; even the largest does not touch its neighbour. */
   const SIZE: Readonly<Record<Emphasis, number>> = { high: 1.25, medium: 1, low: 0.72 };
@@ -12,7 +18,7 @@
 
 {#each marks as { frame, mark, importance, x }, place (place)}
   {@const glyph = glyphOf(mark)}
-  {@const emphasis = emphasisOf(importance)}
+  {@const emphasis = isGraded ? emphasisOf(importance) : 'medium'}
   <path
     class="{glyph.paint} {glyph.tone}"
     class:faint={emphasis === 'low'}

@@ -16,12 +16,21 @@
     readonly until: number;
     readonly layout: Layout;
     readonly isEditable: boolean;
+    readonly isZoomed: boolean;
   }
-  const { faults, scale, until, layout, isEditable }: Props = $props();
+  const { faults, scale, until, layout, isEditable, isZoomed }: Props = $props();
   const id = $props.id();
 
   let root = $state<HTMLElement>();
-  const current = $derived({ ...faults, scale, until });
+  const current = $derived({
+    ...faults,
+    bars: faults.bars.filter(
+      ({ fromMs, toMs }) =>
+        fromMs <= scale.fromMs + scale.spanMs && (toMs ?? Infinity) >= scale.fromMs,
+    ),
+    scale,
+    until,
+  });
   const editor = new FaultEditor(
     getRunContext(),
     () => current,
@@ -47,6 +56,12 @@
   /** The length of the axis during a gesture, and otherwise null. */
   export function heldSpanMs(): number | null {
     return editor.held?.scale.spanMs ?? null;
+  }
+
+  /** An end that a zoomed axis leaves out has no grip. */
+  function isShown(ms: number): boolean {
+    const { fromMs, spanMs } = scene.scale;
+    return !isZoomed || (fromMs <= ms && ms <= fromMs + spanMs);
   }
 
   const seconds = (ms: number): number => Math.round(ms / 100) / 10;
@@ -139,9 +154,10 @@
       ></div>
       <span class="label {labelAt}" aria-hidden="true">{label}</span>
       {#if isEditable}
-        {#if bar.hasLength}{@render handle(bar, 'start')}{/if}
+        {@const { fromMs, toMs } = atRest[index]?.bar ?? bar}
+        {#if bar.hasLength && isShown(fromMs)}{@render handle(bar, 'start')}{/if}
         {@render handle(bar, 'whole')}
-        {#if bar.hasLength}{@render handle(bar, 'end')}{/if}
+        {#if bar.hasLength && isShown(toMs ?? endMs)}{@render handle(bar, 'end')}{/if}
       {/if}
     </div>
   {/each}

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Overview, RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
+  import { preloading } from '../../run/preloading';
   import RunTracks from './RunTracks.svelte';
   import RunTransport from './RunTransport.svelte';
   import Timeline from './Timeline.svelte';
@@ -38,7 +39,7 @@
   const overview = $derived(given.overview ?? session.overview);
 </script>
 
-<Timeline width={given.width}>
+<Timeline width={given.width} attachment={preloading(session)}>
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
       <RunTransport {stacked} {detailed} />

@@ -18,14 +18,22 @@
   import { idleMarks } from './layout/idle-time';
   import { layoutOf } from './layout/layout';
   import { drawnUntil, notableGaps, roomFor } from './layout/live';
-  import { violationMarks } from './layout/marks';
+  import { placeMarks, violationMarks } from './layout/marks';
   import { frameScale } from './layout/scale';
   import { markersOf } from './layout/steps';
-  import { showsTime, spanOf, timeAt, timeScale } from './layout/time-axis';
+  import { playingScale, showsTime, spanOf, timeScale } from './layout/time-axis';
   import { underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
   import Tracks from './Tracks.svelte';
   import UnderReplicated from './UnderReplicated.svelte';
+  import { timeAt } from '../../../engine/frame-times';
+  import { fastForwardMarks } from './layout/fast-forwards';
+  import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './layout/hide-answers';
+  import { keyMarksOf } from './layout/key-marks';
+  import { TimeZoom } from './time-zoom.svelte';
+  import Zoom from './Zoom.svelte';
+  import { motionOf } from '../../run/motion';
+  import { EVENT_SPAN_MS } from './layout/zoom';
 
   /** The tracks of the run in context. */
   interface Props {
@@ -48,7 +56,7 @@
     touch,
     shown,
   }: Props = $props();
-  const { session, player, predictions, detail, narrative, commands } = getRunContext();
+  const { session, player, predictions, detail, narrative, caption, commands } = getRunContext();
 
   // A challenge must not be solved by deleting its fault.
   const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
@@ -59,9 +67,28 @@
 
   // None of this is recomputed when the playhead moves, unless it passes a question.
   const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
-  const hiddenFrom = $derived((predictions.nextUnansweredAt ?? Infinity) + 1);
-  const until = $derived(Math.min(known, hiddenFrom));
-  const overview = $derived(until >= whole.frames ? whole : hideFuture(whole, until));
+  const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
+  const hasBars = $derived(hasFaults || heldSpanMs !== null);
+  /** The length of the axis if that is in cluster time. */
+  const wholeMs = $derived(
+    run.faults !== null && showsTime(run, hasBars)
+      ? spanOf(run, timeAt(run.faults.times, known - 1))
+      : null,
+  );
+  const zoom = new TimeZoom({ session, player }, () => wholeMs);
+  const sampled = $derived((zoom.range && zoom.details?.overview) ?? whole);
+  const upTo = (frame: number): Overview =>
+    frame >= sampled.frames ? sampled : hideFuture(sampled, frame);
+  const until = $derived(Math.min(known, bandsHiddenFrom(predictions.open)));
+  // Offsets and violations bear on any question.
+  const offsetsUntil = $derived(Math.min(known, (predictions.nextUnansweredAt ?? Infinity) + 1));
+  const overview = $derived({
+    ...upTo(until),
+    marks: marksWithoutAnswers(
+      sampled.marks.filter(({ frame }) => frame < known),
+      predictions.open,
+    ),
+  });
   const liveFrom = $derived(run.live.from);
   // A lesson that was made from live play does not grow.
   const room = $derived(liveFrom === null || !run.isOwn ? run.frames : roomFor(known));
@@ -75,38 +102,65 @@
       detailed,
       touch,
       isWholeCluster,
+      zooms: wholeMs !== null,
     }),
   );
-  const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
-  const hasBars = $derived(hasFaults || heldSpanMs !== null);
+  const size = $derived({ left: layout.left, width: layout.width, frames: known });
   const byTime = $derived.by(() => {
-    if (run.faults === null || !showsTime(run, hasBars)) return null;
-    const { times } = run.faults;
-    const spanMs = heldSpanMs ?? spanOf(run, timeAt(times, known - 1));
-    return timeScale({ left: layout.left, width: layout.width, frames: known, times, spanMs });
+    if (run.faults === null || wholeMs === null) return null;
+    const { fromMs, toMs } = zoom.range ?? { fromMs: 0, toMs: wholeMs };
+    const { times } = zoom.details ?? run.faults;
+    return timeScale({ ...size, times, fromMs, spanMs: heldSpanMs ?? toMs - fromMs });
   });
+  const playing = $derived(byTime === null && room === whole.frames ? whole.playing : undefined);
   const scale = $derived(
-    byTime ?? frameScale({ left: layout.left, width: layout.width, frames: room }),
+    byTime ??
+      (playing
+        ? playingScale({ ...size, times: playing.times })
+        : frameScale({ ...size, frames: room })),
   );
   const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
   const idle = $derived(
-    byTime === null ? idleMarks(notableGaps(overview.gaps, liveFrom), scale) : [],
+    byTime || playing ? [] : idleMarks(notableGaps(overview.gaps, liveFrom), scale),
+  );
+  const fastForwards = $derived(playing ? fastForwardMarks(playing, scale) : []);
+  const hasWatermark = $derived(
+    session.moment?.frame.staging.withheld.includes('highWatermark') !== true,
+  );
+  const marks = $derived(
+    detailed || (zoom.range !== null && zoom.range.toMs - zoom.range.fromMs <= EVENT_SPAN_MS)
+      ? placeMarks(overview.marks, scale)
+      : keyMarksOf(
+          overview.marks.filter(({ mark }) => hasWatermark || mark !== 'highWatermark'),
+          scale,
+        ),
   );
   const violations = $derived(
     violationMarks(
       detail.level === 'internals' ? run.invariants : [],
       scale,
-      until,
+      offsetsUntil,
       session.partition,
     ),
   );
   const isUserLesson = $derived(isUserLessonId(run.scenarioId ?? ''));
-  const markers = $derived(markersOf({ ...run, isUserLesson }, overview, scale, until));
+  const beats = $derived(stepsWithoutAnswers(run.beats, predictions.open));
+  const markers = $derived(markersOf({ ...run, beats, isUserLesson }, overview, scale, known));
 
   const { index } = $derived(session);
-  const frameMs = $derived(session.moment?.frame.view.nowMs ?? whole.startMs);
+  // In motion, the slider's text changes only with its frame.
+  const shownMs = $derived.by(() => {
+    const { moment } = session;
+    if (moment === null) return whole.startMs;
+    return player.moving || player.dragging ? moment.frame.view.nowMs : motionOf(moment).nowMs;
+  });
+  const captioned = $derived(
+    caption.step?.frame ??
+      markers.find(({ kind, frame }) => kind === 'step' && frame >= index && run.tryIt === null)
+        ?.frame,
+  );
   const valueText = $derived.by(() => {
-    const time = clockText(frameMs - whole.startMs, true);
+    const time = clockText(shownMs - whole.startMs, true);
     const frame = t().position(index, run.frames - 1, time);
     // The overview of a long run has only samples, so the count comes from the frame.
     const count = session.moment?.frame.cluster?.partitions.filter(
@@ -120,16 +174,28 @@
 </script>
 
 <Tracks
-  drawn={{ overview, layout, scale, until, bands, idle, markers }}
+  drawn={{
+    overview,
+    layout,
+    scale,
+    until,
+    offsetsUntil,
+    bands,
+    idle,
+    fastForwards,
+    marks,
+    markers,
+  }}
   coloursEpochs={detail.coloursEpochs}
   hasLabels={!hasBars}
   {names}
   {width}
   frames={run.frames}
   {known}
-  hiddenFrom={hiddenFrom < known ? until : scale.frames}
+  hiddenFrom={until < known ? until : scale.frames}
   position={session.position}
   {index}
+  {captioned}
   {valueText}
   onseek={player.seek}
   ondrag={player.drag}
@@ -138,7 +204,7 @@
     {#if isWholeCluster}
       <UnderReplicated {overview} {layout} {scale} {until} />
     {:else if layout.details !== null}
-      <Details {overview} rows={layout.details} {scale} {until} />
+      <Details overview={upTo(offsetsUntil)} rows={layout.details} {scale} until={offsetsUntil} />
     {/if}
   {/snippet}
   {#if shown !== null}
@@ -161,11 +227,20 @@
     onseek={player.seek}
   />
   {#if run.family.length > 1}
-    <Branches {run} {scale} {until} {stacked} />
+    <Branches {run} {scale} until={known} {stacked} />
   {/if}
+  {#if byTime !== null}<Zoom {zoom} scale={byTime} {layout} />{/if}
 </Tracks>
 {#if faults !== null && byTime !== null && FaultBars !== undefined}
-  <FaultBars bind:this={faultBars} {faults} scale={byTime} {until} {layout} {isEditable} />
+  <FaultBars
+    bind:this={faultBars}
+    {faults}
+    scale={byTime}
+    {until}
+    {layout}
+    {isEditable}
+    isZoomed={zoom.range !== null}
+  />
 {/if}
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import { motionOf, type Pace } from '../../run/motion';
-  import { runningClockText } from './layout/clock';
+  import { clockText, runningClockText } from './layout/clock';
   import { timeline as t } from './messages/timeline';
   import Transport from './Transport.svelte';
 
@@ -10,7 +10,13 @@
   const { session, player, debriefing } = getRunContext();
 
   const motion = $derived(session.moment === null ? null : motionOf(session.moment));
-  const clock = $derived(motion === null ? '' : runningClockText(motion, detailed));
+  const clock = $derived(
+    motion === null
+      ? ''
+      : player.moving
+        ? runningClockText(motion, detailed)
+        : clockText(motion.elapsedMs, detailed),
+  );
   // It takes the place of the speed's label. A debrief has its own button to go on.
   const hasLiveButton = $derived(
     player.canGoLive &&

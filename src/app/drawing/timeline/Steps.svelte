@@ -8,7 +8,7 @@
   interface Props {
     readonly markers: readonly Marker[];
     readonly labels: readonly MarkerLabel[];
-    /** The marker that was reached last. */
+    /** The marker of the caption's step, or else the one that was reached last. */
     readonly current: Marker | undefined;
     readonly index: number;
     readonly layout: Layout;

@@ -2,6 +2,8 @@
   import type { Snippet } from 'svelte';
   import { reachedStep } from '../../../engine/reached-step';
   import Bands from './Bands.svelte';
+  import EventGlyphs from './EventGlyphs.svelte';
+  import FastForwards from './FastForwards.svelte';
   import Steps from './Steps.svelte';
   import { chooseLabels, withCurrent } from './layout/steps';
   import { targetAt, type Drawn, type Target } from './layout/target';
@@ -21,8 +23,10 @@
     readonly position: number;
     /** The position, rounded up. Given separately, it spares the steps' marks a look at every paint. */
     readonly index?: number;
+    /** The frame of the step that the playhead is in, which can lie ahead. */
+    readonly captioned?: number | undefined;
     readonly valueText: string;
-    readonly onseek: (frame: number) => void;
+    readonly onseek: (position: number) => void;
     readonly ondrag?: (drags: boolean) => void;
     /** More rows under the bands. */
     readonly details?: Snippet;
@@ -41,6 +45,7 @@
     hiddenFrom = frames,
     position,
     index = Math.ceil(position),
+    captioned,
     valueText,
     onseek,
     ondrag,
@@ -50,9 +55,9 @@
     hasLabels = true,
   }: Props = $props();
 
-  const { layout, scale, bands, idle, markers } = $derived(drawn);
+  const { layout, scale, bands, idle, markers, marks = [], fastForwards = [] } = $derived(drawn);
   const fixedLabels = $derived(chooseLabels(markers, scale));
-  const current = $derived(markers[reachedStep(markers, index) ?? -1]);
+  const current = $derived(markers[reachedStep(markers, captioned ?? index) ?? -1]);
   const labels = $derived(hasLabels ? withCurrent(fixedLabels, current, scale) : []);
   // In most paints it moves by less than a pixel, which is not worth the browser's work.
   const playheadX = $derived(Math.round(scale.center(position)));
@@ -69,7 +74,11 @@
 <div class="tracks" style:height="{layout.height}px">
   <div role="group" aria-label={t().tracksName}>
     <Bands {names} {coloursEpochs} {bands} {idle} {layout} {scale} until={hiddenFrom} />
+    <FastForwards marks={fastForwards} y={layout.topY} />
     {@render details?.()}
+    <svg width="100%" height={layout.ticksTop} role="presentation">
+      <EventGlyphs {marks} y={layout.marksY} isGraded={layout.details !== null} />
+    </svg>
     <Steps {markers} {labels} {current} {index} {layout} />
   </div>
   <!-- The element that moves has almost no style, because that is computed again for every paint. -->
@@ -78,7 +87,7 @@
   </div>
   <div
     class="slider"
-    class:over-step={hovered?.isStep}
+    class:over-mark={hovered?.isMark}
     role="slider"
     tabindex="0"
     aria-label={t().sliderName}
@@ -90,11 +99,11 @@
     style:width="{layout.width}px"
     style:--ring-height="{layout.ticksTop}px"
     {@attach scrub({
-      frameUnder: (x, y) => Math.min(known - 1, targetUnder({ x, y }).frame),
+      positionUnder: (x, y) => Math.min(known - 1, targetUnder({ x, y }).position),
       onseek,
       ondrag,
-      onhover: (_, point) => {
-        mouse = point ?? null;
+      onhover: (point) => {
+        mouse = point;
       },
     })}
   ></div>
@@ -131,6 +140,13 @@
   .tooltip {
     position: absolute;
   }
+  /* A mark shows inside the playhead's handle. */
+  svg {
+    position: absolute;
+    top: 0;
+    z-index: 1;
+    pointer-events: none;
+  }
   .playhead {
     top: 4px;
     left: -1px;
@@ -144,11 +160,13 @@
     content: '';
     position: absolute;
     top: -3px;
-    left: -5px;
-    width: 12px;
-    height: 12px;
+    left: -9px;
+    box-sizing: border-box;
+    width: 20px;
+    height: 20px;
+    border: 2px solid var(--ink);
     border-radius: 50%;
-    background: var(--ink);
+    background: var(--surface);
   }
   .slider {
     z-index: 2;
@@ -157,7 +175,13 @@
     cursor: ew-resize;
     touch-action: pan-y;
   }
-  .over-step {
+  /* The handle can be taken at either end too. */
+  .slider::before {
+    content: '';
+    position: absolute;
+    inset: 0 -11px;
+  }
+  .over-mark {
     cursor: pointer;
   }
   .slider:focus-visible {
@@ -167,8 +191,8 @@
   .slider:focus-visible::after {
     content: '';
     position: absolute;
-    inset: 8px -4px auto;
-    height: calc(var(--ring-height) - 6px);
+    inset: 0 -12px auto;
+    height: calc(var(--ring-height) + 4px);
     border: 2px solid var(--accent);
     border-radius: 8px;
   }

@@ -1,14 +1,12 @@
 <script lang="ts">
   import type { Overview } from '../../../worker/protocol';
-  import EventGlyphs from './EventGlyphs.svelte';
   import type { Layout } from './layout/layout';
-  import { placeMarks } from './layout/marks';
   import type { FrameScale } from './layout/scale';
   import { underReplicatedMarks, underReplicatedName } from './layout/under-replicated';
   import { timeline as t } from './messages/timeline';
   import { linePath } from '../stage/layout/paths';
 
-  /** The rows of a whole cluster: its under-replicated partitions and, in a detailed timeline, its events. */
+  /** The rows of a whole cluster: its under-replicated partitions and, in a detailed timeline, the name of its events' row. */
   interface Props {
     readonly overview: Overview;
     readonly layout: Layout;
@@ -47,7 +45,6 @@
   {#if events !== undefined}
     {@const y = (events.top + events.bottom) / 2}
     <text class="name" x={nameX} y={y + 4}>{t().eventsRow}</text>
-    <EventGlyphs marks={placeMarks(overview.marks, scale)} {y} />
   {/if}
 </svg>
 

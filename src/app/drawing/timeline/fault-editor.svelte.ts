@@ -57,7 +57,7 @@ export class FaultEditor {
     this.confirm();
     this.wasDragged = false;
     if (this.isBusy) return;
-    this.context.player.stop();
+    this.stopPlayback();
     this.press = press;
   }
 
@@ -96,7 +96,7 @@ export class FaultEditor {
     else if (deletes) this.change(bar, null);
     else if (key === 'Enter' && this.gesture !== null) this.confirm();
     else if (key === 'Enter') {
-      this.context.player.stop();
+      this.stopPlayback();
       this.inForm = bar;
     }
   }
@@ -117,11 +117,17 @@ export class FaultEditor {
     this.confirm();
   };
 
+  /** Completing a wait would take a zoomed axis away from under the pointer. */
+  private stopPlayback(): void {
+    const { player } = this.context;
+    if (player.waitedMs === null) player.stop();
+  }
+
   private begin(bar: FaultBar): Scene {
     if (this.held !== null) return this.held;
     this.held = this.scene();
     this.moved = bar;
-    this.context.player.stop();
+    this.stopPlayback();
     this.gesture = { bar, run: new FaultGesture(this.context.session, bar, this.cancel) };
     return this.held;
   }

@@ -1,18 +1,21 @@
 import type { Attachment } from 'svelte/attachments';
 
-/** The callbacks of {@link scrub}. Positions are in px from the element's top left corner. */
+/** The callbacks of {@link scrub}. Points are in px from the element's top left corner. */
 export interface ScrubHandlers {
-  readonly frameUnder: (x: number, y: number) => number;
-  readonly onseek: (frame: number) => void;
-  /** Reports the frame under the mouse and the mouse's position; null when it leaves or a drag begins. */
-  readonly onhover: (frame: number | null, point?: Point) => void;
+  readonly positionUnder: (x: number, y: number) => number;
+  readonly onseek: (position: number) => void;
+  /** Reports where the mouse is; null when it leaves or a drag begins. */
+  readonly onhover?: (point: Point | null) => void;
   /** A drag begins or ends. */
   readonly ondrag?: ((drags: boolean) => void) | undefined;
 }
 
-/** Pressing and dragging anywhere on the element seeks to the frame under the pointer, at once. */
+/** A hand moves up to this many px during a click, which must not take the playhead off the mark that it hit. */
+const CLICK_REACH = 4;
+
+/** Pressing and dragging anywhere on the element seeks to the position under the pointer, at once. */
 export function scrub({
-  frameUnder,
+  positionUnder,
   onseek,
   onhover,
   ondrag,
@@ -23,11 +26,20 @@ export function scrub({
     /** The element is measured once for a drag: measuring waits for the layout of the frame before. */
     let pressed: { readonly pointerId: number; readonly locate: Locate } | null = null;
     let last: number | null = null;
+    /** The x of a press on a mark, until the pointer has left it. */
+    let caughtAt: number | null = null;
 
-    const seek = (frame: number): void => {
-      if (frame === last) return;
-      last = frame;
-      onseek(frame);
+    const seek = (position: number): void => {
+      if (position === last) return;
+      last = position;
+      onseek(position);
+    };
+    // Once dragging, the height no longer matters: no mark or label may catch the pointer.
+    const draggedTo = (x: number): number => positionUnder(x, -Infinity);
+    const drag = (x: number): void => {
+      if (caughtAt !== null && Math.abs(x - caughtAt) <= CLICK_REACH) return;
+      caughtAt = null;
+      seek(draggedTo(x));
     };
     const release = (): void => {
       if (pressed !== null) ondrag?.(false);
@@ -43,20 +55,18 @@ export function scrub({
         ondrag?.(true);
         element.setPointerCapture(event.pointerId);
         const { x, y } = pressed.locate(event);
-        onhover(null);
-        seek(frameUnder(x, y));
+        onhover?.(null);
+        const position = positionUnder(x, y);
+        caughtAt = position === draggedTo(x) ? null : x;
+        seek(position);
       },
       { signal },
     );
     element.addEventListener(
       'pointermove',
       (event) => {
-        // Once dragging, the height no longer matters: a label far from its step must not catch the pointer.
-        if (pressed?.pointerId === event.pointerId) seek(frameUnder(pressed.locate(event).x, 0));
-        else if (event.pointerType === 'mouse') {
-          const { x, y } = locatorFor(element)(event);
-          onhover(frameUnder(x, y), { x, y });
-        }
+        if (pressed?.pointerId === event.pointerId) drag(pressed.locate(event).x);
+        else if (event.pointerType === 'mouse') onhover?.(locatorFor(element)(event));
       },
       { signal },
     );
@@ -65,7 +75,7 @@ export function scrub({
     element.addEventListener(
       'pointerleave',
       () => {
-        onhover(null);
+        onhover?.(null);
       },
       { signal },
     );

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { getRunContext } from '../../run/context';
+  import { shownFrame } from '../../run/motion';
   import CommandMenu from './CommandMenu.svelte';
   import { inClusterView, menuOf } from './menu';
   import { callItem } from './menu-item';
@@ -12,7 +13,7 @@
   const CLEARANCE = { x: 10, y: 10 };
   const MESSAGE_CLEARANCE = { x: 170, y: 60 };
   const target = $derived(selector.menuTarget);
-  const frame = $derived(session.moment?.frame);
+  const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
 
   onDestroy(selector.closeMenu);
 </script>

@@ -21,7 +21,7 @@ import { share as t } from './messages/share';
 export async function shareRun(context: RunContext, ui: UiContext): Promise<void> {
   const { session, player, view, runs, notify } = context;
   // A live run has been computed beyond the playhead, and pausing trims it.
-  player.stop();
+  if (!player.isPaused) player.stop();
   await session.settled();
   const { run } = session;
   if (run === null) return;

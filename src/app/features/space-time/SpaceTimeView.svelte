@@ -138,11 +138,10 @@
       <div
         class="sheet"
         {@attach scrub({
-          frameUnder: (x) => frameAt(x),
+          positionUnder: (x) => frameAt(x),
           onseek: (frame) => {
             player.seek(frame);
           },
-          onhover: () => undefined,
           ondrag: (drags) => {
             held = drags ? untrack(() => shown) : null;
             player.drag(drags);

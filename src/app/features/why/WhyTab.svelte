@@ -1,5 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
+  import { clockText } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import Prediction from '../lesson/Prediction.svelte';
@@ -7,6 +8,7 @@
   import DecidingFrames from './DecidingFrames.svelte';
   import { clockStepFrom } from '../../run/clock-step';
   import WhyPanel from './WhyPanel.svelte';
+  import { why as t } from './messages/why';
 
   interface Props extends PanelProps {
     /** Whether the panel also asks the lesson's questions, for a page whose caption does not. */
@@ -26,6 +28,11 @@
   );
 </script>
 
+{#if player.waitedMs !== null}
+  <p data-testid="why-ahead">
+    <i>{t().explainsNextEvent(clockText(frame.view.nowMs - frame.startMs, false))}</i>
+  </p>
+{/if}
 <WhyPanel
   {frame}
   beat={narrative.step}

@@ -44,7 +44,7 @@ export const CONTROLLER_MEANINGS = {
   },
   AlterPartitionFailed: {
     importance: IMPORTANCE.proposal,
-    mark: 'controllerRefused',
+    mark: 'proposalFailed',
     subject: ['alterPartition'],
     cause: (rows, { leader }, before) =>
       lastAbout(rows, leader, before, 'AlterPartitionAnswered', 'IsrCommitted'),

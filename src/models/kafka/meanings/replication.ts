@@ -26,7 +26,7 @@ import {
 export const REPLICATION_MEANINGS = {
   FetchAnswered: {
     importance: IMPORTANCE.replication,
-    mark: 'fetch',
+    mark: ({ error }) => (error === null ? 'fetch' : 'fetchRejected'),
     subject({ error, diverging }) {
       if (error !== null) return ['fetchResponse', 'fetch'];
       return diverging === null ? ['fetchResponse'] : ['fetchResponse', 'truncation'];

@@ -22,6 +22,8 @@ const QUESTION: QuestionInfo = {
     { answer: 'yes', label: 'yes & at once', ifOnly: null },
   ],
   right: 1,
+  about: 'isr',
+  leadUp: null,
   corrects: null,
 };
 

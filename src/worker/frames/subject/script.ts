@@ -114,6 +114,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       track.rows.capabilities.network &&
       track.partitionNames.length === 0 &&
       steps.slice(0, 3).some(({ named }) => named.topics?.includes('fetch')),
+    lessonMs: isScripted ? track.end.view.nowMs - (track.rows.nowMs[0] ?? 0) : Infinity,
     showsEpochs: coloursEpochs,
     stepAt(frame) {
       const step = steps.find((each) => each.frame >= frame);

@@ -50,25 +50,21 @@ export function keyframeAt(
   };
 }
 
-/** Lays out keyframes, and remembers the last two, since each phase begins where the one before has ended. */
+/** Lays out keyframes, and remembers them as long as their frames: phases share their ends, and a drag goes back and forth. */
 export function remembering<Scene>(
   layOut: (keyframe: Keyframe) => Scene,
 ): (...place: Parameters<typeof keyframeAt>) => Scene {
-  let known: { source: unknown; isStop: boolean; scene: Scene }[] = [];
+  const [stops, others] = [new WeakMap<object, Scene>(), new WeakMap<object, Scene>()];
   return (moment, phase, isStepping) => {
     const { before, frame } = moment;
     const keyframe = keyframeAt(moment, phase, isStepping);
     const { phases } = frame.transition;
     const source =
       before === null || phase >= phases.length - 1 ? frame : (phases[phase] ?? before);
-    const { isStop } = keyframe;
-    const found = known.find((each) => each.source === source && each.isStop === isStop) ?? {
-      source,
-      isStop,
-      scene: layOut(keyframe),
-    };
-    known = [found, ...known.filter((each) => each !== found).slice(0, 1)];
-    return found.scene;
+    const known = keyframe.isStop ? stops : others;
+    const scene = known.get(source) ?? layOut(keyframe);
+    known.set(source, scene);
+    return scene;
   };
 }
 

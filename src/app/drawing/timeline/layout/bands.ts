@@ -73,7 +73,10 @@ export function bandOf(
     return deposed(frame) === null ? role : 'deposed';
   };
 
-  const all = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
+  const sorted = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
+  // A zoomed axis begins within a segment.
+  const first = sorted.findLast((frame) => scale.start(frame) <= scale.left && !scale.shows(frame));
+  const all = sorted.filter((frame) => frame === first || scale.shows(frame));
   const isFollowing = (frame: FrameIndex): boolean =>
     leading(frame) === null && stateAt(frame, 'in-sync') === 'in-sync';
   const starts = thinned(all, scale, isFollowing);

@@ -65,7 +65,8 @@ export function branchButtons(
   for (const point of points.toSorted((one, other) => one.divergesAfter - other.divergesAfter)) {
     const x = scale.center(point.divergesAfter);
     const isFree = x - (placed.at(-1)?.x ?? -Infinity) >= ICON_WIDTH;
-    if (point.divergesAfter < until && isFree) placed.push({ ...point, x });
+    if (point.divergesAfter < until && scale.shows(point.divergesAfter) && isFree)
+      placed.push({ ...point, x });
   }
   return placed.map((point, index) => {
     const room = (placed[index + 1]?.x ?? scale.right) - point.x - ICON_WIDTH;

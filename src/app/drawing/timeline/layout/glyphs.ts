@@ -18,6 +18,7 @@ const CROSS = 'M-4,-4L4,4M4,-4L-4,4';
 
 const CIRCLE = 'M5,0A5,5,0,1,1,-5,0A5,5,0,1,1,5,0Z';
 const DISK = 'M-5.5,-3.6A5.5,2,0,0,1,5.5,-3.6V3.6A5.5,2,0,0,1,-5.5,3.6Z';
+const RESPONSE = 'M-5,5H5M0,-5V2M-3.4,-1.2L0,2.2L3.4,-1.2';
 const FETCH = 'M3.6,-2.6A4.5,4.5,0,1,0,4.4,1.4M4.4,-5.6V-2.2H1';
 
 /** The one definition of every mark. Its description is the message of the same name. */
@@ -34,6 +35,8 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     tone: 'warning',
   },
   refused: { path: CROSS, paint: 'line', tone: 'bad' },
+  fetchRejected: { path: CROSS, paint: 'line', tone: 'bad' },
+  proposalFailed: { path: RESPONSE, paint: 'line', tone: 'bad' },
   fetchFailed: {
     path: `${FETCH}M-5.4,5.4L5.4,-5.4`,
     paint: 'line',
@@ -93,18 +96,14 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
     paint: 'line',
     tone: 'accent',
   },
-  controllerRefused: {
-    path: 'M-5,-5H5V5H-5ZM-2.2,-2.2L2.2,2.2M2.2,-2.2L-2.2,2.2',
-    paint: 'line',
-    tone: 'bad',
-  },
+  controllerRefused: { path: CROSS, paint: 'line', tone: 'bad' },
   proposed: {
     path: 'M-5,5H5M0,2V-5M-3.4,-1.8L0,-5.2L3.4,-1.8',
     paint: 'line',
     tone: 'accent',
   },
   settled: {
-    path: 'M-5,5H5M0,-5V2M-3.4,-1.2L0,2.2L3.4,-1.2',
+    path: RESPONSE,
     paint: 'line',
     tone: 'neutral',
   },
@@ -146,11 +145,7 @@ export const GLYPHS: Readonly<Record<Mark, Omit<Glyph, 'words'>>> = {
   },
   isrShrank: { path: 'M-5.4,-4.4H5.4L0,5Z', paint: 'fill', tone: 'warning' },
   isrGrew: { path: 'M-5.4,4.4H5.4L0,-5Z', paint: 'fill', tone: 'accent' },
-  highWatermark: {
-    path: 'M-6.2,-4V4M-6.2,0H-2M-2,-4V4M0.4,-4L1.8,4L3.3,-2.6L4.8,4L6.2,-4',
-    paint: 'line',
-    tone: 'accent',
-  },
+  highWatermark: { path: 'M-4,6V-5.5H5.5V1H-2.2V6Z', paint: 'fill', tone: 'neutral' },
   acknowledged: {
     path: 'M-5,0.6L-1.6,4L5,-4',
     paint: 'line',

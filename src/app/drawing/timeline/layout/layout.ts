@@ -1,7 +1,7 @@
 /*
  * The rows of the tracks, from top to bottom:
  *
- *                  //        ●        ☒────────   idle time, the playhead's handle, invariant violations
+ *               ⚑  [▸▸ 9 s]  ○   ♛    ☒────────   key events, fast-forwards, the playhead's handle, violations
  *   Broker 1  [leader, epoch 0 ][crashed      ]   one band per broker
  *   Broker 2  [in sync       │ ][leader       ]
  *   LEO, HW   ___╱‾‾‾‾‾‾‾‾‾‾‾│‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾‾   only when detailed
@@ -28,6 +28,9 @@ export interface Layout {
   readonly bands: readonly Row[];
   /** The LEO and high watermark lines and the event glyphs; null unless the timeline is detailed. */
   readonly details: { readonly offsets: Row; readonly events: Row } | null;
+  /** The middle of the row above the bands, and of the row with the marks of events. They differ if it is detailed. */
+  readonly topY: number;
+  readonly marksY: number;
   /** Where the last row ends and the ticks of the steps begin. */
   readonly ticksTop: number;
   /** The middle of the step labels. */
@@ -35,11 +38,12 @@ export interface Layout {
 }
 
 /** The room above the bands. A detailed timeline has a line of its own there for the lengths of idle time. */
-const TOP = { basic: 13, detailed: 28 };
+const TOP = { basic: 22, detailed: 28 };
 /** Up to three brokers share this height, so that most runs have the same timeline height. */
-const BANDS_HEIGHT = 57;
+const BANDS_HEIGHT = 51;
 const OFFSETS_HEIGHT = 40;
 const EVENTS_HEIGHT = 20;
+const ZOOM_WIDTH = 58;
 
 export function layoutOf(options: {
   width: number;
@@ -50,19 +54,21 @@ export function layoutOf(options: {
   isWholeCluster?: boolean;
   /** Leaves more room around the steps, for a finger. */
   touch: boolean;
+  /** Leaves room on the right for the zoom's buttons. */
+  zooms?: boolean;
 }): Layout {
   const { names, detailed, touch, isWholeCluster = false } = options;
   const count = isWholeCluster ? 1 : names.length;
   const pitch = isWholeCluster
     ? BANDS_HEIGHT
     : count <= 2
-      ? 26
+      ? 24
       : count === 3
-        ? 19
-        : count === 4
-          ? 17
-          : 15;
-  const gap = count <= 3 ? 3 : 1;
+        ? 17
+        : count < 6
+          ? 15
+          : 14;
+  const gap = count <= 3 ? 2 : count < 6 ? 1 : 0;
   const top = detailed ? TOP.detailed : TOP.basic;
   const first = top + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
   const bandsEnd = top + Math.max(BANDS_HEIGHT, count * pitch) - gap;
@@ -71,18 +77,23 @@ export function layoutOf(options: {
     bottom: bandsEnd + 4 + (isWholeCluster ? 0 : OFFSETS_HEIGHT),
   };
   const events = { top: offsets.bottom, bottom: offsets.bottom + EVENTS_HEIGHT };
-  const ticksTop = (detailed ? events.bottom : bandsEnd) + 3;
+  const ticksTop = (detailed ? events.bottom : bandsEnd) + 1;
   const nameWidth = Math.max(60, ...names.map((name) => textWidth(name, { size: FONT_SIZE })));
   const left = Math.ceil(nameWidth) + 16;
   return {
-    height: ticksTop + (touch ? 44 : 34),
+    height: ticksTop + (touch ? 44 : 32),
     left,
-    width: Math.max(1, options.width - left - (touch ? 12 : 24)),
+    width: Math.max(
+      1,
+      options.width - left - (options.zooms === true ? ZOOM_WIDTH : touch ? 12 : 24),
+    ),
     bands: names.slice(0, count).map((_, row) => ({
       top: first + row * pitch,
       bottom: first + (row + 1) * pitch - gap,
     })),
     details: detailed ? { offsets, events } : null,
+    topY: top - 11,
+    marksY: detailed ? (events.top + events.bottom) / 2 : top - 11,
     ticksTop,
     stepsY: ticksTop + (touch ? 22 : 17),
   };

@@ -39,7 +39,7 @@ export function violationMarks(
     .flatMap((each) =>
       violationsIn(each.broken, partition).map((broken) => ({ id: each.id, ...broken })),
     )
-    .filter(({ frame }) => frame < until)
+    .filter(({ frame }) => frame < until && scale.shows(frame))
     .sort((one, other) => one.frame - other.frame);
   for (const { frame, ...broken } of inOrder) {
     const x = scale.center(frame);
@@ -54,7 +54,9 @@ export function violationMarks(
 /** The marks in order, at least {@link MARK_SPACING} apart. Of two that are too close, the more important one stays. */
 export function placeMarks(marks: Overview['marks'], scale: FrameScale): readonly PlacedMark[] {
   const taken = new Spaced(MARK_SPACING);
-  const placed = marks.map((mark) => ({ ...mark, x: scale.center(mark.frame) }));
+  const placed = marks
+    .filter(({ frame }) => scale.shows(frame))
+    .map((mark) => ({ ...mark, x: scale.center(mark.frame) }));
   return placed
     .toSorted(byImportance)
     .filter(({ x }) => taken.tryAdd(x))

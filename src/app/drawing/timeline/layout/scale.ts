@@ -13,7 +13,14 @@ export interface FrameScale {
   readonly center: (frame: number) => number;
   /** The frame at x, clamped to the run. */
   readonly frameAt: (x: number) => FrameIndex;
+  /** The position that a pointer at x stands for, clamped to the run. */
+  readonly positionAt: (x: number) => number;
+  /** False for a frame that a zoomed axis leaves out. The functions above put it at the nearer edge. */
+  readonly shows: (frame: number) => boolean;
 }
+
+/** Where a transition has fewer px than this, a drag shows whole frames, not a random moment of each. */
+export const DRAGGABLE_WIDTH = 3;
 
 /** Every frame has a column of the same width, however much cluster time it covers. */
 export function frameScale(size: { left: number; width: number; frames: number }): FrameScale {
@@ -23,12 +30,16 @@ export function frameScale(size: { left: number; width: number; frames: number }
   const column = width / frames;
   // Defined by one column, not by the whole width, so that edges at whole px stay exact.
   const start = scaleLinear([0, 1], [left, left + column]);
+  const whole = { min: 0, max: frames - 1 };
+  const frameAt = (x: number): FrameIndex => clamp(Math.floor(start.invert(x)), whole);
   return {
     left,
     right: left + width,
     frames,
     start,
     center: (frame) => start(frame + 0.5),
-    frameAt: (x) => clamp(Math.floor(start.invert(x)), { min: 0, max: frames - 1 }),
+    frameAt,
+    positionAt: column < DRAGGABLE_WIDTH ? frameAt : (x) => clamp(start.invert(x) - 0.5, whole),
+    shows: () => true,
   };
 }

@@ -1,7 +1,8 @@
-import { least } from 'd3';
+import { groups, least } from 'd3';
 import type { FrameIndex } from '../../../../core/ids';
 import type { Overview, RunInfo } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
+import { isKey } from './key-marks';
 import { labelWidth } from './layout';
 import type { FrameScale } from './scale';
 import { isHalt } from './bands';
@@ -34,7 +35,9 @@ export interface MarkerLabel extends Marker {
 /** More labels than this make the row hard to scan. The other markers keep their tick and tooltip. */
 const MOST_LABELS = 6;
 /** The same for words, since a step's name has several. */
-const MOST_WORDS = 12;
+const MOST_WORDS = 10;
+/** A step with the run's first ISR shrink, election or the like gets its label before the other steps. */
+const KEY_STEP_RANK = IMPORTANCE.loss;
 const DOT_RADIUS = 8;
 const LABEL_GAP = 12;
 /** How far from a tick a click still hits it, in px. */
@@ -55,7 +58,7 @@ export function markersOf(
     frame: FrameIndex,
     marker: Pick<Marker, 'kind' | 'rank'> & Partial<Marker>,
   ): void => {
-    if (frame >= until) return;
+    if (frame >= until || !scale.shows(frame)) return;
     const x = scale.center(frame);
     byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
   };
@@ -96,6 +99,9 @@ export function markersOf(
   for (const frame of reassignments) {
     add(frame, { kind: 'event', name: t().reassignmentEvent, rank: 1 });
   }
+  const firstOfEachKind = groups(overview.marks.filter(isKey), ({ mark }) => mark).flatMap(
+    ([, [first]]) => first ?? [],
+  );
   let previous = -1;
   for (const { frame, name } of lessonSteps) {
     // A step that is named after one of its events takes the place of that event's marker.
@@ -104,7 +110,8 @@ export function markersOf(
     );
     const same = events.findLast((one) => one.name === name);
     if (same !== undefined) byFrame.delete(same.frame);
-    const rank = keepsEvents ? 1 : 1 + IMPORTANCE.loss;
+    const isKeyStep = firstOfEachKind.some((mark) => mark.frame > previous && mark.frame <= frame);
+    const rank = keepsEvents ? 1 : isKeyStep ? KEY_STEP_RANK : KEY_STEP_RANK + 1;
     add(frame, { kind: 'step', name: asLabel(name), tone: same?.tone ?? 'accent', rank });
     previous = frame;
   }
@@ -129,7 +136,10 @@ export function chooseLabels(
   const spacing =
     candidates.length > MOST_LABELS ? (scale.right - scale.left) / (MOST_LABELS + 2) : 0;
   const crowds = (label: MarkerLabel, other: MarkerLabel): boolean => {
-    const isSpread = label.kind === 'step' ? !label.hasQuestion : label.name === other.name;
+    const isSpread =
+      label.kind === 'step'
+        ? !label.hasQuestion && label.rank !== KEY_STEP_RANK
+        : label.name === other.name;
     return overlap(label, other) || (isSpread && Math.abs(other.x - label.x) < spacing);
   };
   const chosen: MarkerLabel[] = [];

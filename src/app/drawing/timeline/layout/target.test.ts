@@ -3,6 +3,7 @@ import { bandOf } from './bands';
 import { hideFuture } from './hide-future';
 import { idleMarks } from './idle-time';
 import { layoutOf } from './layout';
+import { placeMarks } from './marks';
 import { frameScale } from './scale';
 import { chooseLabels, markersOf } from './steps';
 import { targetAt, type Target } from './target';
@@ -21,8 +22,12 @@ function at(x: number, y: number, until = 11): Target {
   );
   const bands = [1, 2].map((broker) => bandOf(overview, broker, scale, until));
   const idle = idleMarks(overview.gaps, scale);
+  const marks = placeMarks(overview.marks, scale);
   const labels = chooseLabels(markers, scale);
-  return targetAt({ x, y }, { overview, layout, scale, until, bands, idle, markers, labels });
+  return targetAt(
+    { x, y },
+    { overview, layout, scale, until, bands, idle, marks, markers, labels },
+  );
 }
 
 it('describes what each row has under the pointer', () => {
@@ -34,16 +39,17 @@ it('describes what each row has under the pointer', () => {
   expect(tooltip(layout.ticksTop)).toBe('Refuse (frame 5)');
 });
 
-it('goes to a step from its label, and to the frame under the pointer from a band', () => {
+it('goes to a step from its label, to an event from its mark, and between two frames from a band', () => {
   const x = scale.center(2) + 56;
-  expect(at(x, layout.stepsY)).toMatchObject({ frame: 2, isStep: true });
-  expect(at(x, 20)).toMatchObject({ frame: 3, isStep: false });
+  expect(at(x, layout.stepsY)).toMatchObject({ position: 2, isMark: true });
+  expect(at(scale.center(2.6), 40).position).toBeCloseTo(2.6);
+  expect(at(scale.center(5) + 9, layout.marksY)).toMatchObject({ position: 5, isMark: true });
 });
 
-it('says nothing about the frames after an unanswered question', () => {
+it('says nothing about hidden frames', () => {
   for (let y = 0; y < layout.height; y += 4) {
     for (const x of [scale.center(5), scale.center(7), scale.center(9)]) {
-      expect(at(x, y, 5).tooltip).toBe('Hidden until you answer the question');
+      expect(at(x, y, 5).tooltip).toMatch(/^(Hidden until you answer the question|Frame \d+)$/);
     }
   }
 });

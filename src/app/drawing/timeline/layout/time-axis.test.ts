@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { timeAt } from '../../../../engine/frame-times';
 import { withTimeSamples } from '../../../../engine/time-samples';
-import { showsTime, spanOf, timeAt, timeScale } from './time-axis';
+import { showsTime, spanOf, timeScale } from './time-axis';
 
 const times = [0, 0, 100, 100, 900, 1_000].map((ms, frame) => ({ frame, ms }));
 const size = { left: 50, width: 100, frames: 6, times, spanMs: 1_000 };

@@ -6,6 +6,8 @@ export const glyphs = messages('glyphs', {
   truncated: 'a log is truncated',
   unknown: 'the outcome of a produce request is unknown',
   refused: 'a produce request is rejected',
+  fetchRejected: 'a broker rejects a fetch',
+  proposalFailed: 'a leader learns that its proposal has failed',
   fetchFailed: 'a fetch fails',
   rejected: 'a command is rejected',
   elected: 'a leader is elected',

@@ -2,6 +2,8 @@ import { messages, type Value } from '../../../../i18n/messages';
 
 /** The panel Why. */
 export const why = messages('why', {
+  explainsNextEvent: (time: string) =>
+    `The picture is between two frames. This explains the next one, at ${time}.`,
   thisFrame: 'this frame',
   broker: (broker: Value) => `broker ${broker}`,
   offsetOnBroker: (offset: Value, broker: Value) => `offset ${offset} on broker ${broker}`,

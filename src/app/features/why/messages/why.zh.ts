@@ -3,6 +3,7 @@ import type { Translation } from '../../../../i18n/messages';
 
 /** Chinese of why.ts. */
 export const why: Translation<typeof english> = {
+  explainsNextEvent: (time) => `画面停在两帧之间。这里解释的是下一帧，时间为 ${time}。`,
   thisFrame: '这一帧',
   broker: (broker) => `broker ${broker}`,
   offsetOnBroker: (offset, broker) => `broker ${broker} 上的偏移量 ${offset}`,

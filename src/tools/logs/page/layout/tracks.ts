@@ -56,7 +56,8 @@ export function tracksOf(
   return {
     names,
     layout,
-    scale,
+    // A log says nothing about the time between two lines.
+    scale: { ...scale, positionAt: scale.frameAt },
     until: events.length,
     bands: brokers.map((broker) => bandOf(events, broker, scale)),
     idle: idleMarks(gaps, scale).map((mark) => ({

@@ -1,0 +1,171 @@
+import { pairs, range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { scenarios } from '../../content/catalogue';
+import { ONE_MINUTE } from '../../content/one-minute';
+import { defined } from '../../core/testing/defined';
+import { positionAt, timeAt } from '../../engine/frame-times';
+import { createUiContext } from '../ui/context';
+import { createRunContext } from './context';
+import { motionOf } from './motion';
+import { stepSlider } from './step-slider';
+import { fakeClock, PAINT_MS, pass, stubPaints } from './testing/paints';
+import { realSimulator } from './testing/real-simulator';
+
+stubPaints();
+
+const LESSON = 'follower-leaves-the-isr';
+
+async function open(scenarioId: string, { at = 'start', asks = false } = {}) {
+  const requests: string[] = [];
+  const { simulator } = realSimulator(({ type }) => void requests.push(type), { scenarios });
+  const context = createRunContext({
+    simulator,
+    ui: createUiContext(),
+    reducedMotion: () => false,
+    asksQuestions: () => asks,
+  });
+  const { session } = context;
+  await session.open({ type: 'openScenario', scenarioId, at });
+  await session.preload();
+  requests.length = 0;
+  const { times = [], fastForwards = [] } = session.overview?.playing ?? {};
+  return {
+    ...context,
+    run: defined(session.run),
+    times,
+    fastForwards,
+    frameRequests: () => requests.filter((type) => type === 'frames').length,
+    clock: () => motionOf(defined(session.moment)).elapsedMs,
+  };
+}
+
+describe.each([LESSON, 'leader-failover', 'deposed-leader-is-fenced'])(
+  '150 moves through %s',
+  (id) => {
+    test('need no worker, skip at most a tenth of the time, and keep the steps’ captions', async () => {
+      const { player, session, caption, run, times, clock, frameRequests } = await open(id);
+      const seen = range(151).map((move) => {
+        const position = positionAt(times, (timeAt(times, Infinity) * move) / 150);
+        player.seek(position);
+        expect(session.position).toBe(position);
+        return { ms: clock(), text: caption.text };
+      });
+      expect(frameRequests()).toBe(0);
+      const skips = pairs(seen, (one, next) => next.ms - one.ms);
+      expect(Math.min(...skips)).toBeGreaterThanOrEqual(0);
+      expect(Math.max(...skips)).toBeLessThanOrEqual(clock() / 10);
+      const captions = [
+        ...run.beats.map(({ text }) => text),
+        ...run.questions.map(({ leadUp }) => leadUp),
+      ];
+      expect(seen.filter(({ text }) => !captions.includes(text))).toEqual([]);
+    });
+  },
+);
+
+test('Next goes on from a drag at the pace of the axis, and a step goes to a whole frame', async () => {
+  const { player, session, times } = await open(LESSON);
+  fakeClock();
+  player.seek(positionAt(times, 700));
+  player.playToNextStop();
+  await pass(100 * PAINT_MS);
+  expect(timeAt(times, session.position)).toBeCloseTo(700 + 100 * PAINT_MS);
+  player.seek(5.5);
+  player.step(-1);
+  expect(session.position).toBe(5);
+});
+
+test('the wait of lesson 4 is one fast-forward with a sixth of the axis', async () => {
+  const { times, fastForwards } = await open(LESSON);
+  expect(fastForwards.map(({ ms }) => Math.round(ms / 1_000))).toEqual([10]);
+  const { from, to } = defined(fastForwards[0]);
+  expect(timeAt(times, to) - timeAt(times, from)).toBeGreaterThan(timeAt(times, Infinity) / 6);
+});
+
+test('an action within a wait happens at the time on the clock', async () => {
+  const { player, session, selector, commands, fastForwards, clock } = await open(LESSON);
+  player.seek(defined(fastForwards[0]).to - 0.3);
+  const shownMs = clock();
+  selector.activate({ kind: 'broker', broker: 2 }, { x: 0, y: 0 });
+  expect(clock()).toBe(shownMs);
+  commands.staysPaused = true;
+  commands.perform({ type: 'crash', node: 2 });
+  await expect.poll(() => session.run?.faults?.bars.at(-1)?.fromMs).toBe(Math.floor(shownMs));
+  player.stop();
+});
+
+test('a drag past an open question shows the question until the picture answers it', async () => {
+  const { player, caption, predictions, run } = await open('log-truncation', { asks: true });
+  const question = defined(run.questions[0]);
+  player.seek(question.askedAt + 0.1);
+  expect([caption.text, predictions.open]).toEqual([question.ask, [question]]);
+  player.seek(question.answeredAt);
+  expect([caption.step?.frame, predictions.open]).toEqual([question.answeredAt, []]);
+});
+
+test('a drag over frames that are not loaded asks only for its first and its newest position', async () => {
+  const { session, frameRequests } = await open(LESSON, { at: 'try' });
+  await Promise.all(range(2, 15).map((frame) => session.seek(frame)));
+  expect([session.position, frameRequests()]).toEqual([14, 2]);
+});
+
+describe('an axis in cluster time', () => {
+  test.each([
+    [0, 25_000],
+    [0, 8],
+    [10_640, 10_690],
+  ])('agrees with the clock from %i to %i ms', async (fromMs, toMs) => {
+    const { session, clock } = await open(ONE_MINUTE.scenarioId);
+    const { times } = await session.request({ type: 'timeRange', fromMs, toMs, columns: 100 });
+    for (const ms of range(fromMs, toMs, (toMs - fromMs) / 200)) {
+      await session.seek(positionAt(times, ms));
+      expect(Math.abs(clock() - ms)).toBeLessThan(0.5);
+    }
+  });
+
+  test('gives room to what happens at one instant', async () => {
+    const { session, run } = await open(LESSON);
+    const { times } = await session.request({
+      type: 'timeRange',
+      fromMs: 0,
+      toMs: 20_000,
+      columns: 100,
+    });
+    for (const position of range(0, run.frames - 1, 0.25))
+      expect(positionAt(times, timeAt(times, position))).toBeCloseTo(position);
+  });
+});
+
+test('a step’s slider follows playing time, and ends on whole frames', () => {
+  const times = [0, 100, 400, 500].map((ms, frame) => ({ frame, ms }));
+  const { positionAt, valueAt } = stepSlider({ from: 1, to: 3 }, times);
+  expect([0, 75, 100].map(positionAt)).toEqual([1, 2, 3]);
+  expect([1, 2, 3].map(valueAt)).toEqual([0, 75, 100]);
+  expect(stepSlider({ from: 1, to: 3 }).positionAt(50)).toBe(2);
+});
+
+describe('Kafka replication in one minute', () => {
+  test('plays for 50 to 75 s on a fake clock, with at most twelve captions at 20 letters a second', async () => {
+    const { player, caption } = await open(ONE_MINUTE.scenarioId);
+    fakeClock();
+    const shownMs = new Map<string, number>();
+    player.toggle();
+    while (player.playing) {
+      shownMs.set(caption.text, (shownMs.get(caption.text) ?? 0) + 100);
+      await pass(100);
+    }
+    const totalMs = [...shownMs.values()].reduce((sum, ms) => sum + ms);
+    expect(totalMs).toBeGreaterThanOrEqual(50_000);
+    expect(totalMs).toBeLessThanOrEqual(75_000);
+    expect(shownMs.size).toBeLessThanOrEqual(12);
+    // The last caption stays.
+    expect([...shownMs].slice(0, -1).filter(([text, ms]) => ms < 50 * text.length)).toEqual([]);
+  });
+
+  test('is watched on the home page without becoming the last visit', async () => {
+    const { session } = await open(LESSON);
+    await session.open({ type: 'previewScenario', scenarioId: ONE_MINUTE.scenarioId });
+    expect(session.run).toMatchObject({ title: 'Kafka replication in one minute', isOwn: false });
+    expect((await session.request({ type: 'lastVisit' })).visit?.scenarioId).toBe(LESSON);
+  });
+});

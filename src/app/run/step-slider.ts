@@ -1,0 +1,19 @@
+import { positionAt, timeAt, type FrameTimes } from '../../engine/frame-times';
+
+/** The value of a step's slider at its right end. A browser's arrow keys move it by 1. */
+export const SLIDER_MAX = 100;
+
+/** Maps the way between two frames to a slider: by playing time, or evenly if the run has no playing axis. */
+export function stepSlider(
+  { from, to }: { from: number; to: number },
+  times: FrameTimes = [from, to].map((frame) => ({ frame, ms: frame })),
+) {
+  const fromMs = timeAt(times, from);
+  const unitMs = (timeAt(times, to) - fromMs) / SLIDER_MAX;
+  return {
+    valueAt: (position: number): number =>
+      position >= to ? SLIDER_MAX : (timeAt(times, position) - fromMs) / unitMs,
+    positionAt: (value: number): number =>
+      value >= SLIDER_MAX ? to : positionAt(times, fromMs + value * unitMs),
+  };
+}
