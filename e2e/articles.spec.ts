@@ -116,7 +116,7 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   await expect(figure.getByRole('img')).toHaveAttribute('aria-label', still ?? '');
 
   await page.locator('#section-try').scrollIntoViewIfNeeded();
-  await page.getByRole('slider').press('End');
+  await page.locator('#section-try').getByRole('slider').press('End');
   await expect(page.getByTestId('try-headline')).toContainText('broker 3 is removed from the ISR');
   await expect(page.locator('#section-try [data-position]')).toHaveAttribute(
     'href',
@@ -142,7 +142,7 @@ test('the Try it’s chart is complete as soon as its slider is there', async ({
   expect(await regions.evaluate((counts) => [...counts])).toEqual([2]);
 });
 
-test('Stop and another figure end a figure’s motion', async ({ simulator, page }) => {
+test('another figure ends a figure’s motion, and Pause holds it', async ({ simulator, page }) => {
   await simulator.enableAnimation();
   await page.goto(LESSON);
   const [first, second] = [page.locator('#step-healthy'), page.locator('#step-lagging')];
@@ -150,9 +150,9 @@ test('Stop and another figure end a figure’s motion', async ({ simulator, page
   await expect(first.locator('[data-live] svg')).toBeVisible();
   await second.getByRole('button').click();
   await expect(first.locator('[data-live] svg')).toHaveCount(0);
-  await second.getByRole('button', { name: 'Stop' }).click();
-  await expect(page.locator('[data-from] [data-live] svg')).toHaveCount(0);
-  await expect(second.getByRole('img')).toBeVisible();
+  await second.getByRole('button', { name: 'Pause' }).click();
+  await expect(second.getByRole('button', { name: 'Play this step' })).toBeVisible();
+  await expect(second.locator('[data-live] svg')).toBeVisible();
 });
 
 test('a known message has its answer, and a figure that plays', async ({ simulator, page }) => {

@@ -1,5 +1,11 @@
 /** The one script that every page loads before it is painted. It is small, and loads the simulator only for a figure. */
-import { failWantedFigures, figuresIn, setFigureState } from '../app/features/article/figure-state';
+import {
+  failWantedFigures,
+  figuresIn,
+  isPaused,
+  setFigureState,
+  setPaused,
+} from '../app/features/article/figure-state';
 import { savedTheme } from '../app/ui/saved-theme';
 import { isPosition } from '../input/article-link';
 
@@ -31,12 +37,22 @@ function prepareArticle(application: string): void {
     setFigureState(figure, 'wanted');
     loading ??= load(application).catch(failWantedFigures);
   };
+  /** One step's figure is live at a time. */
+  const use = (figure: HTMLElement, { pauses }: { pauses: boolean }): void => {
+    const active = figuresIn('wanted', 'live').filter((each) => 'from' in each.dataset);
+    for (const each of active) if (each !== figure) setFigureState(each, 'still');
+    setPaused(figure, pauses);
+    if (!active.includes(figure)) want(figure);
+  };
   addEventListener('click', ({ target }) => {
     const figure = target instanceof Element && target.closest('[data-play]')?.closest('figure');
-    if (!figure) return;
-    const playing = figuresIn('wanted', 'live').filter((each) => 'from' in each.dataset);
-    for (const each of playing) setFigureState(each, 'still');
-    if (!playing.includes(figure)) want(figure);
+    if (figure)
+      use(figure, { pauses: figuresIn('wanted', 'live').includes(figure) && !isPaused(figure) });
+  });
+  addEventListener('input', ({ target }) => {
+    const figure =
+      target instanceof Element && target.closest('[data-scrubber]')?.closest('figure');
+    if (figure) use(figure, { pauses: true });
   });
   addEventListener('DOMContentLoaded', () => {
     whenNear(document.querySelector('figure[data-try]'), want);

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { SLIDER_MAX } from '../../app/run/step-slider';
   import { common } from '../../app/ui/messages/common';
   import type { TryChart } from '../../worker/protocol';
   import { site as t } from '../messages/site';
@@ -27,10 +28,19 @@
     <a {href} aria-label={t().openStepInPlayer(name)} data-position>{t().openInPlayer}</a>
     <a class="legend" href="#/legend">{common().legend}</a>
     {#if from !== null}
+      <input
+        type="range"
+        max={SLIDER_MAX}
+        value={SLIDER_MAX}
+        step="any"
+        autocomplete="off"
+        aria-label={t().scrubber(name)}
+        data-scrubber
+      />
       <button type="button" class="primary" data-play>
         <span class="play"><span aria-hidden="true">▸</span> {t().play}</span>
         <span class="starting">{t().starting}</span>
-        <span class="stop">{t().stop}</span>
+        <span class="pause">{t().pause}</span>
       </button>
     {/if}
   </div>
@@ -58,16 +68,16 @@
   [data-live]:empty,
   .failure,
   .starting,
-  .stop,
-  :global(html:not([data-script])) button,
-  figure:global(:is([data-state='wanted'], [data-state='live'])) .play {
+  .pause,
+  :global(html:not([data-script])) :is(button, input),
+  figure:global(:is([data-state='wanted'], [data-state='live']:not([data-paused]))) .play {
     display: none;
   }
   figure:global([data-state='live']) .still {
     visibility: hidden;
   }
   figure:global([data-state='wanted']) .starting,
-  figure:global([data-state='live']) .stop,
+  figure:global([data-state='live']:not([data-paused])) .pause,
   figure:global([data-state='failed']) .failure {
     display: block;
   }
@@ -83,6 +93,15 @@
   }
   .legend {
     margin-right: auto;
+  }
+  input {
+    flex: 1;
+    margin: 0 14px;
+    padding: 0;
+    border: 0;
+    background: none;
+    accent-color: var(--accent);
+    cursor: ew-resize;
   }
   .controls button {
     min-width: 132px;
@@ -103,7 +122,13 @@
       border-radius: 0;
     }
     .controls {
+      flex-wrap: wrap;
       padding: 4px 6px 0;
+    }
+    input {
+      flex-basis: 100%;
+      order: -1;
+      margin: 0;
     }
   }
   @media print {

@@ -5,6 +5,7 @@
  *     <figure data-from="12" data-state="wanted">   plays from frame 12 to the next step
  *     <figure data-try="…" data-state="live">      has its chart as JSON
  *       <div data-live>                             takes the moving picture, which covers the still
+ *       <input data-scrubber>                       the position in the step; a still is at its end
  *       <a data-position>                           opens the same position in the player
  */
 export type FigureState = 'still' | 'wanted' | 'live' | 'failed';
@@ -14,7 +15,26 @@ export const FIGURE_EVENT = 'isrscope-figure';
 
 export function setFigureState(figure: HTMLElement, state: FigureState): void {
   figure.dataset['state'] = state;
+  const scrubber = scrubberOf(figure);
+  if (state === 'still' && scrubber !== null)
+    Object.assign(scrubber, { value: scrubber.max, ariaValueText: null });
   document.dispatchEvent(new Event(FIGURE_EVENT));
+}
+
+/** Sent on a figure that should play from its scrubber's position, or pause there. */
+export const CONTROL_EVENT = 'isrscope-control';
+
+export function setPaused(figure: HTMLElement, pauses: boolean): void {
+  figure.toggleAttribute('data-paused', pauses);
+  figure.dispatchEvent(new Event(CONTROL_EVENT));
+}
+
+export function isPaused(figure: HTMLElement): boolean {
+  return 'paused' in figure.dataset;
+}
+
+export function scrubberOf(figure: HTMLElement): HTMLInputElement | null {
+  return figure.querySelector('[data-scrubber]');
 }
 
 export function figuresIn(...states: readonly FigureState[]): readonly HTMLElement[] {

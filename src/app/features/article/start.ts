@@ -36,19 +36,12 @@ export async function start(scenarioId: string): Promise<void> {
       setFigureState(figure, 'failed');
       return;
     }
-    const component =
-      from === undefined
-        ? mount(LiveTry, {
-            target,
-            props: { context, figure },
-          })
-        : mount(LiveFigure, { target, props: { session } });
+    const component = mount(from === undefined ? LiveTry : LiveFigure, {
+      target,
+      props: { context, figure },
+    });
     signal.addEventListener('abort', () => void unmount(component));
     setFigureState(figure, 'live');
-    if (from === undefined) return;
-    player.stop();
-    await player.playStep();
-    if (running.get(figure)?.signal === signal) setFigureState(figure, 'still');
   }
 
   function follow(): void {

@@ -17,7 +17,7 @@ export const PARTS = [
   'stage',
   /** The caption, with Back, Next and the number of the step. It has a step's headline and explanation, or else an event. With `panel`, it has only the headline. */
   'sentence',
-  /** The timeline with its controls. Without it, the last line has the play button and the clock. */
+  /** The timeline with its controls. Without it, the last line has the play button, the clock and a scrubber for the current step. */
   'timeline',
   /** The Why panel, which is beside the stage from a width of 1024 px. It always asks the scenario's questions. */
   'panel',

@@ -1,13 +1,14 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
   import type { EmbedUrl } from '../../features/embed/url';
+  import EmbedScrubber from './EmbedScrubber.svelte';
   import { ownUrl, type Embedding } from './embedding.svelte';
   import { getRunContext } from '../../run/context';
   import { motionOf } from '../../run/motion';
   import { runningClockText } from '../../drawing/layout';
   import LegendButton from '../../ui/LegendButton.svelte';
 
-  /** The last line of an embedded page: its title, the way to the page itself, and Play and the clock where no timeline has them. */
+  /** The last line of an embedded page: its title, the way to the page itself, and a scrubber, Play and the clock where no timeline has them. */
   const { embedding, language }: { embedding: Embedding; language: EmbedUrl['language'] } =
     $props();
   const { session, player } = getRunContext();
@@ -17,6 +18,7 @@
 
 <div class="foot">
   {#if run !== null && !embedding.has('timeline')}
+    {#if embedding.has('stage') && run.tryIt === null}<EmbedScrubber {embedding} {run} />{/if}
     <button
       type="button"
       class="play"
@@ -44,7 +46,9 @@
   .foot {
     grid-area: foot;
     display: grid;
-    grid-template: 'play clock title legend link' / auto auto minmax(0, 1fr) auto auto;
+    grid-template:
+      'play clock scrubber title legend link' / auto auto auto minmax(0, 1fr)
+      auto auto;
     align-items: center;
     margin-top: auto;
     min-height: 32px;
@@ -92,7 +96,10 @@
   @media (width < 560px) {
     .foot {
       grid-template:
-        'title title title title' auto 'play clock legend link' auto / auto minmax(0, 1fr)
+        'scrubber scrubber scrubber scrubber' auto 'title title title title' auto 'play clock legend link' auto / auto minmax(
+          0,
+          1fr
+        )
         auto auto;
       row-gap: 3px;
       padding-inline: 10px;
