@@ -17,7 +17,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(17);
   await expect(page.getByTestId('home-cluster').locator('svg.stage')).toBeVisible();
   expect(scenarioChunks).not.toEqual([]);
-  expect(scenarioChunks.filter((url) => !url.includes('kafka-course-'))).toEqual([]);
+  expect(scenarioChunks.filter((url) => !/kafka-(course|k0)-/.test(url))).toEqual([]);
   expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Crash the leader' }).click();

@@ -8,7 +8,7 @@ export function contentsPath(language: Language): string {
   return language === 'en' ? 'learn/' : `${language}/learn/`;
 }
 
-/** Every built-in scenario has an article in English, and the course's lessons have one in Chinese too. */
+/** Every built-in scenario has an article in English, and the course's lessons and the overview have one in Chinese too. */
 export function articlePath(
   { modelId, scenarioId }: { modelId: string; scenarioId: string },
   language: Language,

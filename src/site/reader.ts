@@ -3,6 +3,7 @@ import { figureColumns } from '../app/features/article/figure-size';
 import type { Known } from '../app/features/reference/scenario-link';
 import type { Moment } from '../app/run/moment';
 import { sendRequest, type Simulator } from '../app/run/simulator';
+import { commentaryOf } from '../content/commentary';
 import { exercises } from '../content/exercises';
 import { loadLanguageAndLessons } from '../content/load-language';
 import { scenarioLoaders } from '../content/scenario-loaders';
@@ -87,7 +88,10 @@ export class Reader {
     for (const step of run.beats) {
       const before = steps.at(-1);
       // Only a lesson's opening is about its picture. Any other shows empty brokers.
-      const matters = before === undefined ? run.conclusion !== null : before.frame < step.frame;
+      const matters =
+        before === undefined
+          ? run.conclusion !== null || commentaryOf(scenarioId).length > 0
+          : before.frame < step.frame;
       steps.push({
         ...step,
         moment: matters ? await this.momentAt(run, step.frame) : null,

@@ -1,4 +1,5 @@
 /** Every page of the site, from the scenarios and the application's own components. */
+import { isArticleTranslated } from '../app/features/share/article-link';
 import '../app/shell/app.css';
 import '../app/shell/fonts.css';
 import { glossaryParts, termFinder, type TermPart } from '../app/ui/glossary/glossary';
@@ -38,7 +39,7 @@ interface Edition {
   readonly tools: readonly SiteTool[];
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the course, the method, the glossary, the legend and the tools' pages are translated. */
+/** The site as jobs that can be done in any order, one at a time. Only the course, the overview, the method, the glossary, the legend and the tools' pages are translated. */
 export async function siteJobs(
   tools: readonly SiteTool[],
 ): Promise<readonly (() => Promise<SitePart>)[]> {
@@ -83,7 +84,7 @@ async function scenarioPages(
     const entry = edition.entries.find((each) => each.id === id);
     if (entry === undefined) throw new Error(`The library lacks ${id}.`);
     const isLesson = entry.group === 'course';
-    if (latest === undefined || isLesson) {
+    if (latest === undefined || isArticleTranslated(id)) {
       const content = await reader.article(id);
       latest = { article: articlePage(entry, content, edition), content };
       pages.push(latest.article);
@@ -114,7 +115,7 @@ function articlePage(
     description: entry.summary,
     preview: isLesson ? previewOf(entry.id) : SHARED_PREVIEW,
     scenario: { id: entry.id, player: playerAt(entry, null) },
-    isTranslated: isLesson,
+    isTranslated: isArticleTranslated(entry.id),
   };
   return pageOf(heading, Article, { entry, entries, content, findTerms, tools });
 }

@@ -3,6 +3,7 @@
   import { library } from '../../app/features/library/messages/library';
   import type { Marked } from '../../app/ui/glossary/glossary';
   import { lessonEnding } from '../../app/ui/messages/lesson-ending';
+  import { commentaryOf } from '../../content/commentary';
   import { transitionOf } from '../../content/course/guides';
   import { COURSE } from '../../content/course/order';
   import { foreign } from '../../i18n/format';
@@ -44,12 +45,25 @@
   const paragraphs = $derived(
     firstMentions(steps.map(({ text }) => findTerms(withUnitsJoined(text ?? '')))),
   );
+  const commentary = $derived(commentaryOf(entry.id));
   const sections = $derived([
-    ...steps.map(({ label, name }) => ({ id: stepSection(label), name })),
+    ...(commentary.length > 0
+      ? commentary.map(({ question, title }) => ({ id: question, name: title }))
+      : steps.map(({ label, name }) => ({ id: stepSection(label), name }))),
     ...(tryIt === null ? [] : [{ id: TRY_SECTION, name: lessonEnding().tryIt }]),
     ...(run.conclusion === null ? [] : [{ id: 'takeaway', name: t().takeaway }]),
   ]);
 </script>
+
+{#snippet commentsBefore(label: string | null)}
+  {#each commentary.filter(({ before }) => before === label) as { title, text, today, question } (question)}
+    <section id={question}>
+      <h2>{title}</h2>
+      <p>{withUnitsJoined(text)}</p>
+      <p class="today"><a href="#/questions/{question}">{t().inTodaysKafka}</a> {today}</p>
+    </section>
+  {/each}
+{/snippet}
 
 <Layout {root} {translation}>
   <p class="place">
@@ -69,9 +83,12 @@
 
   {#each steps as step, index (step.label)}
     {#each step.questions as question (question.step)}<FoldedPrediction {question} />{/each}
+    {@render commentsBefore(step.label)}
     <section id={stepSection(step.label)}>
-      <h2 class={index === 0 ? 'visually-hidden' : undefined}>{step.name}</h2>
-      <p>
+      {#if commentary.length === 0}<h2 class={index === 0 ? 'visually-hidden' : undefined}>
+          {step.name}
+        </h2>{/if}
+      <p class={commentary.length > 0 ? 'caption' : undefined}>
         {#each paragraphs[index] ?? [] as part, at (at)}
           {#if typeof part === 'string'}{part}{:else}<a class="term" href="#/glossary/{part.id}">
               {part.text}
@@ -81,7 +98,7 @@
       <StepFigure {run} {step} href={root + playerAt(entry, step.label)} />
     </section>
   {/each}
-
+  {@render commentsBefore(null)}
   {#if tryIt !== null}
     <section id={TRY_SECTION}>
       <h2>{t().tryTitle(tryIt.info.question)}</h2>
@@ -164,6 +181,15 @@
   }
   .player:hover {
     border-color: var(--accent);
+  }
+  .today {
+    padding-left: 16px;
+    border-left: 4px solid var(--line2);
+    overflow-wrap: anywhere;
+  }
+  .caption {
+    margin-top: 24px;
+    font-weight: 600;
   }
   .after {
     margin-top: 20px;

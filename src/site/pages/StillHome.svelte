@@ -1,6 +1,7 @@
 <script lang="ts">
   import CourseCards from '../../app/features/home/CourseCards.svelte';
   import Hero from '../../app/features/home/Hero.svelte';
+  import OneMinute from '../../app/features/home/OneMinute.svelte';
   import { home } from '../../app/features/home/messages/home';
   import { OrderPlayer } from '../../app/features/home/order-player.svelte';
   import { startHash } from '../../app/features/library/entries.svelte';
@@ -33,6 +34,7 @@
   <SitePage page="home">
     <Hero {player} {course} isStill />
     <noscript><p>{t().needsScript}</p></noscript>
+    <OneMinute />
     <CourseCards {lessons} />
   </SitePage>
 </div>

@@ -49,7 +49,7 @@
     grid-template: 'intro picture' auto 'controls picture' auto / minmax(0, 450px) minmax(0, 660px);
     place-content: center space-between;
     gap: 24px;
-    /* The course begins at the bottom edge, with its pictures but not yet its titles. */
+    /* The next section begins at the bottom edge. */
     min-height: calc(100dvh - 230px);
     padding-bottom: 16px;
   }

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
+  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import { Chunk } from '../../ui/chunk.svelte';
   import { scenarioHash } from '../../ui/routes/route';
   import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import CourseCards from './CourseCards.svelte';
   import Hero from './Hero.svelte';
   import LessonPicture from './LessonPicture.svelte';
+  import OneMinute from './OneMinute.svelte';
   import { home as t } from './messages/home';
   import { OrderPlayer } from './order-player.svelte';
   import { positionText } from './position';
@@ -27,6 +30,7 @@
     ]);
     return { 1: one.stills, all: all.stills };
   });
+  const oneMinuteChunk = new Chunk(() => import('./OneMinutePlayer.svelte'));
   const player = new OrderPlayer(() => runs.value);
   const lessons = libraryEntries(session, COURSE);
   const stored = requestLocalized(
@@ -51,6 +55,14 @@
 </script>
 
 <Hero {player} course={main} />
+<OneMinute>
+  <!-- The first screen has the network and the worker to itself. -->
+  {#if runs.value !== null && lessons.value !== null}
+    <ChunkOutlet chunk={oneMinuteChunk}>
+      {#snippet children({ default: OneMinutePlayer })}<OneMinutePlayer />{/snippet}
+    </ChunkOutlet>
+  {/if}
+</OneMinute>
 <div {@attach runs.load} {@attach lessons.load} {@attach stored.load}>
   {#if visit !== null}
     <button type="button" class="resume" data-testid="resume" onclick={onresume}>

@@ -1,14 +1,18 @@
 import { partOf } from '../../../content/course/order';
+import { ONE_MINUTE } from '../../../content/one-minute';
 import { chosen } from '../../../i18n/messages';
 import { stepSection, TRY_SECTION } from '../../../input/article-link';
 import { articlePath } from '../../../input/article-path';
 import { isUserLessonId } from '../../../lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 
+export function isArticleTranslated(scenarioId: string): boolean {
+  return partOf(scenarioId) !== undefined || scenarioId === ONE_MINUTE.scenarioId;
+}
+
 /** A built-in scenario's article, relative to the page. It is in the page's language if the scenario has one in it. */
 export function articleOf(scenario: { modelId: string; scenarioId: string }): string {
-  const isTranslated = partOf(scenario.scenarioId) !== undefined;
-  return articlePath(scenario, isTranslated ? chosen().language : 'en');
+  return articlePath(scenario, isArticleTranslated(scenario.scenarioId) ? chosen().language : 'en');
 }
 
 /** The section of an article that describes the step at the playhead. Null for the user's own runs and lessons. */

@@ -1,0 +1,161 @@
+import type { Locator, Page } from '@playwright/test';
+import { openMenuOf } from './sandbox-controls';
+import { expect, test } from './simulator-page';
+
+const boxOf = (part: Locator) =>
+  part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
+
+/** Drags across a timeline, and returns what `read` finds at the start and after each move. */
+async function dragAcross<Seen>(page: Page, moves: number, read: () => Promise<Seen>) {
+  const { x, y, width } = await boxOf(page.getByRole('slider', { name: 'Timeline' }));
+  await page.mouse.move(x, y + 40);
+  await page.mouse.down();
+  const seen: Seen[] = [];
+  for (let move = 0; move <= moves; move += 1) {
+    await page.mouse.move(x + (width * move) / moves, y + 40);
+    seen.push(await read());
+  }
+  await page.mouse.up();
+  return seen;
+}
+
+for (const id of ['follower-leaves-the-isr', 'leader-failover', 'deposed-leader-is-fenced']) {
+  test(`three quarters of 150 moves through ${id} change the picture`, async ({
+    simulator,
+    page,
+  }) => {
+    await simulator.open(`#/kafka/${id}/0`);
+    const seen = await dragAcross(page, 150, async () =>
+      (await page.locator('svg.stage').innerHTML()).replace(
+        /aria-label="[^"]*"|<title>.*?<\/title>/g,
+        '',
+      ),
+    );
+    expect(seen.slice(1).filter((picture, move) => picture !== seen[move]).length).toBeGreaterThan(
+      112,
+    );
+  });
+}
+
+test('the home page’s marks and keys lead to the moments of its story @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('');
+  const section = page.getByTestId('one-minute');
+  const caption = page.getByTestId('one-minute-caption');
+  await section.getByRole('slider').scrollIntoViewIfNeeded();
+  for (const [mark, words] of [
+    ['highWatermark', /advances the high watermark/],
+    ['isrShrank', /controller removes/],
+    ['isrGrew', /controller adds/],
+    ['controllerRefused', /controller rejects/],
+  ] as const) {
+    const { x, y } = await boxOf(section.locator(`[data-timeline] [data-mark="${mark}"]`).first());
+    await page.mouse.click(x + 4, y + 4);
+    await expect(caption).toHaveText(words);
+  }
+  await page.keyboard.press('Home');
+  await expect(caption).toContainText('Followers ask');
+  await page.reload();
+  await expect(caption).toContainText('Followers ask');
+  await expect(page.getByTestId('resume')).toHaveCount(0);
+});
+
+test('a Try it zooms in until a fetch can be dragged @rest', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/follower-leaves-the-isr/try');
+  await simulator.timeline.press('Home');
+  const zoomIn = page.getByRole('button', { name: 'Zoom in' });
+  while (await zoomIn.isEnabled()) await zoomIn.click();
+  await expect(page.getByTestId('zoom-span')).toHaveText('8 ms');
+  const fetch = page.locator('g:has(> [data-testid="fetch"])').first();
+  const places = await dragAcross(page, 40, () => fetch.getAttribute('transform'));
+  expect(new Set(places).size).toBeGreaterThan(8);
+  await page.getByRole('button', { name: 'Show the whole run' }).click();
+  await expect(page.getByTestId('zoom-span')).toBeEmpty();
+});
+
+test('a figure and an embed are dragged through their own step @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.enableAnimation();
+  await page.goto('learn/replication-in-one-minute/');
+  const figure = page.locator('#step-proposed figure');
+  const clock = figure.getByTestId('clock');
+  await figure.getByRole('slider').fill('30');
+  await expect(clock).toHaveText(/^[23](\.\d)?\ss/);
+  await figure.getByRole('slider').fill('75');
+  await expect(clock).toHaveText(/^[78](\.\d)?\ss/);
+  await figure.getByRole('button', { name: 'Play this step' }).click();
+  await expect(figure).toHaveAttribute('data-state', 'still');
+  await expect(figure.getByRole('slider')).toHaveValue('100');
+
+  await page.goto('?embed=1&parts=stage,sentence#/kafka/replication-in-one-minute/proposed');
+  await page.getByRole('slider').fill('0');
+  await expect(page.getByTestId('step-counter')).toHaveText('5 of 12');
+  await page.getByRole('slider').fill('75');
+  await expect(page.getByTestId('lag')).toContainText(/[78](\.\d)?\ss/);
+});
+
+test('a finger drags a lesson and leaves it within a wait, without a request for frames @rest', async ({
+  simulator,
+  page,
+  browserName,
+}) => {
+  test.skip(browserName !== 'chromium', 'only Chromium’s protocol can drag by touch');
+  await simulator.open('#/kafka/follower-leaves-the-isr/0');
+  const { x, y, width } = await boxOf(page.getByTestId('fast-forward'));
+  await page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))),
+  );
+  await expect(page.locator('[data-idle="true"]')).toBeVisible();
+  // From here on, the worker hears nothing.
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = () => undefined;
+  });
+  const touch = await page.context().newCDPSession(page);
+  for (const [type, share] of [
+    ['touchStart', 2],
+    ['touchMove', 1],
+    ['touchMove', 0.5],
+  ] as const)
+    await touch.send('Input.dispatchTouchEvent', {
+      type,
+      touchPoints: [{ x: x + share * width, y: y + 30 }],
+    });
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect(page.getByTestId('clock')).toHaveText(/^5\.\d+ s$/);
+  await expect(page.getByTestId('lag')).toContainText(/Lagging for [45]/);
+});
+
+test('Why and Share leave the picture in a wait, and a fault that begins there has no grip outside the zoom', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/follower-leaves-the-isr/0');
+  const { x, y, width } = await boxOf(page.getByTestId('fast-forward'));
+  await page.mouse.click(x + 0.3 * width, y + 30);
+  const clock = page.getByTestId('clock');
+  await expect(clock).toHaveText(/^3\./);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await simulator.idle();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('w');
+  await expect(page.getByTestId('why-ahead')).toContainText('at 6.609 s');
+  await expect(clock).toHaveText(/^3\./);
+
+  await openMenuOf(simulator, 'broker-2');
+  await page
+    .getByRole('menuitem', { name: /^Crash/ })
+    .first()
+    .click();
+  const bar = page.getByTestId('fault-bar').last();
+  await expect(bar.locator('.whole')).toHaveAttribute('aria-valuenow', /^3\./);
+  await expect(clock).toHaveText(/^([7-9]|\d\d)\./);
+  for (let count = 0; count < 2; count += 1)
+    await page.getByRole('button', { name: 'Zoom in' }).click();
+  await simulator.timeline.press('End');
+  await expect(bar.locator('.whole')).toBeVisible();
+  await expect(bar.locator('.start')).toHaveCount(0);
+});

@@ -1,0 +1,62 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { ONE_MINUTE } from '../../../content/one-minute';
+  import { chosen } from '../../../i18n/messages';
+  import { articlePath } from '../../../input/article-path';
+  import { home as t } from './messages/home';
+
+  /** The place of the home page's player. It has its size from the start, so that nothing moves when that arrives. */
+  const { children }: { children?: Snippet } = $props();
+</script>
+
+<section aria-labelledby="one-minute-heading" data-testid="one-minute">
+  <div>
+    <h2 id="one-minute-heading">{t().oneMinuteHeading}</h2>
+    <a href="./{articlePath(ONE_MINUTE, chosen().language)}">
+      {t().oneMinuteArticle} <span aria-hidden="true">›</span>
+    </a>
+  </div>
+  <figure class:empty={children === undefined}>{@render children?.()}</figure>
+</section>
+
+<style>
+  section {
+    margin-bottom: 48px;
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 0 12px;
+  }
+  h2 {
+    margin: 0;
+    font-size: 22px;
+  }
+  a {
+    color: var(--accent);
+    font-size: 14px;
+    line-height: 44px;
+  }
+  figure {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: clamp(360px, 100dvh - 100px, 650px);
+    margin: 0;
+    border: 1px solid var(--line);
+    border-radius: 14px;
+    contain: strict;
+  }
+  :global(html:not([data-script])) .empty {
+    display: none;
+  }
+  @media (width < 720px) and (orientation: portrait) {
+    figure {
+      height: clamp(600px, 100svh - 60px, 740px);
+      margin-inline: calc(50% - 50vw);
+      border-inline: 0;
+      border-radius: 0;
+    }
+  }
+</style>
