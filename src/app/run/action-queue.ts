@@ -24,16 +24,17 @@ export function actionQueue(
     const { departures, generation } = session;
     const run = async (): Promise<void> => {
       if (departures !== session.departures) return;
-      const { isLive, waitedMs } = player;
+      const { isLive } = player;
       const atEnd = isLive || player.replaying || generation !== session.generation;
       // Completing a wait would run past the state that the user is acting on.
-      if (waitedMs !== null) player.seek(Math.floor(session.wanted));
-      player.stop();
+      const restsInWait = !atEnd && player.waitedMs !== null;
+      if (!restsInWait) player.stop();
       // Live play has to be trimmed to the moment shown first, which is then the end of the run.
       await session.settled();
+      const waitedMs = restsInWait ? (player.waitedMs ?? 0) : 0;
+      if (restsInWait) await session.seek(Math.floor(session.wanted));
       if (atEnd) await session.seek(session.lastFrame);
-      if (departures === session.departures)
-        await action({ wasLive: isLive, waitedMs: atEnd ? 0 : (waitedMs ?? 0) });
+      if (departures === session.departures) await action({ wasLive: isLive, waitedMs });
     };
     last = last.then(run, run);
     return last;
