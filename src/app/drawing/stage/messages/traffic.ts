@@ -31,7 +31,7 @@ export const traffic = messages('traffic', {
   heartbeat: 'Heartbeat',
   preferredElection: 'Preferred leader election',
   uncleanElection: 'Unclean election',
-  byOperator: 'Operator’s request',
+  byOperator: 'Operator: elect leader',
   newIsr: (members: string) => `New ISR: ${members}`,
   newLeader: (broker: number) => `New leader: broker ${broker}`,
   noLeader: 'No leader',

@@ -31,7 +31,7 @@ export const traffic: Translation<typeof english> = {
   heartbeat: '心跳',
   preferredElection: '首选 leader 选举',
   uncleanElection: 'unclean 选举',
-  byOperator: '运维人员的请求',
+  byOperator: '运维人员请求选举',
   newIsr: (members) => `新的 ISR：${members}`,
   newLeader: (broker) => `新 leader：broker ${broker}`,
   noLeader: '没有 leader',
