@@ -106,7 +106,7 @@ export const scenario = defineScenario({
         label: 'deposed',
         name: 'Election',
         text: 'Broker 1’s heartbeats stop arriving. After 9 s, the controller elects broker 2 in leader epoch 1.',
-        subject: { topics: ['leaderEpoch', 'controller'] },
+        subject: { topics: ['leaderEpoch', 'controller', 'heartbeats'] },
       },
     },
     {
