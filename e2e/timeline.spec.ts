@@ -111,6 +111,9 @@ test('the timeline is readable and leads to every step @rest', async ({ simulato
 
   await test.step('nothing that answers an open question is shown, from frame 0 on', async () => {
     await page.setViewportSize({ width: 1920, height: 1080 });
+    await simulator.open('#/minikafka/shrink-recover-fence/shrink');
+    const { x: answerX } = await boxOf(page.locator('[data-playhead]'));
+    await page.goto('about:blank');
     await simulator.open('#/minikafka/shrink-recover-fence/0');
     const outOfSync = timelineOf(page).getByRole('img', { name: /out of sync/ });
     const marks = timelineOf(page).locator('[data-mark="isrShrank"]');
@@ -121,12 +124,19 @@ test('the timeline is readable and leads to every step @rest', async ({ simulato
         .filter({ hasText: /Step \d/ })
         .first(),
     ).toBeVisible();
+    const nameOfAnswer = async () => {
+      await page.mouse.move(0, 0);
+      await page.mouse.move(answerX, (await boxOf(simulator.timeline)).bottom - 29);
+      return page.getByTestId('timeline-tooltip').innerText();
+    };
+    expect(await nameOfAnswer()).toMatch(/^Step \d/);
     const whileOpen = await marks.count();
     await expect(outOfSync).toHaveCount(0);
     await simulator.press('Shift+ArrowRight');
     await expect(outOfSync).toHaveCount(0);
     await page.locator('.choices').getByRole('button').first().click();
     await expect(marks).toHaveCount(whileOpen + 1);
+    expect(await nameOfAnswer()).toContain('Broker 2 leaves the ISR');
     await simulator.press('Home');
     await expect(outOfSync).toBeVisible();
   });

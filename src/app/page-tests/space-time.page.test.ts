@@ -1,8 +1,10 @@
+import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
 import { sampled, sampleSize } from '../../testing/sweep';
 import { metric } from '../testing/metrics';
 import {
   button,
+  byRole,
   click,
   dialog,
   expectAbsent,
@@ -69,6 +71,15 @@ test('an open prediction leaves what comes blank', async () => {
   await click(button('3', 'caption'));
   await expectText(WORDS, `Frame ${asked + 1},`);
   await expectText(WORDS, 'AlterPartition');
+});
+
+test('the timeline shows the ISR’s future once the question about it is answered', async () => {
+  await open(`#/kafka/slow-follower/gives%20up${VIEW}`);
+  const marks = async () => within(await byRole('group', 'Tracks')).getAllByRole('img').length;
+  const whileAsked = await marks();
+  await click(button('{1, 2}', 'caption'));
+  await expectAbsent('timeline-hidden');
+  expect(await marks()).toBeGreaterThan(whileAsked);
 });
 
 test('a model without messages shows its events', async () => {

@@ -24,10 +24,10 @@ export function actionQueue(
     const { departures, generation } = session;
     const run = async (): Promise<void> => {
       if (departures !== session.departures) return;
-      const { isLive } = player;
+      const { isLive, waitedMs: waitedAtFirst } = player;
       const atEnd = isLive || player.replaying || generation !== session.generation;
       // Completing a wait would run past the state that the user is acting on.
-      const restsInWait = !atEnd && player.waitedMs !== null;
+      const restsInWait = !atEnd && waitedAtFirst !== null;
       if (!restsInWait) player.stop();
       // Live play has to be trimmed to the moment shown first, which is then the end of the run.
       await session.settled();
