@@ -43,5 +43,6 @@
   clockTooltip={t().clockTooltip}
   {stacked}
   live={hasLiveButton ? player : null}
+  isAtEnd={session.index >= (session.run?.endsFrom ?? 0)}
   frames={detailed ? session : null}
 />

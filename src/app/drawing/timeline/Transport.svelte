@@ -13,6 +13,8 @@
     readonly stacked: boolean;
     /** Adds the Live button. */
     readonly live?: Pick<RunPlayer, 'isLive' | 'goLive'> | null;
+    /** Play goes live from here, so no second button offers that. */
+    readonly isAtEnd?: boolean;
     /** Adds the single-frame buttons. */
     readonly frames?: { readonly index: number; readonly lastFrame: number } | null;
   }
@@ -23,6 +25,7 @@
     clockTooltip,
     stacked,
     live = null,
+    isAtEnd = false,
     frames = null,
   }: Props = $props();
 
@@ -91,7 +94,7 @@
       {#each SPEEDS as [speed, name] (speed)}<option value={speed}>{name}</option>{/each}
     </select>
   </label>
-  {#if live !== null}
+  {#if live !== null && (live.isLive || !isAtEnd)}
     <button
       type="button"
       class="live"

@@ -22,8 +22,8 @@
       path: 'M-5 0H5M0-5V5',
       isOff: scale.spanMs <= LEAST_SPAN_MS,
     },
-    { name: t().zoomOutButton, factor: STEP, path: 'M-5 0H5', isOff: isWhole },
-    { name: t().wholeRunButton, factor: Infinity, path: 'M-7-4V4M7-4V4M-7 0H7', isOff: isWhole },
+    { name: t().zoomOutButton, factor: STEP, path: 'M-5 0H5', isOff: false },
+    { name: t().wholeRunButton, factor: Infinity, path: 'M-7-4V4M7-4V4M-7 0H7', isOff: false },
   ]);
 
   /** A pinch on a touchpad arrives as a wheel with Ctrl. */
@@ -44,7 +44,7 @@
   {@attach zoom.followPlayhead}
   {@attach (node) => on(node.parentElement ?? node, 'wheel', onwheel, { passive: false })}
 >
-  {#each buttons as { name, factor, path, isOff } (factor)}
+  {#each isWhole ? buttons.slice(0, 1) : buttons as { name, factor, path, isOff } (factor)}
     <button
       type="button"
       aria-label={name}
@@ -54,6 +54,7 @@
         if (!isOff) zoom.zoomBy(factor);
         // After a click, Space should play, not press this button again.
         if (detail > 0) currentTarget.blur();
+        else if (isWhole) currentTarget.parentElement?.querySelector('button')?.focus();
       }}
     >
       <svg viewBox="-9 -9 18 18" aria-hidden="true"><path d={path} /></svg>
@@ -108,7 +109,7 @@
       width: 44px;
       min-height: 44px;
     }
-    button:last-child {
+    button:nth-child(3) {
       display: none;
     }
   }
