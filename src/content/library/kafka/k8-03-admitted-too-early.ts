@@ -54,7 +54,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'admitted',
         name: 'An empty broker joins',
-        text: 'Broker 3 becomes the leader and adds the empty broker 1 to the ISR. Its high watermark is still 0. For a few milliseconds, a broker without the committed “a” could be elected. Step back to see that moment.',
+        text: 'Broker 3 becomes the leader and adds the empty broker 1 to the ISR. Its high watermark is still 0. For a few milliseconds, a broker without the committed “a” could be elected.',
       },
       question: {
         ask: 'Broker 1 comes back with an empty log. Which broker becomes the leader?',

@@ -63,7 +63,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'cut',
         name: 'Broker 1 truncates “a”',
-        text: 'A stale response from broker 2 makes broker 1 truncate the committed record “a”. Broker 1 stays in the ISR without the record until its next fetch. Step back to see that moment.',
+        text: 'A stale response from broker 2 makes broker 1 truncate the committed record “a”. Broker 1 stays in the ISR without the record until its next fetch.',
       },
     },
   ],

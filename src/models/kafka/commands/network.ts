@@ -20,7 +20,7 @@ export const NETWORK_COMMANDS = [
       node: nodeId,
       /** Absent: every other broker and the controller. Clients can still reach an isolated broker. */
       peer: v.exactOptional(endPoint),
-      /** True: messages wait until the outage ends or their request times out, as with TCP. Otherwise they are lost. */
+      /** True: messages wait until the outage ends or their request times out. Otherwise they are lost. */
       holds: v.exactOptional(v.boolean()),
     }),
     name: () => t().disconnectName,

@@ -16,7 +16,7 @@ export const ZONE_COMMANDS = [
     schema: v.strictObject({
       type: v.literal('partitionZone'),
       zone: zoneName,
-      /** True: messages wait until the outage ends or their request times out, as with TCP. Otherwise they are lost. */
+      /** True: messages wait until the outage ends or their request times out. Otherwise they are lost. */
       holds: v.exactOptional(v.boolean()),
     }),
     name: () => t().partitionZoneName,

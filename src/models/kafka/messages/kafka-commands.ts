@@ -54,7 +54,7 @@ export const kafkaCommands = messages('kafka-commands', {
   disconnectPeerHint: 'Leave it empty to isolate the process from all brokers and the controller.',
   holdsLabel: 'Messages',
   holdsHint: 'Messages that wait arrive when the link is restored, unless they time out first.',
-  messagesWait: 'wait, as with TCP',
+  messagesWait: 'wait until the link is restored',
   messagesAreLost: 'are lost',
   reconnectName: 'reconnect',
   reconnect: (node: Value, peer: Value) => `Reconnect ${node} to ${peer}.`,

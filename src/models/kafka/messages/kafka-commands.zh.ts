@@ -52,7 +52,7 @@ export const kafkaCommands: Translation<typeof english> = {
   disconnectPeerHint: '留空：与所有 broker 和 controller 断开。',
   holdsLabel: '消息',
   holdsHint: '等待中的消息会在链路恢复时送达，除非请求先超时。',
-  messagesWait: '像 TCP 那样等待',
+  messagesWait: '等到链路恢复',
   messagesAreLost: '丢失',
   reconnectName: '恢复连接',
   reconnect: (node, peer) => `恢复 ${node} 与 ${peer} 的连接。`,

@@ -11,7 +11,7 @@ export const kafkaLink = messages('kafka-link', {
   outage: (one: Value, other: Value) =>
     `The link between ${one} and ${other} is disconnected, and its messages wait.`,
   tcpRetransmits:
-    'TCP delivers the waiting messages in order once the link is restored. If a request times out first, its connection is closed, and the request and its response are lost.',
+    'In this simulation, the waiting messages arrive in order as soon as the link is restored. If a request times out first, the request and its response are lost.',
   asymmetric: (one: Value, other: Value) =>
     `The link between ${one} and ${other} has a fault that differs by direction.`,
   carriesClientRequests:

@@ -7,7 +7,7 @@ export const kafkaLink: Translation<typeof english> = {
   cut: (one, other) => `${one} 与 ${other} 之间的链路已断开，所有消息都会丢失。`,
   outage: (one, other) => `${one} 与 ${other} 之间的链路已断开，消息都在等待。`,
   tcpRetransmits:
-    '链路恢复后，TCP 会按顺序送达等待中的消息。如果请求先超时，连接就会关闭，请求及其响应都会丢失。',
+    '在这个模拟中，链路一恢复，等待中的消息就按顺序送达。如果请求先超时，请求及其响应都会丢失。',
   asymmetric: (one, other) => `${one} 与 ${other} 之间的链路在两个方向上状态不同。`,
   carriesClientRequests: '这条链路传送生产者和消费者的请求及其响应。',
   carriesHeartbeats: (timeout) =>

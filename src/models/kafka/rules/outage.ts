@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 //
-// TCP retransmits through an outage, but only while the connection is open. A process that gives up on a request closes
+// Here messages wait through an outage, but only while the connection is open. A process that gives up on a request closes
 // the connection (NetworkClient.handleTimedOutRequests), which loses the request and its response.
 
 import { itemsOf } from '../../../core/summary-list';

@@ -3,7 +3,7 @@ import { messages } from '../../../../i18n/messages';
 /** The form of a lesson’s Try it. */
 export const tryForm = messages('try-form', {
   newHint:
-    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s. In the copy, messages on a disconnected link wait, as with TCP.',
+    'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s. In the copy, messages on a disconnected link wait until it is restored.',
   existingHint:
     'The Try it has its own copy of the commands. To copy them again, remove the Try it and add a new one.',
   rereadHint:

@@ -3,7 +3,7 @@ import type { tryForm as english } from './try-form';
 
 export const tryForm: Translation<typeof english> = {
   newHint:
-    '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。在副本中，断开的链路上的消息会像 TCP 那样等待。',
+    '最后一步之后的滑块让人改变一个故障或设置。它改变的是本课命令的一份副本，之后再运行 30 秒。在副本中，断开的链路上的消息会等到链路恢复。',
   existingHint: '“试一试”有自己的一份命令副本。要使用本课当前的命令，请先移除它再重新添加。',
   rereadHint: '问题、说明和区域是为另一张图表写的。请改写它们，否则内容可能不对。',
   add: '添加“试一试”',
