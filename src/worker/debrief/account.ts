@@ -6,14 +6,18 @@ import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';
 import { recoveryText, type Recovery } from './recovery';
 import { timeOf, type Step } from './step';
-import { linesOf } from './story';
+import { faultStep, linesOf } from './story';
 
 export function accountOf(
   run: TrackHandle,
   verdict: Verdict,
   { steps, recovery }: { steps: readonly Step[]; recovery: Recovery | null },
 ): Account {
+  const shortestMs = Math.min(...verdict.causes.map(({ withoutMs }) => withoutMs ?? -1));
   return {
+    mainCauses: verdict.causes
+      .filter(({ withoutMs }) => (withoutMs ?? -1) === shortestMs)
+      .map(({ fault }) => faultStep(run, fault, 'cause').text),
     lines: linesOf(run, steps),
     notes: notesOf(run, verdict),
     recovery: recovery === null ? null : recoveryText(run, verdict.outcome, recovery),

@@ -2,7 +2,7 @@
 import type { FrameIndex, Ms } from '../../core/ids';
 import { forkAt } from '../../engine/fork';
 import type { TrackHandle } from '../../engine/track-handle';
-import type { DebriefQuery } from '../protocol';
+import type { Debrief, DebriefQuery } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { frameOfOutcome } from './headline';
 import {
@@ -36,6 +36,7 @@ export interface Chosen {
   /** The other partitions that have such an outcome at the same time. */
   readonly alsoIn: readonly string[];
   readonly earlierMs: Ms | null;
+  readonly among: Debrief['among'];
 }
 
 export function choose(
@@ -46,11 +47,11 @@ export function choose(
   const run = fork.track.upTo(fork.step);
   const only = run.partitionNames.indexOf(partition ?? '');
   const sinceMs = 'from' in of ? timeOf(track, checkFrame(track, of.from, 'from')) : -Infinity;
-  const all = outcomesOf(run).filter(
-    (one) =>
-      (only === -1 || 'from' in of || one.partition === only) &&
-      one.toMs <= beforeMs &&
-      (one.toMs > sinceMs || isAfter(one, of, run)),
+  const counted = outcomesOf(run).filter(
+    (one) => only === -1 || 'from' in of || one.partition === only,
+  );
+  const all = counted.filter(
+    (one) => one.toMs <= beforeMs && (one.toMs > sinceMs || isAfter(one, of, run)),
   );
   const kind =
     'kind' in of ? of.kind : WORST_FIRST.find((each) => all.some((one) => one.kind === each));
@@ -75,7 +76,25 @@ export function choose(
     outcome,
     alsoIn: run.partitionNames.filter((_, index) => others.has(index)),
     earlierMs: hasEarlier ? startMs - 1 : null,
+    among:
+      'kind' in of
+        ? { number: caseCount(alike), count: caseCount(counted.filter((one) => one.kind === kind)) }
+        : null,
   };
+}
+
+/** How many cases one passes by going back from the newest. */
+function caseCount(outcomes: readonly Outcome[]): number {
+  let left = outcomes.toSorted((one, other) => other.toMs - one.toMs);
+  for (let count = 0; ; count += 1) {
+    const [newest] = left;
+    if (newest === undefined) return count;
+    const startMs = Math.min(
+      newest.fromMs,
+      ...left.filter((one) => overlap(one, newest)).map(({ fromMs }) => fromMs),
+    );
+    left = left.filter(({ toMs }) => toMs < startMs);
+  }
 }
 
 /** Without a network, an experiment can do its harm while the clock stands still. */

@@ -32,7 +32,7 @@ export class DebriefCase {
 
   /** Null if the run has no outcome of the kind that was asked for. */
   debrief(): Debrief | null {
-    const { run, outcome, lastFrame, earlierMs } = this.chosen;
+    const { run, outcome, lastFrame, earlierMs, among } = this.chosen;
     const partition = run.partitionNames[outcome?.partition ?? 0] ?? null;
     if (outcome === null) {
       if ('kind' in this.query.of) return null;
@@ -40,7 +40,15 @@ export class DebriefCase {
         t().harmless,
         ...(partition === null ? [] : [t().forExample(partition)]),
       ]);
-      return { kind: null, partition: null, frame: lastFrame, headline, place: null, earlierMs };
+      return {
+        kind: null,
+        partition: null,
+        frame: lastFrame,
+        headline,
+        place: null,
+        earlierMs,
+        among,
+      };
     }
     const frame = Math.min(lastFrame, frameOfOutcome(run, outcome));
     const text = headlineOfOutcome(run, outcome);
@@ -52,6 +60,7 @@ export class DebriefCase {
       headline,
       place: placeOf(run, outcome, frame),
       earlierMs,
+      among,
     };
   }
 
@@ -63,7 +72,7 @@ export class DebriefCase {
         fromMs: sinceMs,
         toMs: endMsOf(run),
       });
-      return { lines: linesOf(run, steps), notes: [], recovery: null };
+      return { mainCauses: [], lines: linesOf(run, steps), notes: [], recovery: null };
     }
     const verdict = yield* this.verdictOn(outcome);
     const steps = yield* stepsOf(run, verdict);

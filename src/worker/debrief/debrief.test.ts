@@ -223,7 +223,7 @@ describe('a wait', () => {
     const track = await sandbox(slow(3, 5_000), wait(41_700));
     expect(read(track, PAUSE)).toMatchObject({
       headline: expect.stringMatching(
-        /^Writes were slow, and waited 4\d s in all, with up to 5 s between/,
+        /^Writes were slow, and waited 4\d s in all\. Up to 5 s passed between/,
       ) as string,
       earlierMs: null,
       recovery: expect.stringMatching(/^To end it within \d s: Repair .*broker 3/) as string,

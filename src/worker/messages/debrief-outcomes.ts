@@ -26,7 +26,7 @@ export const debriefOutcomes = messages('debrief-outcomes', {
   stillWaiting: (time: Value) =>
     `Some writes have succeeded, but others have been waiting for ${time}.`,
   slowed: (time: Value, longest: Value) =>
-    `Writes were slow, and waited ${time} in all, with up to ${longest} between two acknowledgements.`,
+    `Writes were slow, and waited ${time} in all. Up to ${longest} passed between two acknowledgements.`,
   failedMeanwhile: (count: number) =>
     `${count} ${count === 1 ? 'write' : 'writes'} failed meanwhile.`,
   nothingLost: 'No record was lost in that time.',

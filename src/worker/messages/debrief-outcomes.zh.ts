@@ -16,7 +16,7 @@ export const debriefOutcomes: Translation<typeof english> = {
   paused: (time) => `写入暂停了 ${time}。`,
   stillPaused: (time) => `已有 ${time}没有写入成功。`,
   stillWaiting: (time) => `有些写入成功了，但另一些已经等待了 ${time}。`,
-  slowed: (time, longest) => `写入变慢，共等待 ${time}，两次确认之间最长相隔 ${longest}。`,
+  slowed: (time, longest) => `写入变慢，共等待 ${time}。两次确认之间最长相隔 ${longest}。`,
   failedMeanwhile: (count) => `其间有 ${count} 次写入失败。`,
   nothingLost: '这段时间内没有记录丢失。',
   stuck: (time) => `一个消费者卡住了 ${time}。`,

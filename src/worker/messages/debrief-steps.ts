@@ -44,7 +44,7 @@ export const debriefSteps = messages('debrief-steps', {
   affectsMore: 'Without it, fewer records would be affected.',
   waitAlone: (time: Value) => `By itself, it would cause a wait of ${time}.`,
   harmsAlone: 'By itself, it would affect records too.',
-  isMasked: 'It makes a difference only in replays without some of the other causes.',
+  isMasked: 'It would have mattered if another cause had not happened.',
   // Recovery.
   endsAlone: (time: Value) => `It ends by itself in about ${time}.`,
   endsAfter: (time: Value, commands: Value) => `To end it within ${time}: ${commands}`,

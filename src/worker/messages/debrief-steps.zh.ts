@@ -35,7 +35,7 @@ export const debriefSteps: Translation<typeof english> = {
   affectsMore: '没有它，受影响的记录会更少。',
   waitAlone: (time) => `仅这一个原因会造成 ${time} 的等待。`,
   harmsAlone: '仅这一个原因也会影响记录。',
-  isMasked: '只有在去掉部分其他原因的重放中，它才有影响。',
+  isMasked: '假如没有其他原因，它就会有影响。',
   endsAlone: (time) => `它会在约 ${time} 后自行结束。`,
   endsAfter: (time, commands) => `要在 ${time} 内结束它：${commands}`,
   losesRecords: (count) => `但这样会丢失 ${count} 条已算作写入的记录。`,

@@ -36,10 +36,14 @@ export interface Debrief {
   readonly place: { readonly broker: BrokerId; readonly offset: Offset } | null;
   /** The `beforeMs` that finds the case before this one; null if there is none. */
   readonly earlierMs: Ms | null;
+  /** Which of the cases behind a count this is, from 1; null for an experiment. */
+  readonly among: { readonly number: number; readonly count: number } | null;
 }
 
 /** What takes replays. */
 export interface Account {
+  /** The cause without which the outcome is shortest, or those that share that place. */
+  readonly mainCauses: readonly string[];
   readonly lines: readonly DebriefLine[];
   /** Sentences on where else it happened, on what was not tried, and on why no cause is named. */
   readonly notes: readonly string[];

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { firstSentence, paragraph } from '../../../i18n/words';
   import type { DebriefReport } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
@@ -13,7 +14,9 @@
   const { session, debriefing } = getRunContext();
   let report = $state.raw<DebriefReport | null>(null);
   let hasFailed = $state(false);
-  const { headline, earlierMs } = $derived(report?.debrief ?? shown.debrief);
+  const { headline, earlierMs, among } = $derived(report?.debrief ?? shown.debrief);
+  const lead = $derived(firstSentence(headline));
+  let isUnfolded = $state(false);
   const account = $derived(report?.account ?? null);
   const remedy = $derived(report?.remedy ?? null);
   const isBusy = $derived(report?.isDone !== true && !hasFailed);
@@ -59,22 +62,32 @@
   {@attach takeFocus}
 >
   <div class="story">
-    <h2 id="debrief-outcome">{headline}</h2>
-    <div aria-live="polite">
+    {#if among !== null && among.count > 1}<p>{t().caseOf(among.number, among.count)}</p>{/if}
+    <h2 id="debrief-outcome">{lead}</h2>
+    <p aria-live="polite">
+      {#if account !== null && account.mainCauses.length > 0}
+        <b>{t().mainCause(account.mainCauses.length)}</b> {paragraph(account.mainCauses)}
+      {:else if account === null && isBusy}{t().findingCauses}{/if}
+    </p>
+    <details bind:open={isUnfolded}>
+      <summary>{t().details}</summary>
+      <p>{headline.slice(lead.length)}</p>
       {#if account !== null}
         <DebriefLines lines={account.lines} />
         {#each account.notes as note (note)}<p class="note">{note}</p>{/each}
-      {:else if isBusy}
-        <p class="note">{t().findingCauses}</p>
       {/if}
-    </div>
+    </details>
   </div>
   <div class="next">
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="advice" role="status" tabindex={account?.recovery || remedy ? 0 : undefined}>
+    <div
+      class="advice"
+      role="status"
+      tabindex={account?.recovery || (remedy && isUnfolded) ? 0 : undefined}
+    >
       {#if account?.recovery}<p><b>{account.recovery}</b></p>{/if}
       {#if remedy !== null}
-        <p><b>{remedy.effect}</b> {remedy.price}</p>
+        <p hidden={!isUnfolded}><b>{remedy.effect}</b> {remedy.price}</p>
       {:else if account !== null && isBusy}
         <p aria-hidden="true">{t().checking}</p>
       {/if}
@@ -91,12 +104,11 @@
         <button
           type="button"
           class="primary"
-          aria-label={t().compareWith(label)}
           onclick={() => {
             openComparison(run, changes);
           }}
         >
-          {t().compare}
+          {t().compareWith(label)}
         </button>
       {/if}
     </div>
@@ -144,6 +156,14 @@
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
+  summary {
+    width: fit-content;
+    padding-block: 6px;
+    color: var(--accent);
+    font-size: 15px;
+    font-weight: 600;
+    cursor: pointer;
+  }
   .note {
     margin-top: 4px;
   }
@@ -159,6 +179,7 @@
   }
   .buttons button {
     min-height: 42px;
+    overflow-wrap: anywhere;
     padding-inline: 14px;
     font-size: 15px;
   }

@@ -7,8 +7,10 @@ export const debrief = messages('debrief', {
   cause: 'Cause',
   keepPlaying: 'Keep playing',
   earlier: 'Previous case',
-  compare: 'Compare',
   compareWith: (setting: Value) => `Compare with ${setting}`,
   findingCauses: 'Replaying the run without each fault…',
   checking: 'Trying other settings…',
+  caseOf: (number: Value, count: Value) => `Case ${number} of ${count} in this count`,
+  mainCause: (count: number): string => (count === 1 ? 'Main cause:' : 'Main causes:'),
+  details: 'Step by step',
 });

@@ -7,8 +7,10 @@ export const debrief: Translation<typeof english> = {
   cause: '原因',
   keepPlaying: '继续播放',
   earlier: '上一例',
-  compare: '对比',
   compareWith: (setting) => `与 ${setting} 对比`,
   findingCauses: '正在逐个去掉故障并重放…',
   checking: '正在尝试其他设置…',
+  caseOf: (number, count) => `这个计数共包含 ${count} 次，这是第 ${number} 次`,
+  mainCause: () => '主要原因：',
+  details: '详细经过',
 };
