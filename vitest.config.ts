@@ -7,6 +7,7 @@ import { TEST_MS, WAIT_MS } from './src/testing/time-limits.ts';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { plainExports } from './vite/plain-exports.ts';
+import { tryCharts } from './vite/try-charts.ts';
 import { V8_FLAGS } from './vite/v8-flags.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
 
@@ -43,6 +44,7 @@ export default defineConfig({
             compilerOptions: { runes: true, dev: false, hmr: false },
           }),
           documents(),
+          tryCharts(),
           workerScopes(),
           plainExports(),
         ],

@@ -98,7 +98,7 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   const positions = await positionsIn(page);
   expect(page.workers()).toHaveLength(0);
 
-  const figure = page.locator('#step-healthy figure');
+  const figure = page.locator('#step-waiting figure');
   const live = figure.locator('[data-live] svg.stage');
   const shown = await figure.locator('[data-live]').evaluateHandle((target) => {
     const labels = new Set<string>();
@@ -110,7 +110,7 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   await figure.getByRole('button', { name: 'Play this step' }).click();
   await expect
     .poll(() => shown.evaluate((labels) => [...labels]))
-    .toEqual(expect.arrayContaining([expect.stringContaining('Broker 1 appends “a”')]));
+    .toEqual(expect.arrayContaining([expect.stringContaining('Broker 1 appends “b”')]));
   await expect(figure.getByRole('button', { name: 'Play this step' })).toBeVisible();
   await expect(live).toHaveCount(0);
   await expect(figure.getByRole('img')).toHaveAttribute('aria-label', still ?? '');
@@ -126,26 +126,27 @@ test('a figure plays and the Try it works in place, with one worker and no shift
   expect(await positionsIn(page)).toEqual(positions);
 
   await figure.getByRole('link', { name: /^Open in the player/ }).click();
-  await expect(page.getByTestId('caption')).toContainText('all three replicas store it');
+  await expect(page.getByTestId('caption')).toContainText('Broker 3 loses its connection');
 });
 
 test('the Try it’s chart is complete as soon as its slider is there', async ({ page }) => {
   await page.goto(LESSON);
-  const regions = await page.locator('[data-try] [data-live]').evaluateHandle((target) => {
-    const counts = new Set<number>();
-    const note = () => counts.add(target.querySelectorAll('[data-testid="region"]').length);
+  const completeness = await page.locator('[data-try] [data-live]').evaluateHandle((target) => {
+    const states = new Set<string | undefined>();
+    const note = () =>
+      states.add(target.querySelector<HTMLElement>('[data-testid="try-it"]')?.dataset['complete']);
     new MutationObserver(note).observe(target, { subtree: true, childList: true });
-    return counts;
+    return states;
   });
   await page.locator('#section-try').scrollIntoViewIfNeeded();
   await expect(page.locator('[data-complete="true"]')).toBeVisible();
-  expect(await regions.evaluate((counts) => [...counts])).toEqual([2]);
+  expect(await completeness.evaluate((states) => [...states])).toEqual(['true']);
 });
 
 test('another figure ends a figure’s motion, and Pause holds it', async ({ simulator, page }) => {
   await simulator.enableAnimation();
   await page.goto(LESSON);
-  const [first, second] = [page.locator('#step-healthy'), page.locator('#step-lagging')];
+  const [first, second] = [page.locator('#step-waiting'), page.locator('#step-lagging')];
   await first.getByRole('button').click();
   await expect(first.locator('[data-live] svg')).toBeVisible();
   await second.getByRole('button').click();
@@ -204,10 +205,10 @@ test('without JavaScript, the home page leads to a whole lesson', async ({
   await expect(page.getByRole('heading', { level: 1 })).toContainText('your order was saved');
   await expect(page.getByRole('img', { name: /^Broker 1 has the orders/ })).toBeVisible();
   await page.getByRole('link', { name: /A follower falls out of the ISR/ }).click();
-  await expect(page.getByRole('img', { name: /In-sync replicas/ })).toHaveCount(10);
+  await expect(page.getByRole('img', { name: /In-sync replicas/ })).toHaveCount(9);
   await expect(page.getByRole('img', { name: /Removed from the ISR/ })).toBeVisible();
   await expect(page.getByRole('button')).toHaveCount(0);
-  const answer = page.getByText('The answer is: acknowledged.');
+  const answer = page.getByText('The answer is: acknowledged.', { exact: true });
   await expect(answer).toBeHidden();
   await page.getByText('Show the answer').click();
   await expect(answer).toBeVisible();

@@ -14,6 +14,7 @@ test('a checklist, a verdict and its solution fit the caption together', async (
   await expect(page.getByTestId('checklist')).toBeVisible();
   await page.getByTestId('broker-2').press('Enter');
   await page.getByRole('menuitem', { name: 'Crash broker 2' }).click();
+  await choose('Run the clock');
   await expect(page.getByTestId('verdict')).toContainText('missed the goal');
   await choose('Show a hint');
   await page.keyboard.press('Enter');

@@ -35,9 +35,10 @@ async function fittedHeight(iframe: Locator): Promise<number> {
 
 /** Goes to the next stop, without the wait for the frames on the way. */
 async function skipToNext(frame: FrameLocator | Page): Promise<void> {
-  const before = await frame.getByTestId('step-counter').innerText();
+  const caption = () => frame.locator('.caption').innerText();
+  const before = await caption();
   await frame.locator('#next-button').press('Shift+ArrowRight');
-  await expect(frame.getByTestId('step-counter')).not.toHaveText(before);
+  await expect.poll(caption).not.toBe(before);
 }
 
 async function sharedSnippet(page: Page, hash: string): Promise<string> {
@@ -102,9 +103,9 @@ test('the height follows the width, and not the steps, the questions or the answ
     await host.idle();
     for (const choice of await question.getByRole('button').all()) {
       await choice.press('Enter');
-      await expect(question).toContainText('The answer is');
+      await expect(question).toContainText(/Answer:|Correct/);
       await expect(next).toBeFocused();
-      await question.getByRole('button', { name: 'Answer again' }).press('Enter');
+      await host.frame.getByRole('button', { name: 'Back' }).press('Enter');
       answers += 1;
     }
   }

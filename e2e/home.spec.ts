@@ -33,7 +33,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await page.getByRole('link', { name: 'Start the course' }).click();
   await expect(page).toHaveTitle('Leader and followers · isrscope');
   await simulator.idle();
-  await simulator.press('PageDown');
+  await simulator.press('PageDown', 2);
   const frame = await simulator.frame();
   await goBack(page);
   await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');
@@ -67,7 +67,7 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   // The known message has three links.
   await expect(results.nth(3)).toHaveAttribute('href', '#/glossary/fenced-leader-epoch');
   await results.nth(4).click();
-  await expect(simulator.title).toContainText('A deposed leader is fenced');
+  await expect(simulator.title).toContainText('Two leaders for one partition');
   await goBack(page);
   await expect(page.getByRole('searchbox')).toHaveValue('FENCED_LEADER_EPOCH');
   await expect(results.nth(4)).toBeFocused();
@@ -83,7 +83,7 @@ test('the home page pictures each lesson, and leads to the chapter and the sandb
     await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
     await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
     expect(await violationsInBothThemes(page)).toEqual([]);
-    await page.getByRole('link', { name: /^A write with acks=all is rejected/ }).click();
+    await page.getByRole('link', { name: /^acks=all is rejected/ }).click();
     await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
   });
 
@@ -110,7 +110,7 @@ test('a visitor loses an order and then saves it, with one key', async ({ simula
   await expect(order).toContainText(/is lost\s+No copy is left/);
   await expect(page.getByRole('img', { name: 'Broker 1 has the orders a, b, c.' })).toBeVisible();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('radio', { name: 'every copy' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: 'in-sync copies' })).toBeChecked();
   await expect(order).toContainText('is not confirmed yet');
   await page.keyboard.press('Enter');
   await expect(order).toContainText(/is saved\s+The retry/);

@@ -61,6 +61,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await choose('Try the challenge');
   await expect(conclusion).toContainText('Challenge:');
   await crash(learner, 2);
+  await choose('Run the clock');
   await expect(conclusion).toContainText('because');
   await choose('Show a hint');
   await choose('Show the solution');
@@ -69,6 +70,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await choose('Try again');
   await learner.idle();
   await crash(learner, 1);
+  await choose('Run the clock');
   await expect(conclusion).toContainText('Solved');
   await choose('Finish');
   await expect(learner.page.getByTestId('library')).toBeVisible();

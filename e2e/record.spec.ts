@@ -149,10 +149,10 @@ test('a recorded video plays in the gallery, with captions and chapters @rest', 
     expect(played.captions).toEqual([
       [
         0,
-        3.3,
-        expect.stringMatching(/^ISR shrink, recovery and fencing in MiniKafka. Two brokers/),
+        3.57,
+        expect.stringMatching(/^ISR shrink, recovery and fencing in MiniKafka. Broker 2 lacks/),
       ],
-      [3.3, 6, expect.stringMatching(/^[A-Z].+\.$/)],
+      [3.57, 6, expect.stringMatching(/^[A-Z].+\.$/)],
     ]);
     expect(played.chapters).toBeGreaterThanOrEqual(1);
     await page.getByRole('button', { name: 'Both replicas are in sync' }).click();

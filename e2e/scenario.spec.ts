@@ -11,7 +11,7 @@ test('an animated run plays, steps and scrubs @quick', async ({ simulator }) => 
     await simulator.page.keyboard.press('Space');
     // Playback stops at the question before the last step, and continues on the next key press.
     await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '9');
-    await simulator.idle();
+    await expect(simulator.caption).toContainText('Predict:');
     await simulator.page.keyboard.press('Space');
     await expect(simulator.timeline).toHaveAttribute('aria-valuenow', '10');
     await simulator.idle();

@@ -108,8 +108,15 @@ export async function walkStage(
       const timeline = (name: string): string => find('[role="slider"]').getAttribute(name) ?? '';
       const currentFrame = (): number => Number(timeline('aria-valuenow'));
       // The slider and the stage change together. Waiting for `data-idle` would also wait for the URL, at every step.
-      const waitForFrameAfter = async (frame: number): Promise<void> => {
-        while (currentFrame() <= frame) await new Promise(requestAnimationFrame);
+      // A question takes its turn on its step's frame, and then the key is pressed again.
+      const leave = async (frame: number): Promise<void> => {
+        const isAsking = (): boolean => document.querySelector('#prediction') !== null;
+        while (currentFrame() <= frame) {
+          const wasAsking = isAsking();
+          document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+          while (currentFrame() <= frame && isAsking() === wasAsking)
+            await new Promise(requestAnimationFrame);
+        }
       };
 
       const snapshots: StageSnapshot[] = [];
@@ -125,8 +132,7 @@ export async function walkStage(
           layoutProblems: layoutProblems(stage),
         });
         if (frame === Number(timeline('aria-valuemax'))) return snapshots;
-        document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-        await waitForFrameAfter(frame);
+        await leave(frame);
       }
     },
     by === 'frame' ? 'ArrowRight' : 'PageDown',

@@ -1,11 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
+import { boxOf } from './box-of';
 import { expect, test } from './simulator-page';
 
 const timelineOf = (page: Page): Locator => page.locator('[data-timeline]');
-
-async function boxOf(part: Locator): Promise<DOMRect> {
-  return await part.evaluate((node) => node.getBoundingClientRect().toJSON() as DOMRect);
-}
 
 /** The labels that are cut, leave the timeline, overlap another label or have type under 13 px. */
 async function unreadableLabels(page: Page): Promise<string[]> {
@@ -132,7 +129,7 @@ test('the timeline is readable and leads to every step @rest', async ({ simulato
     expect(await nameOfAnswer()).toMatch(/^Step \d/);
     const whileOpen = await marks.count();
     await expect(outOfSync).toHaveCount(0);
-    await simulator.press('Shift+ArrowRight');
+    while (!(await page.locator('.choices').isVisible())) await simulator.press('Shift+ArrowRight');
     await expect(outOfSync).toHaveCount(0);
     await page.locator('.choices').getByRole('button').first().click();
     await expect(marks).toHaveCount(whileOpen + 1);

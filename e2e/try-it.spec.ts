@@ -80,5 +80,6 @@ test('the editor saves a Try it as it is typed, and keeps the focus', async ({
   await simulator.idle();
   await page.reload();
   await expect(panel).toContainText('What now?');
+  await panel.getByRole('button', { name: 'Show all' }).click();
   await expect(simulator.caption).toContainText('The leader checks periodically');
 });

@@ -20,10 +20,10 @@ for (const height of [664, 844]) {
   }) => {
     await page.setViewportSize({ width: 390, height });
     await simulator.open(ASKED);
-    await expect(page.getByTestId('spoken')).toContainText(
-      /Broker 1 resumes.*How will broker 1 respond/s,
-    );
+    await expect(page.getByTestId('spoken')).toContainText('Broker 1 resumes');
     await expect(simulator.captionText).toContainText('Broker 1 resumes');
+    await page.locator('#next-button').click();
+    await expect(page.getByTestId('spoken')).toContainText('How will broker 1 respond');
     const choice = page.getByRole('button', { name: 'acknowledged', exact: true });
     await expect(choice).toBeInViewport({ ratio: 1 });
     const stage = await boxOf(simulator.stage);
@@ -68,6 +68,7 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
     });
     expect(await violations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Close the inspector' }).click();
+    await page.locator('#next-button').click();
     await expect(page.locator('.choices')).toBeVisible();
   });
 
@@ -104,8 +105,9 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
 });
 
 test('bars and messages leave the stage and the branches in view', async ({ simulator, page }) => {
-  await test.step('the experiment opens with its choices in view', async () => {
+  await test.step('the experiment has its choices in view', async () => {
     await simulator.open();
+    await page.locator('#next-button').click();
     await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
   });
 

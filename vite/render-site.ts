@@ -16,6 +16,7 @@ export interface RenderedSite {
   readonly articles: readonly Page[];
   readonly stylesheet: string;
   readonly pageScript: string;
+  readonly charts: SitePart['charts'];
   /** Those two, the fonts and the previews, by their paths. */
   readonly files: ReadonlyMap<string, string | Uint8Array>;
 }
@@ -38,10 +39,12 @@ export async function renderSite(
       else files.set(file.fileName, file.source);
     }
     const pages: Page[] = [];
+    const charts: [string, SitePart['charts'][string]][] = [];
     const [script, paint] = await Promise.all([bundlePageScript(root), previewPainter(css)]);
     await runJobs(join(folder, 'site.worker.mjs'), (part, share) => {
       onprogress?.(share);
       pages.push(...part.pages);
+      charts.push(...Object.entries(part.charts));
       for (const [path, svg] of Object.entries(part.previews)) files.set(path, paint(svg));
     });
     const [home, ...articles] = pages.sort((one, other) => (one.path < other.path ? -1 : 1));
@@ -52,6 +55,8 @@ export async function renderSite(
       articles,
       stylesheet,
       pageScript,
+      // Jobs end in any order, and a build must not depend on that.
+      charts: Object.fromEntries(charts.sort(([one], [other]) => (one < other ? -1 : 1))),
       files: files.set(stylesheet, css).set(pageScript, script),
     };
   } finally {

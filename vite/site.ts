@@ -2,6 +2,7 @@ import type { Plugin } from 'vite';
 import { contentTypeOf } from '../src/cli/static-server.ts';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '../src/site/document.ts';
 import type { RenderedSite } from './render-site.ts';
+import { tryCharts } from './try-charts.ts';
 
 /** Loaded on demand, so that the development server and the tests start without it. */
 async function rendered(root: string, onprogress?: (share: number) => void): Promise<RenderedSite> {
@@ -18,12 +19,13 @@ function filesOf(site: RenderedSite, given: Omit<Deployment, 'stylesheet' | 'pag
 }
 
 /** Writes the articles, and puts the home page into `index.html`. A build for recording videos needs neither. */
-export function site(securityPolicy: string, onprogress: (share: number) => void): Plugin {
+export function site(securityPolicy: string, onprogress: (share: number) => void): Plugin[] {
   let root = '';
   let url: string | null = null;
   let rendering: Promise<RenderedSite>;
   let application: Deployment['application'];
-  return {
+  let charts: Promise<RenderedSite['charts']> | undefined;
+  const pages: Plugin = {
     name: 'site',
     apply: (_, { command, mode }) => command === 'build' && mode !== 'recording',
     configResolved(config) {
@@ -33,7 +35,7 @@ export function site(securityPolicy: string, onprogress: (share: number) => void
     buildStart() {
       rendering = rendered(root, onprogress);
       // The failure is reported where the result is awaited.
-      rendering.catch(() => undefined);
+      charts = rendering.then((result) => result.charts).catch(() => ({}));
     },
     transformIndexHtml: {
       order: 'post',
@@ -60,6 +62,7 @@ export function site(securityPolicy: string, onprogress: (share: number) => void
       },
     },
   };
+  return [pages, tryCharts(async () => await charts)];
 }
 
 /** The development server renders the articles when one is first opened, and again after a change. */

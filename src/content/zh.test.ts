@@ -13,7 +13,7 @@ const TRANSLATED = 22;
 const translated = scenarios.filter(({ id }, at) => at < TRANSLATED || id in lessons.scenarios);
 /** What stays in Latin letters: terms of Kafka, names of ours, names in quotes, errors and settings. */
 const STAYS =
-  /“[^”]*”|\b(?:broker\.rack|orders|audit|clicks|alice|carol|dave|erin|TimeoutException|JBOD|[kM]B(?:\/s)?|KIP-\d+|GB|kafka-reassign-partitions\.sh|verify|(?<=可用区 )[ABC]|No space left on device|kafka-leader-election\.sh|[A-Z]+_[A-Z_]+|acks(?:=\w+)?|ISR|LEO|HW|Kafka|MiniKafka|leader|follower|broker|controller|epoch|ms|one|two|Home|HW|AlterPartition|Isr\w+PerSec|Under[A-Z]\w+|[a-z]+(?:[.][a-z]+)+(?:=\w+)?|Leader|Follower|[Uu]nclean|clean|fence|true|GC|ID|Java|send)\b/g;
+  /“[^”]*”|\b(?:broker\.rack|orders|audit|clicks|alice|carol|dave|erin|TimeoutException|RackAwareReplicaSelector|JBOD|[kM]B(?:\/s)?|KIP-\d+|GB|kafka-reassign-partitions\.sh|verify|(?<=可用区 )[ABC]|No space left on device|kafka-leader-election\.sh|[A-Z]+_[A-Z_]+|acks(?:=\w+)?|ISR|LEO|HW|Kafka|MiniKafka|leader|follower|broker|controller|epoch|ms|one|two|Home|HW|AlterPartition|Isr\w+PerSec|Under[A-Z]\w+|[a-z]+(?:[.][a-z]+)+(?:=\w+)?|Leader|Follower|[Uu]nclean|clean|fence|true|GC|ID|Java|send)\b/g;
 
 const quotes = (text: string): readonly string[] =>
   [...text.matchAll(/“(\p{Script=Latin}{1,6})”/gu)].map(([, value]) => value ?? '').toSorted();

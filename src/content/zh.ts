@@ -10,7 +10,9 @@ import { texts as consumerOnAFrozenFollower } from './library/kafka/zh/consumer-
 import { texts as throttleTooLow } from './library/kafka/zh/throttle-too-low';
 import { texts as reassignmentTargetIsDown } from './library/kafka/zh/reassignment-target-is-down';
 import { texts as capturedSet } from './library/minikafka/zh/captured-set';
+import { texts as fenceAStaleLeader } from './library/minikafka/zh/fence-a-stale-leader';
 import { texts as minInsync } from './library/minikafka/zh/min-insync';
+import { texts as restartAndPromote } from './library/minikafka/zh/restart-and-promote';
 import { texts as shrinkRecoverFence } from './library/minikafka/zh/shrink-recover-fence';
 import { texts as threePredicates } from './library/minikafka/zh/three-predicates';
 import { texts as twoWays } from './library/minikafka/zh/two-ways-acks-all-fails';
@@ -47,6 +49,8 @@ export const lessons: LessonTexts = {
     'three-predicates': threePredicates,
     'two-ways-acks-all-fails': twoWays,
     'captured-set': capturedSet,
+    'fence-a-stale-leader': fenceAStaleLeader,
+    'restart-and-promote': restartAndPromote,
     'min-insync': minInsync,
     'replication-in-one-minute': replicationInOneMinute,
     'failed-log-dir-stalls-writes': failedLogDirStallsWrites,

@@ -19,7 +19,7 @@ export interface ScenarioTexts<Label extends string = string> {
   readonly summary: string;
   readonly beats: Readonly<Record<Label, BeatTexts>>;
   readonly tryIt?: TryItTexts;
-  readonly conclusion?: ConclusionTexts;
+  readonly conclusion?: ConclusionTexts | Pick<ConclusionTexts, 'takeaway'>;
 }
 
 /** The texts of a lesson's Try it. Lists are in the order of the English ones. */

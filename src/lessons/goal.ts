@@ -12,8 +12,23 @@ export function trackGoal(goal: readonly Milestone[]): (frame: LessonFrame) => n
     if (next === undefined) return reached;
     if (last?.of === 'isrSize' && !holdsAfter(last, frame)) reached -= 1;
     else if (isReached(next, frame)) reached += 1;
+    else if (happensWhileDeposed(next, goal[reached + 1], frame)) reached += 2;
     return reached;
   };
+}
+
+/** A write that was sent before the election can fail at the deposed leader before the clock stops. */
+function happensWhileDeposed(
+  state: Milestone,
+  following: Milestone | undefined,
+  frame: LessonFrame,
+): boolean {
+  return (
+    state.of === 'deposed' &&
+    following?.of === 'event' &&
+    isReached(following, frame) &&
+    holdsAfter(state, frame)
+  );
 }
 
 /** The first of the counts that a challenge avoids which is above 0 after a frame. */

@@ -72,5 +72,5 @@ export function localizeExercise({ id, title, task, hint, answer }: Exercise): E
 export function localizeConclusion(scenarioId: string, conclusion: Conclusion): ConclusionTexts {
   const { task = '', hint = '', success = '' } = conclusion.challenge ?? {};
   const english = { takeaway: conclusion.takeaway, task, hint, success };
-  return chosen().lessons?.scenarios[scenarioId]?.conclusion ?? english;
+  return { ...english, ...chosen().lessons?.scenarios[scenarioId]?.conclusion };
 }

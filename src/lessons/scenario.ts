@@ -116,7 +116,7 @@ export interface Challenge<Label extends string = string> {
   readonly success: string;
   /** The step that the learner starts from. Absent: the last one. */
   readonly from?: Label;
-  /** After each action the clock runs until the cluster has settled, but at most this long unless only time is missing. */
+  /** When the learner runs the clock, it runs until the cluster has settled, but at most this long unless only time is missing. */
   readonly waitMs: number;
   /** What must happen, in this order. */
   readonly goal: readonly Milestone[];
@@ -209,7 +209,7 @@ export interface Question<Label extends string = string> {
   readonly corrects?: MisconceptionId;
   /** The value that the model computes after the command. The choice with that `answer` is right. */
   readonly about: Probe<Label>;
-  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “Your answer assumes that”. */
+  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “You assumed that”. */
   readonly choices: readonly Choice[];
 }
 

@@ -2,15 +2,17 @@
   import type { Moment } from '../app/run/moment';
   import { motionOf } from '../app/run/motion';
   import { runningClockText, timelineMessages as t } from '../app/drawing/layout';
+  import { modelOf } from '../models';
 
-  /** The time since the start of the run, and whether it passes in slow motion or fast-forward. */
+  /** The time since the start of the run, and whether it passes in slow motion or fast-forward. MiniKafka gives its name instead, since its rules are not Kafka's. */
   const { moment }: { moment: Moment } = $props();
   const { elapsedMs, pace } = $derived(motionOf(moment));
 </script>
 
 <p data-testid="clock">
-  <b>{runningClockText({ elapsedMs, pace })}</b>
-  {#if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
+  {#if !moment.frame.hidesClock}<b>{runningClockText({ elapsedMs, pace })}</b>{/if}
+  {#if moment.frame.view.modelId === 'minikafka'}{modelOf('minikafka')
+      .name}{:else if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
       .fastForward}{/if}
 </p>
 

@@ -23,8 +23,8 @@
     scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
-  const { session, detail } = getRunContext();
-  const { moment } = $derived(session);
+  const { session, detail, opening } = getRunContext();
+  const { moment } = $derived(opening.picture);
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
   /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
@@ -32,11 +32,7 @@
     phone
       ? Math.max(
           height,
-          phoneStageHeight(
-            moment?.frame.view.brokers.length ?? 0,
-            detail.internals,
-            session.run?.partitions,
-          ),
+          phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals, session.run),
         )
       : height,
   );
@@ -75,6 +71,7 @@
   class="stage"
   data-testid="stage"
   {@attach observeSize(resized)}
+  {@attach opening.show}
   onmousedown={(event) => {
     // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
     event.preventDefault();

@@ -45,7 +45,7 @@ test('the spoken text of a step is its narration and the question that it answer
   };
   const question = {
     ...{ step: 1, askedAt: 0, answeredAt: 3, ask: 'Which?', choices: [], right: 0 },
-    about: 'isr' as const,
+    about: { of: 'isr' as const },
     leadUp: null,
     corrects: null,
   };

@@ -19,7 +19,7 @@ const question = (askedAt: number, answeredAt: number): QuestionInfo => ({
   ask: 'What then?',
   choices: [],
   right: 0,
-  about: 'isr',
+  about: { of: 'isr' },
   leadUp: null,
   corrects: null,
 });

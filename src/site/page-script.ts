@@ -8,6 +8,7 @@ import {
 } from '../app/features/article/figure-state';
 import { savedTheme } from '../app/ui/saved-theme';
 import { isPosition } from '../input/article-link';
+import { takeGuesses } from './guesses';
 
 /** What the build says of this page (document.ts). */
 const { root = './', player, script, styles = '' } = document.currentScript?.dataset ?? {};
@@ -57,6 +58,9 @@ function prepareArticle(application: string): void {
   addEventListener('DOMContentLoaded', () => {
     whenNear(document.querySelector('figure[data-try]'), want);
     markCurrentSection();
+    takeGuesses((figure) => {
+      use(figure, { pauses: false });
+    });
   });
   addEventListener('load', () => {
     if (import.meta.env.DEV) return;

@@ -1,3 +1,5 @@
+import type { TryChart } from '../worker/protocol';
+
 /** A page of the site, before the names of the application's files are known. */
 export interface Page {
   /** Its folder, relative to the site's root and with a slash at the end. The home page's is empty. */
@@ -19,6 +21,8 @@ export interface SitePart {
   readonly pages: readonly Page[];
   /** SVG documents, by the path of the PNG file that is made of each. */
   readonly previews: Readonly<Record<string, string>>;
+  /** By the key of their Try it. */
+  readonly charts: Readonly<Record<string, TryChart>>;
 }
 
 export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;

@@ -4,6 +4,7 @@ import type { Known } from '../app/features/reference/scenario-link';
 import type { Moment } from '../app/run/moment';
 import { sendRequest, type Simulator } from '../app/run/simulator';
 import { commentaryOf } from '../content/commentary';
+import { hasFigure } from '../content/course/guides';
 import { exercises } from '../content/exercises';
 import { loadLanguageAndLessons } from '../content/load-language';
 import { scenarioLoaders } from '../content/scenario-loaders';
@@ -27,10 +28,12 @@ import { Sweep } from '../worker/try-it/sweep';
 export interface ArticleStep extends StepInfo {
   /** Null for a step without a figure. */
   readonly moment: Moment | null;
-  /** The frame of the step before, from which the figure plays. */
+  /** The frame of its question or else of the step before, from which the figure plays. */
   readonly from: number | null;
   /** Those that this step answers. */
   readonly questions: readonly QuestionInfo[];
+  /** The picture of the first of them, which the figure shows until a guess. */
+  readonly asked: Moment | null;
 }
 
 export interface ArticleTry {
@@ -87,18 +90,26 @@ export class Reader {
     const steps: ArticleStep[] = [];
     for (const step of run.beats) {
       const before = steps.at(-1);
-      // Only a lesson's opening is about its picture. Any other shows empty brokers.
-      const matters =
-        before === undefined
-          ? run.conclusion !== null || commentaryOf(scenarioId).length > 0
-          : before.frame < step.frame;
+      const questions = run.questions.filter(
+        (question) => question.step > (before?.step ?? 0) && question.step <= step.step,
+      );
+      const askedAt = questions[0]?.askedAt;
+      // A lesson opens on its symptom. Most other scenarios would show empty brokers.
+      const opening = run.symptomAt ?? (commentaryOf(scenarioId).length > 0 ? 0 : null);
+      // The first figure and the next one both have this picture.
+      const isRepeated = step.frame === run.symptomAt && step.frame === run.questions[0]?.askedAt;
+      const moves =
+        !isRepeated &&
+        before !== undefined &&
+        before.frame < step.frame &&
+        hasFigure(scenarioId, step.label);
+      const frame = before === undefined ? opening : moves ? step.frame : null;
       steps.push({
         ...step,
-        moment: matters ? await this.momentAt(run, step.frame) : null,
-        from: before?.frame ?? null,
-        questions: run.questions.filter(
-          (question) => question.step > (before?.step ?? 0) && question.step <= step.step,
-        ),
+        moment: frame === null ? null : await this.momentAt(run, frame),
+        from: askedAt ?? before?.frame ?? null,
+        questions,
+        asked: askedAt === undefined ? null : await this.momentAt(run, askedAt),
       });
     }
     return { run, steps, tryIt: run.hasTryIt ? await this.tryIt(scenarioId) : null };

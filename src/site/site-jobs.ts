@@ -100,7 +100,8 @@ async function scenarioPages(
     pages.push(...(await questionPages(reader, id, excerptAt, edition)));
   }
   await reader.release();
-  return { pages, previews };
+  const tryIt = latest?.content.tryIt;
+  return { pages, previews, charts: tryIt ? { [tryIt.info.key]: tryIt.chart } : {} };
 }
 
 function articlePage(
@@ -148,10 +149,10 @@ async function questionPages(
   return pages;
 }
 
-/** A lesson's key step is the one that answers its first question. */
+/** A lesson's preview is its first figure, which shows its problem. */
 function previewsOf({ id, number, title }: LibraryEntry, { run, steps }: ArticleContent) {
-  const moment = steps.find(({ questions }) => questions.length > 0)?.moment ?? null;
-  if (moment === null) throw new Error(`${id} asks no question, so it has no key step.`);
+  const moment = steps[0]?.moment ?? null;
+  if (moment === null) throw new Error(`${id} has no first figure.`);
   const draw = (label: string, heading: string): string =>
     stillMarkup(Preview, { moment, internals: run.internals, label, heading }, '');
   return {
@@ -183,7 +184,7 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
       pageOf({ ...home, isTranslated: false }, StillHome, { lessons, stills }),
     );
   }
-  return { pages, previews: {} };
+  return { pages, previews: {}, charts: {} };
 }
 
 function referencePage(

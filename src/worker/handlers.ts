@@ -104,8 +104,8 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   importRun: opening(({ loader }, { text, name }) =>
     loader.importRun({ text, name: name ?? null }),
   ),
-  perform: opening(({ loader, runs }, { runId, command, after, waitMs }) =>
-    loader.perform(runs.get(runId), command, after, waitMs),
+  perform: opening(({ loader, runs }, { runId, command, after, ...how }) =>
+    loader.perform(runs.get(runId), command, after, how),
   ),
   branch: opening(({ loader, runs }, { runId, after }) => loader.branch(runs.get(runId), after)),
   advanceLive: queued(advanceLive),

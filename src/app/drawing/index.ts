@@ -13,3 +13,4 @@ export { default as TimelineKey } from './timeline/TimelineKey.svelte';
 export { default as Tracks } from './timeline/Tracks.svelte';
 export { default as Transport } from './timeline/Transport.svelte';
 export { isMark, scrub } from './timeline/scrub';
+export { default as StepCode } from './caption/StepCode.svelte';

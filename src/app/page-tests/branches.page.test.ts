@@ -38,7 +38,7 @@ test('a command in the middle starts a branch and keeps both futures', async () 
   await expectText('title', 'Branch 1');
   await expectSentence('“mine”');
   await click(button('Back to the lesson'));
-  await expectText('title', /^6\.1/);
+  await expectText('title', /^MiniKafka 6\.1/);
   await press('End');
   expect(frame()).toBe(10);
   await click(button(/^Branch 1/, library()));
@@ -57,7 +57,7 @@ test('a command at the end of a branch continues it, and the open run can be del
   await click(button('Delete', dialog()));
   await expect.poll(() => remove).not.toBeInTheDocument();
   await leaveLibrary();
-  await expectText('title', /^6\.1 · ISR shrink, recovery and fencing in MiniKafka$/);
+  await expectText('title', /^MiniKafka 6\.1 · ISR shrink, recovery and fencing in MiniKafka$/);
 });
 
 test('branch controls appear with the first branch and switch between the runs', async () => {

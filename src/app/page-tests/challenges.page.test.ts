@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { COURSE } from '../../content/course/order';
-import { pause, RIGHT, WAIT, type Action } from '../../content/course/testing/clicks';
+import { pause, RECIPES, RIGHT, type Action } from '../../content/course/testing/clicks';
 import { clicksOf } from '../../content/course/testing/lesson-data';
 import { defined } from '../../core/testing/defined';
 import { sampled } from '../../testing/sweep';
@@ -30,13 +30,26 @@ async function runForm({ menu, checkboxes, fields }: Extract<Action, { menu: unk
   await click(run);
 }
 
-async function attempt(actions: readonly Action[]): Promise<void> {
-  for (const action of actions) {
-    if ('menu' in action) await runForm(action);
-    else await (action === WAIT ? press('End') : act(...action));
-  }
+async function makeMoves(actions: readonly Action[]): Promise<void> {
+  for (const action of actions) await ('menu' in action ? runForm(action) : act(...action));
+  await choose(/^Run the clock/);
   await press('End');
 }
+
+async function attempt(actions: readonly Action[]): Promise<void> {
+  for (const action of actions) await makeMoves([action]);
+}
+
+test.for(RECIPES)('the challenge of %s accepts the lesson’s own moves', async ([id, ...moves]) => {
+  await open(`#/kafka/${id}/0`);
+  await press('End');
+  await choose(/^Try it/);
+  await choose(/^Next/);
+  await choose(/^Try the challenge/);
+  for (const together of moves) await makeMoves(together);
+  await expectText('caption', 'Solved');
+  expect(textOf(await find('title'))).not.toContain('Branch');
+});
 
 test.each(sampled(COURSE, 12, 2))(
   'the challenge of %s judges attempts, keeps its advice behind the hint button, and accepts its solution',

@@ -4,7 +4,6 @@ import {
   act,
   all,
   button,
-  byRole,
   click,
   expectAbsent,
   expectSentence,
@@ -27,7 +26,6 @@ const EXPERIMENT = '#/minikafka/shrink-recover-fence';
 const LESSON = '#/kafka/slow-follower';
 const ASKED = '#/kafka/frozen-leader/resume';
 
-const prediction = () => byRole('region', 'Predict before you go on');
 const countOf = async (role: string, part: string) =>
   within(await find(part)).queryAllByRole(role).length;
 
@@ -103,6 +101,7 @@ test('while a prediction is open neither events nor notes tell what comes', asyn
   };
   await open(`${EXPERIMENT}/5`);
   await expectButtons(6, 4);
+  await click(button(/^Next/, 'caption'));
   await click(button('{1, 2}', 'caption'));
   await expectButtons(11, 7);
 });
@@ -113,38 +112,10 @@ test('the next event is revealed only after the prediction', async () => {
   await tab('Upcoming');
   await expectText('next', 'Answer the question');
   expect(textOf(await find('timeline-area'))).not.toContain('arrives at');
+  await click(button(/^Next/, 'caption'));
   await click(button('acknowledged', 'caption'));
+  await click(button(/Back/, 'caption'));
   await expectText('timeline-area', 'arrives at');
-});
-
-test('a prediction is judged by the model and shown', async () => {
-  await open(`${EXPERIMENT}/refuse`);
-  await click(button('{1}', 'caption'));
-  await expectText('caption', 'The answer is: {1, 2}');
-  const next = await button(/^Next/, 'caption');
-  expect(next).toHaveFocus();
-  await click(button('Answer again', 'caption'));
-  expect(within(await prediction()).getAllByRole('button')[0]).toHaveFocus();
-  await click(button('{1}', 'caption'));
-  await click(button(/^Next/, 'caption'));
-  await expect.poll(() => find('isr')).toHaveAccessibleName(/^In-sync replicas: 1, 2;/);
-});
-
-test('a wrong prediction first gets the fact, and then the misconception', async () => {
-  await open('#/kafka/reading-from-a-follower/redirected');
-  await click(button(/^Next/, 'caption'));
-  await click(button('b', prediction()));
-  await expectText(
-    'caption',
-    /The answer is: nothing\. “b” is committed, but broker 3 does not serve it yet\. A follower serves only .* Your answer assumes that the consumer reads from the leader/,
-  );
-  await open('#/kafka/timed-out-and-read/shrunk');
-  expect(textOf(await prediction())).not.toContain('Common misconception');
-  await click(button('NOT_ENOUGH_REPLICAS_AFTER_APPEND', prediction()));
-  await expectText(
-    'caption',
-    /In Kafka 4\.4: Since Kafka 3\.7, the high watermark stops advancing.* Your answer assumes that the high watermark passes “b”.* Common misconception: “If the ISR drops below/,
-  );
 });
 
 test('the notes list the sources of a scenario', async () => {
@@ -182,6 +153,7 @@ test('a lesson ends with a takeaway and a challenge, and leads to the next lesso
 
   await act('broker-2', 'Isolate from the cluster');
   await act('broker-2', 'Produce to this broker', /acks=all/);
+  await choose(/^Run the clock/);
   await expectText('caption', 'Solved');
   await press('End');
   await reload();

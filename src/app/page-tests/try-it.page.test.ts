@@ -34,6 +34,7 @@ test('the stage, the headline and the link follow the slider and the switch', as
   await open(`${LESSON}/try`);
   await expectText('caption', 'The producer waits 4 s');
   await expectText('isr-label', 'ISR: 1, 2, 3');
+  await click(button('Show all'));
   expect(all('region')).toHaveLength(2);
   await byRole('img', /From 1 s to 10 s: Stays in the ISR. From 11 s to 28 s: Removed/);
 

@@ -38,9 +38,9 @@ export class Commands {
   });
   /** Set while a lesson is edited. A command then goes into the lesson instead of starting a branch. */
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
-  /** While a challenge is open, the clock runs after each action until the cluster has settled. */
+  /** While a challenge is open, the clock waits until the learner runs it. */
   isInChallenge = $state(false);
-  /** How many actions in a challenge have not had their clock run yet. */
+  /** How many runs of a challenge's clock are queued. */
   private unsettled = $state(0);
   readonly isSettling: boolean = $derived(this.unsettled > 0);
   private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
@@ -107,15 +107,26 @@ export class Commands {
       if (isForNext) await this.session.seek(this.session.lastFrame);
       await this.performAndReplay(command, isForNext ? { ...playback, waitedMs: 0 } : playback);
     });
-    if (!this.isInChallenge || command.type === 'advanceClock' || command.type === 'runUntil')
-      return;
+    // Without a network, a command has all of its effects at once.
+    if (
+      this.isInChallenge &&
+      this.session.run?.capabilities.network === false &&
+      command.type !== 'advanceClock'
+    )
+      this.runUntilSettled();
+  };
+
+  /** Lets the moves of a challenge take effect. */
+  readonly runUntilSettled = (): void => {
+    if (this.isSettling && this.session.run?.capabilities.network === true) return;
     this.unsettled += 1;
     void this.enqueue(this.settle).finally(() => (this.unsettled -= 1));
   };
 
   private readonly settle = async (): Promise<void> => {
     const { session } = this;
-    if (session.failure !== null) return;
+    if (session.failure !== null && session.run?.capabilities.network === false) return;
+    await session.seek(session.lastFrame);
     await session.attempt(async () => {
       await this.performAndReplay((await session.request({ type: 'challengeClock' })).command);
     });
@@ -166,7 +177,10 @@ export class Commands {
         if (goesLive) this.player.continueLive();
         else this.player.replay();
       };
-      await this.session.perform(this.aimed(command), onshown, waitedMs);
+      await this.session.perform(this.aimed(command), onshown, {
+        waitMs: waitedMs,
+        isAttempt: this.isInChallenge,
+      });
     });
   }
 

@@ -4,7 +4,10 @@ import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
 import { Debriefing } from './debriefing.svelte';
 import { Detail } from './detail.svelte';
+import { Discovery } from './discovery.svelte';
 import { Narrative } from './narrative.svelte';
+import { Opening } from './opening.svelte';
+import { Prompts } from './prompts.svelte';
 import { RunCaption } from './run-caption.svelte';
 import { RunPlayer } from './run-player.svelte';
 import { Predictions } from './predictions.svelte';
@@ -26,6 +29,9 @@ export interface RunContext {
   readonly narrative: Narrative;
   readonly caption: RunCaption;
   readonly predictions: Predictions;
+  readonly opening: Opening;
+  readonly prompts: Prompts;
+  readonly discovery: Discovery;
   readonly view: ViewSetting;
   readonly detail: Detail;
   readonly runs: RunActions;
@@ -42,6 +48,8 @@ export interface RunOptions {
   readonly reducedMotion: () => boolean;
   /** Whether prediction questions can be answered here. If so, playback stops at them and their answers stay hidden. */
   readonly asksQuestions: () => boolean;
+  /** Whether a Try it shows only what its slider has visited. By default it shows everything. */
+  readonly discovers?: () => boolean;
   /** Called when the user selects something on the stage or in the space-time view. */
   readonly onselect?: () => void;
   /** Called when the user opens another run. */
@@ -52,14 +60,29 @@ export function createRunContext(options: RunOptions): RunContext {
   const { simulator, ui, reducedMotion, asksQuestions, onselect, onopen } = options;
   const session = new Session(simulator);
   const predictions = new Predictions(session, asksQuestions);
+  const opening = new Opening(session, reducedMotion);
+  const prompts: Prompts = new Prompts(session, () => player, predictions, opening);
+  const discovery = new Discovery(session, () => options.discovers?.() ?? false);
+  session.onframe = () => {
+    prompts.onFrameChanged();
+    discovery.visit();
+  };
   const caption: RunCaption = new RunCaption(
     session,
     () => player,
     () => selector,
-    predictions,
+    { predictions, opening, prompts, discovery },
   );
   const { onplay, ontakeover } = caption;
-  const player = new RunPlayer(session, { reducedMotion, asks: asksQuestions, onplay, ontakeover });
+  const player = new RunPlayer(session, {
+    reducedMotion,
+    asks: asksQuestions,
+    onplay,
+    ontakeover,
+    prompts,
+    turn: (direction) => prompts.turn(direction),
+    beforePlaying: () => (opening.isShown ? opening.rewind() : undefined),
+  });
   const debriefing = new Debriefing(session, player);
   const narrative = new Narrative(session);
   const clearInputFailure = (): void => {
@@ -82,6 +105,9 @@ export function createRunContext(options: RunOptions): RunContext {
     commands,
     selector,
     predictions,
+    opening,
+    prompts,
+    discovery,
     view: new ViewSetting(session),
     detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { StepNumber } from '../../core/ids';
+import type { ProbeValue } from '../../lessons/scenario';
 import type { QuestionInfo } from '../../worker/protocol';
 import { readSaved, writeSaved } from '../ui/local-storage';
 
@@ -27,13 +28,13 @@ export class FirstAnswers {
   remember(
     scenarioId: string,
     { step, choices, right, askedAt }: QuestionInfo,
-    choice: number,
+    answer: ProbeValue,
   ): void {
     // Another tab may have saved answers in the meantime.
     this.answers = new Map([...this.answers, ...readAnswers()]);
     if (this.of(scenarioId, step) !== null) return;
     this.answers.set(keyOf(scenarioId, step), {
-      given: JSON.stringify(choices[choice]?.answer),
+      given: JSON.stringify(answer),
       right: JSON.stringify(choices[right]?.answer),
       frame: askedAt,
     });

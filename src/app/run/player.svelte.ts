@@ -15,6 +15,10 @@ export interface PlayerOptions {
   readonly onplay?: () => void;
   /** Called when the user pauses, steps or seeks. */
   readonly ontakeover?: () => void;
+  /** Asked before a move to another stop. True if this stop had something else to show first. */
+  readonly turn?: (direction: -1 | 1) => boolean;
+  /** What playing has to wait for, if anything. */
+  readonly beforePlaying?: () => Promise<void> | undefined;
 }
 
 /**
@@ -94,7 +98,7 @@ export class Player {
       void this.playable.seek(destination);
       return;
     }
-    void this.playStep();
+    if (this.options.turn?.(1) !== true) void this.playStep();
   };
 
   /** Plays to the next stop, or to the end. Resolves when it is there, or has been interrupted. */
@@ -119,6 +123,7 @@ export class Player {
     const from = this.moving ? Math.ceil(wanted) : wanted;
     this.stop();
     this.options.ontakeover?.();
+    if (Number.isInteger(wanted) && this.options.turn?.(direction) === true) return;
     void this.playable.seek(this.stopFrom(from, direction));
   };
 
@@ -205,6 +210,11 @@ export class Player {
     const { request } = this;
     this.playing = true;
     this.isPaused = false;
+    const prelude = this.options.beforePlaying?.();
+    if (prelude !== undefined) {
+      await prelude;
+      if (this.isCancelled(request)) return;
+    }
     const playing = play();
     this.options.onplay?.();
     await playing;
@@ -289,7 +299,7 @@ export class Player {
     }
   }
 
-  private async hold(ms: number, passedMs = 0): Promise<void> {
+  protected async hold(ms: number, passedMs = 0): Promise<void> {
     if (ms > 0) await wait(Math.max(ms / this.rate, (this.playable.leastHoldMs ?? 0) - passedMs));
   }
 

@@ -1,30 +1,55 @@
 import { SvelteMap } from 'svelte/reactivity';
+import type { BrokerId } from '../../core/ids';
+import { sameValue } from '../../lessons/probe';
+import type { ProbeValue } from '../../lessons/scenario';
 import type { QuestionInfo, RunInfo } from '../../worker/protocol';
+import { dependOn } from '../ui/depend-on';
 import { FirstAnswers } from './first-answers';
 import { shownFrame } from './motion';
 import type { Session } from './session.svelte';
 
-/** The prediction question at the playhead, and the choices made during this visit. */
+export interface Guess {
+  readonly question: QuestionInfo;
+  /** On the stage, it can be a value that no choice offers. */
+  readonly answer: ProbeValue;
+  /** The index of the choice with that value, or -1. */
+  readonly choice: number;
+  /** How often the question has been answered in this visit. */
+  readonly attempts: number;
+}
+
+/** The prediction question at the playhead, and the guesses made during this visit. */
 export class Predictions {
   readonly firstAnswers = new FirstAnswers();
-  private readonly choices = new SvelteMap<string, number>();
+  /** Whether the stage offers a way to answer the question. */
+  isOnStage = $state(false);
+  /** The newest guess. */
+  latest = $state.raw<Guess | null>(null);
+  private readonly guesses = new SvelteMap<string, Guess>();
 
   /** A question waits for its picture to be complete. */
   readonly question: QuestionInfo | null = $derived.by(
     () =>
       this.session.run?.questions.find(({ askedAt }) => askedAt === this.session.restsAt) ?? null,
   );
-  private readonly key: string | null = $derived.by(() => {
-    const { run } = this.session;
-    return run === null || this.question === null ? null : keyOf(run, this.question);
+  /** The guess whose answer is being played, or has just been. */
+  readonly played: Guess | null = $derived.by(() => {
+    const { run, index } = this.session;
+    const question = run?.questions.find(
+      ({ askedAt, answeredAt }) => askedAt < index && index <= answeredAt,
+    );
+    return question === undefined ? null : this.guessAt(question);
   });
-  /** The index of the chosen answer to {@link question}. */
-  readonly choice: number | null = $derived.by(() =>
-    this.key === null ? null : (this.choices.get(this.key) ?? null),
-  );
+
+  /** The brokers that are marked on the stage, for a guess that is not complete yet. */
+  marked: readonly BrokerId[] = $derived.by(() => {
+    dependOn(this.question);
+    return [];
+  });
+
   /** While the question is unanswered, the frame after which everything is hidden. */
   readonly blankAfter: number | null = $derived.by(() =>
-    this.question !== null && this.asksQuestions() && this.choice === null
+    this.question !== null && this.asksQuestions() && this.guessAt(this.question) === null
       ? this.question.askedAt
       : null,
   );
@@ -41,7 +66,7 @@ export class Predictions {
   private readonly unanswered: readonly QuestionInfo[] = $derived.by(() => {
     const { run } = this.session;
     if (run === null || !this.asksQuestions()) return [];
-    return run.questions.filter((question) => !this.choices.has(keyOf(run, question)));
+    return run.questions.filter((question) => !this.guesses.has(keyOf(run, question)));
   });
 
   constructor(
@@ -49,17 +74,28 @@ export class Predictions {
     private readonly asksQuestions: () => boolean,
   ) {}
 
-  readonly choose = (choice: number): void => {
-    if (this.key === null || this.question === null) return;
-    this.choices.set(this.key, choice);
-    const scenarioId = this.session.run?.scenarioId ?? null;
-    if (scenarioId !== null) this.firstAnswers.remember(scenarioId, this.question, choice);
-  };
+  /** Answers {@link question}. */
+  guess(answer: ProbeValue): void {
+    const { question } = this;
+    const { run } = this.session;
+    if (run === null || question === null) return;
+    this.marked = [];
+    const last = this.guessAt(question);
 
-  /** Withdraws the choice, so that the question can be answered again. */
-  readonly reset = (): void => {
-    if (this.key !== null) this.choices.delete(this.key);
-  };
+    const choice = question.choices.findIndex((each) => sameValue(each.answer, answer));
+    const attempts = (last?.attempts ?? 0) + 1;
+    this.latest = { question, answer, choice, attempts };
+    this.guesses.set(keyOf(run, question), this.latest);
+
+    if (run.scenarioId !== null) this.firstAnswers.remember(run.scenarioId, question, answer);
+  }
+
+  /** The language may have changed since the guess, so it gets the question as it is now. */
+  private guessAt(question: QuestionInfo): Guess | null {
+    const { run } = this.session;
+    const guess = run === null ? undefined : this.guesses.get(keyOf(run, question));
+    return guess === undefined ? null : { ...guess, question };
+  }
 }
 
 function keyOf(run: RunInfo, question: QuestionInfo): string {

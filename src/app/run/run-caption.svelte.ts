@@ -1,7 +1,11 @@
+import { firstSentence } from '../../i18n/words';
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '../../worker/protocol';
+import type { Discovery } from './discovery.svelte';
 import { phaseOf, shownFrame } from './motion';
+import type { Opening } from './opening.svelte';
 import { PacedCaption } from './paced-caption.svelte';
 import type { Predictions } from './predictions.svelte';
+import type { Prompts } from './prompts.svelte';
 import type { RunPlayer } from './run-player.svelte';
 import type { Selector } from './selector.svelte';
 import type { Session } from './session.svelte';
@@ -50,7 +54,7 @@ export class RunCaption {
     const isBetweenFrames = isPaused && this.session.restsAt === null;
     // A drag passes a question without asking it, and the next narration is its answer.
     const passed = isBetweenFrames
-      ? this.predictions.open.find(({ askedAt }) => askedAt < index)
+      ? this.lesson.predictions.open.find(({ askedAt }) => askedAt < index)
       : undefined;
     if (passed !== undefined) return { text: passed.ask, step: null };
     if (playing || isBetweenFrames) return wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
@@ -70,7 +74,16 @@ export class RunCaption {
       this.narration ??
       this.paced.current ?? { text: (this.summary ?? this.pictured)?.sentence ?? '', step: null },
   );
-  readonly text: string = $derived(this.words.text);
+  readonly text: string = $derived.by(() => {
+    const { text, step } = this.words;
+    const { opening, prompts, discovery } = this.lesson;
+    if (step === null) return text;
+    if (step.frame > 0 || this.session.run?.symptomAt === null) return discovery.caption ?? text;
+    const problem = firstSentence(text);
+    // The problem stands only over the picture that shows it.
+    if (!opening.isShown) return text.slice(problem.length).trim();
+    return prompts.current === 'problem' ? problem : text;
+  });
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
   /** Whether it tells the state of the cluster, which could give away the answer to a question. */
@@ -90,7 +103,12 @@ export class RunCaption {
     private readonly session: Session,
     private readonly player: () => RunPlayer,
     private readonly selector: () => Selector,
-    private readonly predictions: Predictions,
+    private readonly lesson: {
+      predictions: Predictions;
+      opening: Opening;
+      prompts: Prompts;
+      discovery: Discovery;
+    },
   ) {
     this.paced = new PacedCaption({
       isPlaying: () => player().playing,

@@ -1,15 +1,23 @@
 import type { Ms } from '../../core/ids';
 import { LivePlayback, NEAR_MS } from './live-playback';
 import { motionOf } from './motion';
-import { JUST_STARTED, STILL_MS, wait } from './pacing';
+import { JUST_STARTED, STILL_MS, wait, readingHoldMs } from './pacing';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
+import type { Prompts } from './prompts.svelte';
 import type { Session } from './session.svelte';
 
 /** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
+
+interface RunPlayerOptions extends PlayerOptions {
+  /** Whether playing and stepping through a lesson stop at questions. */
+  readonly asks: () => boolean;
+  /** What a frame has to show besides its step. */
+  readonly prompts?: Pick<Prompts, 'current' | 'turn' | 'pose'>;
+}
 
 /** The player of a run, with the two moves that only a run has: live play at its end, and the replay of a command. */
 export class RunPlayer extends Player {
@@ -20,6 +28,8 @@ export class RunPlayer extends Player {
   );
   /** Whether the clock is running live, so that a command applies at the moment shown and continues the run. */
   isLive = $state(false);
+  /** Whether the last move paused live play, so that Play resumes it. */
+  hasPausedLive = $state(false);
   /** False in an embed, which only shows a run. */
   allowsLive = true;
   /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
@@ -34,8 +44,10 @@ export class RunPlayer extends Player {
   private readonly session: Session;
   private plannedPause: { readonly frame: number; readonly generation: number } | null = null;
 
-  /** `asks` returns whether playing and stepping through a lesson stop at questions. */
-  constructor(session: Session, world: PlayerOptions & { asks: () => boolean }) {
+  constructor(
+    session: Session,
+    private readonly world: RunPlayerOptions,
+  ) {
     super(new PlayableRun(session, world.asks), world);
     this.session = session;
   }
@@ -96,7 +108,9 @@ export class RunPlayer extends Player {
 
   override pause(): void {
     this.endLivePlayback({ keepsPicture: true });
+    const { isLive } = this;
     super.pause();
+    this.hasPausedLive = isLive;
   }
 
   override stop(): void {
@@ -108,6 +122,7 @@ export class RunPlayer extends Player {
     this.endLivePlayback({ keepsPicture: false });
     this.session.isLive = false;
     this.isLive = false;
+    this.hasPausedLive = false;
     this.replaying = false;
     super.cancel();
   }
@@ -116,7 +131,12 @@ export class RunPlayer extends Player {
   protected override async play(): Promise<void> {
     const { request, session } = this;
     await session.settled();
-    if (this.isCancelled(request)) return;
+    const { prompts, asks } = this.world;
+    if (prompts?.current === 'verdict' && !this.isCancelled(request)) {
+      prompts.turn(1);
+      await this.holdForReading();
+    }
+    if (this.isCancelled(request) || (asks() && prompts?.pose() === true)) return;
     // A Try it opens at its result, so its first playback shows how that came about.
     const isAtResult =
       session.wanted === session.run?.tryIt?.frame && this.playedGeneration !== session.generation;
@@ -130,7 +150,18 @@ export class RunPlayer extends Player {
     const until = isAhead ? plannedPause.frame : Infinity;
     if (!isAhead) this.plannedPause = null;
     const isAtLiveEdge = await this.playThroughHolds(() => Math.min(this.liveFrom, until));
-    if (isAtLiveEdge && !this.isCancelled(request)) await this.playLive(until);
+    if (this.isCancelled(request)) return;
+    if (isAtLiveEdge) await this.playLive(until);
+    else if (session.run?.questions.some(({ askedAt }) => askedAt === session.restsAt) === true) {
+      await this.holdForReading();
+      if (!this.isCancelled(request)) prompts?.pose();
+    }
+  }
+
+  private async holdForReading(): Promise<void> {
+    const { run, restsAt } = this.session;
+    const text = run?.beats.find(({ frame }) => frame === restsAt)?.text ?? null;
+    if (text !== null) await this.hold(readingHoldMs(text, 0));
   }
 
   private endLivePlayback({ keepsPicture }: { keepsPicture: boolean }): void {

@@ -45,7 +45,11 @@ export class Selector {
   readonly activate = (selection: Selection, anchor?: Point): void => {
     const { session } = this;
     // The course says "click the producer", and its requests cover most of that card.
-    if (selection.kind === 'request' && anchor !== undefined && session.run?.conclusion) {
+    if (
+      selection.kind === 'request' &&
+      anchor !== undefined &&
+      session.run?.conclusion?.hasChallenge === true
+    ) {
       this.activate({ kind: 'client', role: 'producer' }, anchor);
       return;
     }

@@ -39,6 +39,9 @@ export class Session {
    */
   departures = 0;
 
+  /** Called when another frame or another run is on screen. */
+  onframe: (() => void) | null = null;
+
   private readonly requests: RequestState;
   private readonly shown: ShownRun;
   private readonly selected: SelectionState;
@@ -221,9 +224,13 @@ export class Session {
    * Runs a command `waitMs` after the current frame, which extends the run or starts a branch. `onshown` is called before the
    * command's first frame is painted.
    */
-  async perform(command: Command, onshown?: () => void, waitMs = 0): Promise<boolean> {
+  async perform(
+    command: Command,
+    onshown?: () => void,
+    how: { waitMs?: Ms; isAttempt?: boolean } = {},
+  ): Promise<boolean> {
     const done = await this.change(async () => {
-      const opened = await this.request({ type: 'perform', command, after: this.index, waitMs });
+      const opened = await this.request({ type: 'perform', command, after: this.index, ...how });
       const { run, frame } = opened;
       const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
@@ -401,6 +408,7 @@ export class Session {
   }
 
   private onFrameChanged(): void {
+    this.onframe?.();
     if (this.run === null) return;
     if (this.isLive) this.playheadSaver.keepUp(this.run.runId, this.index);
     else this.playheadSaver.schedule(this.run.runId, this.index);

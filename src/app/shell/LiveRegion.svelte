@@ -5,18 +5,26 @@
 
   /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
   const { silent = false }: { silent?: boolean } = $props();
-  const { session, player, narrative, predictions, caption } = getRunContext();
+  const { session, player, narrative, predictions, prompts, caption } = getRunContext();
   const { run, moment } = $derived(session);
   /** With reduced motion, playback shows whole frames, too fast to be spoken. */
   const isBetweenSteps = $derived(
     player.playing && !player.replaying && narrative.narration === null,
   );
   const rests = $derived(
-    !player.replayHasFramesLeft && !isBetweenSteps && !player.moving && !player.dragging && !silent,
+    !player.replayHasFramesLeft &&
+      !isBetweenSteps &&
+      !player.moving &&
+      !player.dragging &&
+      !silent &&
+      prompts.current !== 'verdict',
   );
   /** Each move of a slider is answered with its result alone. */
   const result = $derived(run?.tryIt?.frame === narrative.index ? run.tryIt.result.headline : null);
-  const isAsking = $derived(predictions.blankAfter !== null && predictions.question !== null);
+  const narration = $derived(
+    narrative.index === 0 && prompts.separatesProblem ? caption.text : narrative.narration,
+  );
+  const isAsking = $derived(prompts.current === 'question');
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
@@ -27,7 +35,7 @@
       : ''}
   </span>
   <span lang={run && foreign(run.language)}>
-    {rests ? (result ?? narrative.narration) : ''}
+    {rests && !isAsking ? (result ?? narration) : ''}
     {rests && isAsking ? predictions.question?.ask : ''}
   </span>
 </p>

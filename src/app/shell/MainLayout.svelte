@@ -20,6 +20,8 @@
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import { getUiContext } from '../ui/context';
+  import { dependOn } from '../ui/depend-on';
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
@@ -37,7 +39,8 @@
   }
   const { inspector, tour, exercise }: Props = $props();
   const context = getRunContext();
-  const { session, view, detail, predictions, debriefing, commands } = context;
+  const { dialogs } = getUiContext();
+  const { session, view, detail, opening, prompts, debriefing, commands } = context;
   const { run, moment } = $derived(session);
 
   /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
@@ -55,7 +58,7 @@
   let height = $state(390);
   const stackedHeight = $derived(
     phone.current && !inSpaceTime
-      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run?.partitions)
+      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run)
       : STACKED_STAGE_HEIGHT,
   );
 
@@ -67,10 +70,11 @@
     ) ?? null,
   );
   // svelte-ignore state_referenced_locally
-  const ending = new LessonEnding(context, exercise);
-  const hasPrompt = $derived(
-    predictions.question !== null || task !== null || ending.part !== null,
-  );
+  const ending = new LessonEnding(context, exercise, (exerciseId) => {
+    dialogs.open({ kind: 'exercise', exerciseId });
+  });
+  const isPredicting = $derived(prompts.current !== null && prompts.current !== 'problem');
+  const hasPrompt = $derived(isPredicting || task !== null || ending.part !== null);
   const isLive = $derived(run !== null && isLiveSandbox(run));
   const tryIt = $derived(run?.tryIt ?? null);
   const hasFrame = $derived(moment !== null);
@@ -102,15 +106,23 @@
   /** Beside a chart and a panel, the stage has no free corner. */
   const isNarrowed = $derived(tryIt !== null && hasSidePanel && !inSpaceTime);
 
+  const opensOnProblem = $derived(!hasSidePanel && !inSpaceTime && task === null);
+  const asksQuestions = $derived(ending.part !== 'challenge');
+
   function uncoverEditor(): void {
     untrack(inspector.close);
   }
 
   /** Where the inspector is a sheet, it would hide a question, the takeaway, a challenge's task and each verdict. */
   function uncoverPrompt(): void {
-    const isAsking = ending.part !== null || predictions.question !== null || tryIt !== null;
+    const isAsking = ending.part !== null || prompts.current === 'question' || tryIt !== null;
     const hasNews = run?.isOwn === false || commands.isSettling;
     if (stacked.current && isAsking && hasNews) untrack(inspector.close);
+  }
+
+  function scrollToTop(node: HTMLElement): void {
+    dependOn(prompts.current, ending.isSolved);
+    node.scrollTop = 0;
   }
 
   function prefetch(): void {
@@ -127,15 +139,8 @@
 
 {#snippet prompt(context: Snippet)}
   {#if run !== null}
-    {#if predictions.question !== null && ending.part !== 'challenge'}
-      {#key predictions.question}
-        <Prediction
-          question={predictions.question}
-          language={run.language}
-          {context}
-          nextButtonId="next-button"
-        />
-      {/key}
+    {#if isPredicting}
+      <Prediction {run} />
     {:else if ending.part !== null}
       <LessonConclusion {ending} />
     {:else if task !== null}
@@ -145,7 +150,7 @@
 {/snippet}
 
 {#snippet sandbox()}
-  {#if run !== null && (ending.part === null ? run.isOwn : ending.offersAllCommands)}
+  {#if run !== null && (ending.part === null ? run.isOwn || task !== null : ending.offersAllCommands)}
     <div class="sandbox">
       <ChunkOutlet chunk={sandboxControls}>
         {#snippet children({ default: SandboxControls })}<SandboxControls {run} />{/snippet}
@@ -182,6 +187,7 @@
 
 {#snippet branchNotice()}
   {#if ending.part === null}<BranchNotice />{/if}
+  {#if isLive && run?.isEphemeral === true}<p class="invitation">{t().clickToAct}</p>{/if}
 {/snippet}
 
 {#snippet ahead()}
@@ -191,11 +197,15 @@
 <main
   class:inspecting={hasSidePanel}
   class:pinning={pinsTimeline && !hasSidePanel}
-  class:exercising={task !== null || ending.part !== null}
+  class:exercising={task !== null || run?.beats[0]?.code !== undefined || ending.part !== null}
+  class:asking={prompts.current === 'question'}
   class:debriefing={debriefing.shown !== null}
   {@attach observeSize((size) => (mainHeight = size.height))}
   {@attach debriefing.follow}
   {@attach prefetch}
+  {@attach opensOnProblem && opening.show}
+  {@attach opensOnProblem && prompts.showProblems}
+  {@attach asksQuestions && prompts.showQuestions}
   {@attach uncoverPrompt}
   {@attach ending.resetWhenLeft}
 >
@@ -231,6 +241,7 @@
   <div
     class="below"
     bind:this={below}
+    {@attach scrollToTop}
     style:--pinned="{pinned}px"
     style:--timeline-height="{timelineHeight}px"
   >
@@ -345,6 +356,15 @@
       display: none;
     }
   }
+  .invitation {
+    margin: 0;
+    color: var(--accent);
+    font-size: 14px;
+    font-weight: 600;
+  }
+  .notice .invitation {
+    padding: 4px 14px;
+  }
   .loading {
     padding: 40px;
     color: var(--ink2);
@@ -398,18 +418,22 @@
         'timeline timeline timeline' auto
         / minmax(0, 1fr) auto auto;
     }
-    /* A narrower caption needs more lines, and so do an exercise and the end of a lesson. */
+    /* A narrower caption needs more lines, and so do code, an exercise and the end of a lesson. */
     main.inspecting,
     main.exercising {
       --caption-height: 148px;
     }
-    /* Most debriefs fit in this. A longer one takes what the stage can spare, so that no cause is out of sight. */
+    /* No choice is clipped. */
+    main.asking {
+      grid-template-rows: auto minmax(240px, 1fr) minmax(var(--caption-height), auto) auto;
+    }
+    /* An unfolded debrief takes what the stage can spare, so that no cause is out of sight. */
     main.debriefing {
       --caption-height: auto;
     }
     .debriefing .caption {
       grid-template-rows: minmax(0, 1fr);
-      min-height: clamp(148px, 29vh, 300px);
+      min-height: 148px;
       max-height: max(148px, 100vh - 460px);
     }
     .top {

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { StagePlaces } from '../drawing/layout';
+  import StageGuess from '../features/lesson/StageGuess.svelte';
   import { shell as t } from './messages/shell';
   import type { Moment } from '../run/moment';
   import { Stage } from '../drawing';
@@ -17,7 +19,19 @@
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
   const { run, moment, width, height, phone, isOverview = false, onshown }: Props = $props();
-  const { session, selector, view, detail, player } = getRunContext();
+  const { session, selector, view, detail, player, opening, predictions, prompts } =
+    getRunContext();
+  const guess = $derived(
+    prompts.current === 'question' && predictions.question !== null
+      ? { question: predictions.question, answer: null }
+      : predictions.played,
+  );
+
+  /** Menus and explanations are about the frame at the playhead. */
+  const activate: typeof selector.activate = (...selected) => {
+    opening.end();
+    selector.activate(...selected);
+  };
 </script>
 
 {#if view.current === 'space-time'}
@@ -31,16 +45,20 @@
   </ChunkOutlet>
 {:else}
   <Stage
-    {moment}
+    moment={opening.picture.moment ?? moment}
     {width}
     {height}
     {phone}
     {isOverview}
     internals={detail.internals}
-    isStepping={!player.playing && !player.isPaused}
+    isStepping={!player.playing && !player.isPaused && !opening.isRewinding}
     selection={selector.highlighted}
-    onselect={selector.activate}
+    onselect={activate}
     onwindow={session.holdWindow}
     onpartition={(name: string | null) => void session.openPartition(name)}
-  />
+  >
+    {#snippet overlay(places: StagePlaces)}
+      {#if guess !== null && !isOverview}<StageGuess {places} {...guess} />{/if}
+    {/snippet}
+  </Stage>
 {/if}

@@ -27,15 +27,18 @@
   const page = $derived(router.content?.page ?? null);
   const showsRun = $derived(page === null);
   const inSandbox = $derived(showsRun && run?.scenarioId === null);
+  /** Its rules are not Kafka's, so its name stays in view on any screen. */
+  const isTeachingModel = $derived(run?.modelId === 'minikafka');
   const title = $derived.by(() => {
     if (run === null) return '';
     if (run.scenarioNumber === null) return run.title;
     const isLesson = COURSE.some((id) => id === run.scenarioId);
-    return `${isLesson ? t().lessonNumber(run.scenarioNumber) : run.scenarioNumber} · ${run.title}`;
+    const number = isTeachingModel ? `${run.modelTitle} ${run.scenarioNumber}` : run.scenarioNumber;
+    return `${isLesson ? t().lessonNumber(number) : number} · ${run.title}`;
   });
   /** A sandbox's title ends with its model's name, so only the version is added to it. */
   const model = $derived.by(() => {
-    if (run === null) return '';
+    if (run === null || title.startsWith(run.modelTitle)) return '';
     const { name } = modelOf(run.modelId);
     return inSandbox && title.endsWith(name)
       ? run.modelTitle.replace(name, '').trim()
@@ -88,7 +91,9 @@
   {/snippet}
   {#if showsRun}
     <h1 class="title" data-testid="title" {title}>{title}</h1>
-    <span class="model" data-testid="run-model">{model}</span>
+    <span class="model" class:teaching={isTeachingModel && model !== ''} data-testid="run-model">
+      {model}
+    </span>
   {:else if back !== null}
     <a class="title" href={back.href}>
       <span aria-hidden="true">‹</span>
@@ -145,6 +150,14 @@
     color: var(--ink2);
     font-size: 13px;
   }
+  .teaching {
+    flex: none;
+    padding: 1px 6px;
+    border: 1px solid var(--line2);
+    border-radius: 6px;
+    color: var(--ink);
+    font-weight: 600;
+  }
   .actions {
     display: flex;
     gap: 8px;
@@ -164,7 +177,7 @@
     }
   }
   @media (width < 1200px) {
-    .model {
+    .model:not(.teaching) {
       display: none;
     }
     a.title {

@@ -6,6 +6,7 @@ import { TourState } from '../features/tour/tour-state.svelte';
 import { createRunContext, type RunContext } from '../run/context';
 import type { Simulator } from '../run/simulator';
 import { createUiContext } from '../ui/context';
+import { isRecorded } from '../ui/routes/window-url';
 import { Inspector } from './inspector.svelte';
 import { Router } from './router.svelte';
 
@@ -22,6 +23,7 @@ export function createAppState(simulator: Simulator, reducedMotion: () => boolea
     reducedMotion,
     // In a presentation, the speaker asks the questions, and in the editor they must not hide the timeline.
     asksQuestions: () => !presentation.active && editing.lessonOf(run.session.run) === null,
+    discovers: () => !isRecorded() && editing.lessonOf(run.session.run) === null,
     onselect: () => {
       if (!presentation.active) inspector.show('why');
     },

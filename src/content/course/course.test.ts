@@ -27,9 +27,11 @@ afterEach(() => {
   choose(ENGLISH);
 });
 
-test('the course comes first in the list, and only its lessons have a conclusion', () => {
+test('the course comes first in the list, and only its lessons have a challenge', () => {
   expect(scenarios.slice(0, COURSE.length).map(({ id }) => id)).toEqual(COURSE);
-  expect(scenarios.filter(({ conclusion }) => conclusion).map(({ id }) => id)).toEqual(COURSE);
+  expect(scenarios.filter(({ conclusion }) => conclusion?.challenge).map(({ id }) => id)).toEqual(
+    COURSE,
+  );
 });
 
 describe.each(COURSE)('the lesson %s', (id) => {

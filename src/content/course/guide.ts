@@ -2,6 +2,10 @@
 import type { Command } from '../../core/command';
 
 export interface LessonGuide {
+  /** The label of the step whose picture shows the problem, which is the lesson's first sentence. It must answer no question. */
+  readonly symptom: string;
+  /** The labels of the steps that get no figure in the article. */
+  readonly withoutFigure?: readonly string[];
   /** In the order of the challenge's goal. */
   readonly challenge: readonly PartGuide[];
   /** What leads from the end of its article to the next lesson. */

@@ -1,3 +1,4 @@
+import { CHAPTER_LESSONS } from '../chapter';
 import { byLesson } from './by-lesson';
 import type { LessonGuide } from './guide';
 
@@ -12,4 +13,14 @@ export function guidesOf(scenarioId: string): LessonGuide['challenge'] {
 
 export function transitionOf(scenarioId: string): string | undefined {
   return guides.get(scenarioId)?.().transition;
+}
+
+/** The label of the step that shows a lesson's problem, in the course or in MiniKafka's chapter. */
+export function symptomOf(scenarioId: string | null): string | undefined {
+  const inChapter = CHAPTER_LESSONS.find(({ id }) => id === scenarioId);
+  return (inChapter ?? guides.get(scenarioId ?? '')?.())?.symptom;
+}
+
+export function hasFigure(scenarioId: string, label: string): boolean {
+  return guides.get(scenarioId)?.().withoutFigure?.includes(label) !== true;
 }

@@ -1,5 +1,6 @@
 import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
 import type { FrameIndex } from '../../core/ids';
+import { isRefresh } from '../isr-conditions';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';
@@ -42,6 +43,7 @@ export function impliedTransition(
   for (const message of responses)
     list.set(flightOf(message, errorIn(message) === null ? 'delivered' : 'failed'));
   list.end('travel');
+  if (isRefresh(event)) list.evaluateConditions();
   return list.finish(flightsAt(track, index));
 }
 

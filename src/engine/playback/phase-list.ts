@@ -1,6 +1,7 @@
 import { isLive } from '../../core/command';
 import type { Check, Flight } from '../../core/flight';
 import type { Ms } from '../../core/ids';
+import { ISR_CONDITIONS } from '../isr-conditions';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import {
@@ -24,6 +25,7 @@ import {
 
 /** The seconds beside a ring are worded anew for each phase, so a countdown has phases of about this playing time. */
 const COUNTDOWN_PHASE_MS = 200;
+const CONDITION_MS = 400;
 
 /** Collects the phases on the way to a frame. A caller changes `flights`, and then ends a phase. */
 export class PhaseList {
@@ -107,6 +109,28 @@ export class PhaseList {
     }
     this.set({ ...request, state: 'checked', progress: 1, check });
     this.end('handle', COMPARISON_MS.result);
+  }
+
+  /** A refresh of MiniKafka's ISR evaluates one condition after the other, and then the results stay. */
+  evaluateConditions(): void {
+    const { nowMs } = this;
+    const flights = [...this.flights.values()];
+    const still = {
+      kind: 'handle',
+      fromMs: nowMs,
+      toMs: nowMs,
+      pace: 'slow-motion',
+      flights,
+    } as const;
+    const { length } = ISR_CONDITIONS;
+    for (let evaluated = 0; evaluated <= length; evaluated += 1)
+      this.phases.push({ ...still, durationMs: CONDITION_MS, evaluated });
+    this.phases.push({
+      ...still,
+      kind: 'pause',
+      durationMs: COMPARISON_MS.stay,
+      evaluated: length,
+    });
   }
 
   /** Runs the clock. `move` puts the messages where they are at a time. */

@@ -39,6 +39,8 @@ export interface Phase {
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly pace: 'slow-motion' | 'fast-forward';
+  /** During a refresh of MiniKafka's ISR, how many of the conditions have been evaluated at its end. */
+  readonly evaluated?: number;
   /** At its end. */
   readonly flights: readonly Flight[];
 }

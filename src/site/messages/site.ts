@@ -42,4 +42,5 @@ export const site = messages('site', {
   previous: 'Previous',
   next: 'Next',
   contents: 'Contents',
+  question: 'Make a prediction',
 });

@@ -39,4 +39,5 @@ export const site: Translation<typeof english> = {
   previous: '上一篇',
   next: '下一篇',
   contents: '目录',
+  question: '做个预测',
 };

@@ -7,6 +7,7 @@
   import { transitionOf } from '../../content/course/guides';
   import { COURSE } from '../../content/course/order';
   import { foreign } from '../../i18n/format';
+  import { firstSentence } from '../../i18n/words';
   import { stepSection, TRY_SECTION } from '../../input/article-link';
   import { TRY_LABEL } from '../../input/try-position';
   import type { LibraryEntry } from '../../worker/protocol/library';
@@ -15,11 +16,10 @@
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';
   import type { SiteTool } from '../site-tool';
-  import FoldedPrediction from './FoldedPrediction.svelte';
   import Layout from './Layout.svelte';
   import Neighbours from './Neighbours.svelte';
   import Outline from './Outline.svelte';
-  import StepFigure from './StepFigure.svelte';
+  import StepSection from './StepSection.svelte';
   import StillTry from './StillTry.svelte';
 
   /** A scenario as a text with figures. */
@@ -42,14 +42,23 @@
     run.conclusion?.related.flatMap((id) => entries.find((each) => each.id === id) ?? []) ??
       entries.filter((each) => each.chapter === entry.chapter && each !== entry),
   );
+  const problem = $derived(run.symptomAt === null ? '' : firstSentence(steps[0]?.text ?? ''));
   const paragraphs = $derived(
-    firstMentions(steps.map(({ text }) => findTerms(withUnitsJoined(text ?? '')))),
+    firstMentions(
+      steps.map(({ text }, index) =>
+        findTerms(withUnitsJoined(text ?? '').slice(index === 0 ? problem.length : 0)),
+      ),
+    ),
   );
   const commentary = $derived(commentaryOf(entry.id));
   const sections = $derived([
     ...(commentary.length > 0
       ? commentary.map(({ question, title }) => ({ id: question, name: title }))
-      : steps.map(({ label, name }) => ({ id: stepSection(label), name }))),
+      : steps.map(({ label, name, questions }) =>
+          questions.length > 0
+            ? { id: stepSection(label), name: t().question }
+            : { id: stepSection(label), name },
+        )),
     ...(tryIt === null ? [] : [{ id: TRY_SECTION, name: lessonEnding().tryIt }]),
     ...(run.conclusion === null ? [] : [{ id: 'takeaway', name: t().takeaway }]),
   ]);
@@ -78,32 +87,38 @@
   <h1>{entry.title}</h1>
   <a class="player" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a>
   <Outline {sections} />
-  {#if lessonId === undefined}<p>{withUnitsJoined(entry.summary)}</p>{/if}
+  {#if problem === ''}<p>{withUnitsJoined(entry.summary)}</p>{/if}
   {#if entry.group === 'minikafka'}<p class="aside">{library().minikafkaDescription}</p>{/if}
 
   {#each steps as step, index (step.label)}
-    {#each step.questions as question (question.step)}<FoldedPrediction {question} />{/each}
     {@render commentsBefore(step.label)}
-    <section id={stepSection(step.label)}>
-      {#if commentary.length === 0}<h2 class={index === 0 ? 'visually-hidden' : undefined}>
+    <StepSection
+      id={stepSection(step.label)}
+      {run}
+      {step}
+      href={root + playerAt(entry, step.label)}
+      problem={index === 0 ? problem : ''}
+    >
+      {#if commentary.length === 0}<h2
+          class={index === 0 || step.moment === null ? 'visually-hidden' : undefined}
+        >
           {step.name}
         </h2>{/if}
-      <p class={commentary.length > 0 ? 'caption' : undefined}>
+      <p class={commentary.length > 0 ? 'caption' : step.moment === null ? 'after' : undefined}>
         {#each paragraphs[index] ?? [] as part, at (at)}
           {#if typeof part === 'string'}{part}{:else}<a class="term" href="#/glossary/{part.id}">
               {part.text}
             </a>{/if}
         {/each}
       </p>
-      <StepFigure {run} {step} href={root + playerAt(entry, step.label)} />
-    </section>
+    </StepSection>
   {/each}
   {@render commentsBefore(null)}
   {#if tryIt !== null}
     <section id={TRY_SECTION}>
       <h2>{t().tryTitle(tryIt.info.question)}</h2>
       <StillTry {tryIt} href={root + playerAt(entry, TRY_LABEL)} />
-      <p class="after">{withUnitsJoined(tryIt.explanation)}</p>
+      <p class="after rule">{withUnitsJoined(tryIt.explanation)}</p>
     </section>
   {/if}
 
@@ -193,6 +208,11 @@
   }
   .after {
     margin-top: 20px;
+  }
+  @media screen {
+    :global([data-script] figure:not([data-discovered], [data-state='failed'])) + .rule {
+      visibility: hidden;
+    }
   }
   .takeaway {
     padding-left: 16px;

@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import { SLIDER_MAX } from '../../app/run/step-slider';
   import { common } from '../../app/ui/messages/common';
-  import type { TryChart } from '../../worker/protocol';
   import { site as t } from '../messages/site';
 
   /** A still, which the simulator can cover with the moving picture (figure-state.ts). */
@@ -12,14 +11,13 @@
     readonly href: string;
     /** The frame from which it plays. */
     readonly from?: number | null;
-    /** Only in a Try it. */
-    readonly chart?: TryChart;
+    readonly isTryIt?: boolean;
     readonly children: Snippet;
   }
-  const { name, href, from = null, chart, children }: Props = $props();
+  const { name, href, from = null, isTryIt = false, children }: Props = $props();
 </script>
 
-<figure data-from={from} data-try={chart && JSON.stringify(chart)}>
+<figure data-from={from} data-try={isTryIt ? '' : undefined}>
   <div class="picture">
     <div class="still">{@render children()}</div>
     <div data-live></div>
@@ -73,8 +71,10 @@
   figure:global(:is([data-state='wanted'], [data-state='live']:not([data-paused]))) .play {
     display: none;
   }
-  figure:global([data-state='live']) .still {
-    visibility: hidden;
+  @media screen {
+    figure:global([data-state='live']) .still {
+      visibility: hidden;
+    }
   }
   figure:global([data-state='wanted']) .starting,
   figure:global([data-state='live']:not([data-paused])) .pause,
@@ -135,7 +135,8 @@
     figure {
       margin-inline: 0;
     }
-    .controls {
+    .controls,
+    [data-live] {
       display: none;
     }
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
   import FigureStage from '../../app/features/article/FigureStage.svelte';
+  import type { Moment } from '../../app/run/moment';
   import type { RunInfo } from '../../worker/protocol';
   import type { ArticleStep } from '../reader';
   import Figure from './Figure.svelte';
@@ -8,14 +9,27 @@
   const { run, step, href }: { run: RunInfo; step: ArticleStep; href: string } = $props();
 </script>
 
-{#if step.moment !== null}<Figure name={step.name} from={step.from} {href}>
-    <div class="wide"><FigureStage {run} moment={step.moment} form="wide" /></div>
-    <div class="narrow"><FigureStage {run} moment={step.moment} form="narrow" /></div>
-  </Figure>{/if}
+{#snippet forms(moment: Moment)}
+  <div class="wide"><FigureStage {run} {moment} form="wide" /></div>
+  <div class="narrow"><FigureStage {run} {moment} form="narrow" /></div>
+{/snippet}
+
+{#if step.moment !== null}
+  <Figure name={step.name} from={step.from} {href}>
+    <div data-answer>{@render forms(step.moment)}</div>
+    {#if step.asked !== null}<div class="asked">{@render forms(step.asked)}</div>{/if}
+  </Figure>
+{/if}
 
 <style>
-  .narrow {
+  .narrow,
+  .asked {
     display: none;
+  }
+  @media screen {
+    :global([data-script] [data-unanswered]) .asked {
+      display: block;
+    }
   }
   @media screen and (width < 760px) {
     .wide {

@@ -18,7 +18,7 @@
   );
 </script>
 
-<Figure name={info.question} {href} {chart}>
+<Figure name={info.question} {href} isTryIt>
   <TryLayout {run} {moment} headline={info.result.headline}>
     <div class="chart">
       <p>{info.outcome.label}</p>
@@ -43,6 +43,12 @@
   .chart {
     display: flex;
     flex-direction: column;
+  }
+  /* The slider is about to load, and reveals the chart. */
+  @media screen {
+    :global([data-script] figure:not([data-state='failed'])) svg {
+      visibility: hidden;
+    }
   }
   svg {
     flex: 1;

@@ -32,7 +32,7 @@ export function stageArea(
     };
   }
   const stageHeight = Math.round(height * (run?.tryIt ? VERTICAL.shareAboveChart : VERTICAL.share));
-  const needed = phoneStageHeight(run?.config.brokers.length ?? 3, run?.internals, run?.partitions);
+  const needed = phoneStageHeight(run?.config.brokers.length ?? 3, run?.internals, run);
   return {
     width,
     height: stageHeight,

@@ -19,7 +19,7 @@ import type { FrameData, FrameSentence, Subject } from '../protocol';
 import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
-import { subjectOf } from './subject/subject';
+import { frameOnTopic, subjectOf } from './subject/subject';
 import { groupTransition, mainFrameOf, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '../../engine/importance';
 import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
@@ -55,10 +55,11 @@ export function frameData(
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
   const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
+  const onTopic = frameOnTopic(track, last, script.stepEndingAt(last));
   const summary = headline && {
     sentence: headline.text,
     frame: headline.frame?.index ?? null,
-    answer: reasonFor(track, headline, last),
+    answer: onTopic ? frameAnswer(track, onTopic) : reasonFor(track, headline, last),
   };
   // That time has passed is nothing to tell.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';
@@ -96,6 +97,9 @@ export function frameData(
     ...(metricTotals !== undefined && { metricTotals }),
     ...(whole !== null && { cluster: wholeClusterOf(track, whole, script, step?.firstFrame) }),
     ...(partition !== null && { partition }),
+    ...(script.isrAskedAt.includes(frame.index) && { isIsrAsked: true }),
+    ...(!view.capabilities.network &&
+      track.rows.nowMs[track.frameCount - 1] === startMsOf(track) && { hidesClock: true }),
   };
 }
 

@@ -1,10 +1,12 @@
 /** The home page's pictures. Their runs are replayed for one response, and never opened or stored. */
+import { symptomOf } from '../../content/course/guides';
 import { CLUSTER_COLUMNS } from '../../engine/window';
 import { frameData } from '../frames/frame-data';
 import { scriptOf } from '../frames/subject/script';
 import type { OrderAcks } from '../protocol/home';
 import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';
+import { scenarioSteps } from '../scenarios/lesson';
 import { scenarioRun } from '../storage/run';
 import { notFound } from '../validation/rejection';
 import { orderStills } from './order';
@@ -13,7 +15,7 @@ export async function orderRun(_context: RunContext, { acks }: { acks: OrderAcks
   return { type: 'orderRun', stills: await orderStills(acks) } as const;
 }
 
-/** A lesson's key step is the one that answers its first question. */
+/** The moment that shows a lesson's problem, and its steps. */
 export async function lessonPicture(
   { scenarios }: RunContext,
   { scenarioId }: { scenarioId: string },
@@ -21,12 +23,11 @@ export async function lessonPicture(
   const lesson = await scenarios.find(scenarioId);
   if (lesson === null) throw notFound('scenario', scenarioId);
   const track = await replay(scenarioRun(lesson));
-  const asked = lesson.steps.findIndex(({ question }) => question !== undefined);
-  const step =
-    lesson.steps.findIndex(({ beat }, index) => index >= asked && beat !== undefined) + 1;
-  const frame = frameData(track, track.frame(track.lastFrameOf(step)), {
+  const steps = scenarioSteps(lesson, track, lesson.steps.length);
+  const symptom = steps.find(({ label }) => label === symptomOf(scenarioId));
+  const frame = frameData(track, track.frame(symptom?.frame ?? 0), {
     columns: CLUSTER_COLUMNS,
     script: scriptOf(lesson, track, lesson.steps.length),
   });
-  return { type: 'lessonPicture', frame } as const;
+  return { type: 'lessonPicture', frame, steps } as const;
 }

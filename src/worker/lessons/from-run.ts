@@ -22,10 +22,10 @@ export function localizedCopy(scenario: Scenario): Scenario {
       ...(question === undefined ? {} : { question: localized.question(question, beat) }),
     })),
   };
-  if (conclusion?.challenge === undefined) return copy;
+  if (conclusion === undefined) return copy;
   const { takeaway, task, hint, success } = localizeConclusion(id, conclusion);
-  const challenge = { ...conclusion.challenge, task, hint, success };
-  return { ...copy, conclusion: { ...conclusion, takeaway, challenge } };
+  const challenge = conclusion.challenge && { ...conclusion.challenge, task, hint, success };
+  return { ...copy, conclusion: { ...conclusion, takeaway, ...(challenge && { challenge }) } };
 }
 
 /** A lesson with a run's commands. A branch keeps the captions and questions of the steps that it shares with `origin`. */

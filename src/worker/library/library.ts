@@ -44,9 +44,13 @@ function recapOf(scenario: Scenario): LessonRecap | null {
     if (question === undefined) return [];
     const { ask, about, choices } = localized.question(question, beat);
     const labelled = choices.map(({ answer }) => ({ answer, label: labelOf(about, answer) }));
-    return { step: index + 1, ask, choices: labelled };
+    return { step: index + 1, ask, about, choices: labelled };
   });
-  return { takeaway: localizeConclusion(id, conclusion).takeaway, questions };
+  return {
+    takeaway: localizeConclusion(id, conclusion).takeaway,
+    brokers: scenario.config.brokers,
+    questions,
+  };
 }
 
 function termsOf(scenario: Scenario): readonly string[] {

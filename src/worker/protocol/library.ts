@@ -1,7 +1,7 @@
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { Language } from '../../i18n/messages';
 import type { KafkaVersion } from '../../lessons/kafka-version';
-import type { Level, ProbeValue } from '../../lessons/scenario';
+import type { Level, Probe, ProbeValue } from '../../lessons/scenario';
 
 /** The parts of the library. */
 export type LibraryGroup = 'course' | 'kafka' | 'minikafka' | 'history';
@@ -31,9 +31,11 @@ export interface LibraryEntry {
 /** A lesson's takeaway and the words of its questions. Only a replay knows their right answers. */
 export interface LessonRecap {
   readonly takeaway: string;
+  readonly brokers: readonly number[];
   readonly questions: readonly {
     readonly step: StepNumber;
     readonly ask: string;
+    readonly about: Probe;
     readonly choices: readonly { readonly answer: ProbeValue; readonly label: string }[];
   }[];
 }

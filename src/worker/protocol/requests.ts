@@ -41,6 +41,7 @@ import type {
   Outcome,
   Overview,
   Preview,
+  RunInfo,
   RunSnapshot,
   SpaceTime,
 } from './runs';
@@ -91,7 +92,10 @@ export interface SimulatorRequests {
   orderRun: Call<{ acks: OrderAcks }, Tagged<'orderRun', { stills: readonly OrderStill[] }>>;
 
   /** A lesson's key step, without opening the lesson. */
-  lessonPicture: Call<{ scenarioId: string }, Tagged<'lessonPicture', { frame: FrameData }>>;
+  lessonPicture: Call<
+    { scenarioId: string },
+    Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['beats'] }>
+  >;
 
   /** Describes the run that was open last, without opening it. */
   lastVisit: Call<unknown, Tagged<'lastVisit', { visit: LastVisit | null }>>;
@@ -138,7 +142,7 @@ export interface SimulatorRequests {
   importRun: Call<{ text: string; name?: string | null }, Opened>;
 
   /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch, whose clock first runs for `waitMs`. */
-  perform: Call<OfRun & CommandAt & { waitMs?: Ms }, Opened>;
+  perform: Call<OfRun & CommandAt & { waitMs?: Ms; isAttempt?: boolean }, Opened>;
 
   /** Starts a branch after frame `after`, without a command. */
   branch: Call<OfRun & { after: FrameIndex }, Opened>;

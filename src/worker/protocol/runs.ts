@@ -160,6 +160,8 @@ export interface RunSummary {
   readonly scenarioId: string | null;
   readonly forkedFrom: { readonly runId: string; readonly step: StepNumber } | null;
   readonly steps: number;
+  /** Only for an attempt at a challenge. */
+  readonly isAttempt?: true;
   readonly problem: string | null;
 }
 
@@ -202,6 +204,8 @@ export interface RunInfo {
   readonly tryIt: TryItInfo | null;
   /** Whether its lesson has one. */
   readonly hasTryIt: boolean;
+  /** The frame that shows the problem with which a lesson opens; null for any other run. */
+  readonly symptomAt: FrameIndex | null;
   /** Only for the answer to a question from the audience. */
   readonly whatIf?: {
     readonly question: string;
@@ -266,6 +270,8 @@ export interface StepInfo {
   /** Virtual time at that frame. */
   readonly nowMs: Ms;
   readonly text: string | null;
+  /** In MiniKafka, the calls that it stands for, and the line that the chapter's program prints after them. */
+  readonly code?: { readonly calls: readonly string[]; readonly printed: string | null };
 }
 
 /** Asked while the playhead is just before `step`. */
@@ -276,7 +282,7 @@ export interface QuestionInfo extends GradedQuestion {
   /** Last frame of the step: where the answer is seen. */
   readonly answeredAt: FrameIndex;
   readonly ask: string;
-  readonly about: Probe['of'];
+  readonly about: Probe;
   /** The caption on the way to it from the step before. The next step's would give the answer away. */
   readonly leadUp: string | null;
 }
@@ -328,6 +334,10 @@ export interface FrameData {
   readonly sentence: string;
   /** Null unless a command or a lesson's step ends here. */
   readonly summary: Summary | null;
+  /** A lesson asks here what the ISR will be, so the picture must not say. */
+  readonly isIsrAsked?: true;
+  /** The model's clock moves only on command, and never does in this run, so it is not shown. */
+  readonly hidesClock?: true;
   /** What the run shows about each of its violations, as of this frame. */
   readonly violations: readonly ViolationAccount[];
   readonly view: ClusterView<LogWindow>;

@@ -1,3 +1,4 @@
+import { symptomOf } from '../../content/course/guides';
 import type { Grader } from '../../lessons/grading';
 import type { StepNumber } from '../../core/ids';
 import { last as newest } from '../../core/vector';
@@ -62,6 +63,10 @@ export function runInfo(
     conclusion: conclusionOf(taught, track),
     tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,
+    symptomAt:
+      run.kind === 'own'
+        ? null
+        : (lesson.beats.find(({ label }) => label === symptomOf(run.scenarioId))?.frame ?? null),
     sources: lesson.sources,
     internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {

@@ -8,7 +8,7 @@ import { endsFrom } from '../../engine/runs-clock';
 import type { TrackHandle } from '../../engine/track-handle';
 import { scenarioCommandCount } from '../scenarios/lesson';
 import { newRun } from './load-run';
-import type { RunRepository } from './run-repository';
+import { ATTEMPT_PREFIX, type RunRepository } from './run-repository';
 import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
 import { createdRun, type CreatedRun, type NewRun } from './create-run';
@@ -169,6 +169,7 @@ export class RunLoader {
     parent: ActiveRun,
     after: FrameIndex,
     commands: readonly Command[] = [],
+    isAttempt = false,
   ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
@@ -176,10 +177,14 @@ export class RunLoader {
     const from = branch.frameCount;
     for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
-    return await this.runs.add(this.branchOf(parent.open.run, fork.step, fork.frame), branch, {
-      playhead: branch.frameCount - 1,
-      from,
-    });
+    return await this.runs.add(
+      this.branchOf(parent.open.run, fork.step, fork.frame, isAttempt),
+      branch,
+      {
+        playhead: branch.frameCount - 1,
+        from,
+      },
+    );
   }
 
   /** Stores a run with an edited fault as a branch, which shares its parent's commands up to `step`. */
@@ -201,7 +206,7 @@ export class RunLoader {
     active: ActiveRun,
     input: Command,
     after: FrameIndex,
-    waitMs = 0,
+    { waitMs = 0, isAttempt = false } = {},
   ): Promise<ActiveRun> {
     const { open, role } = active;
     const { run, track } = open;
@@ -218,7 +223,7 @@ export class RunLoader {
       await this.repository.refresh();
     }
     const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
-    return await this.branch(active, after, [...wait, command]);
+    return await this.branch(active, after, [...wait, command], isAttempt);
   }
 
   /** Undoes the newest command or edit of a user's run. Commands that came from the scenario cannot be undone. */
@@ -305,15 +310,20 @@ export class RunLoader {
     return await this.runs.add(run, track, { playhead, from });
   }
 
-  private branchOf(parent: Run, step: StepNumber, frame: FrameIndex): Run {
+  private branchOf(parent: Run, step: StepNumber, frame: FrameIndex, isAttempt = false): Run {
     const { runId, scenarioId, modelId, config } = parent;
-    const title = this.repository.branchTitle(parent);
-    return this.named({ title, scenarioId, modelId, config, forkedFrom: { runId, step, frame } });
+    const title = isAttempt
+      ? this.repository.titleOf({ ...parent, kind: 'scenario' })
+      : this.repository.branchTitle(parent);
+    return this.named(
+      { title, scenarioId, modelId, config, forkedFrom: { runId, step, frame } },
+      isAttempt ? ATTEMPT_PREFIX : undefined,
+    );
   }
 
-  private named(run: NewRun): Run {
-    let runId = `run-${this.newId()}`;
-    while (this.repository.has(runId)) runId = `run-${this.newId()}`;
+  private named(run: NewRun, prefix = 'run-'): Run {
+    let runId = prefix + this.newId();
+    while (this.repository.has(runId)) runId = prefix + this.newId();
     const title = this.repository.freeTitle(run.title);
     return { ...run, runId, kind: 'own', createdSeq: this.repository.nextSeq(), title };
   }

@@ -13,6 +13,9 @@ import { browserTrouble } from '../storage/store-problem';
 import { headOf, type Head } from '../storage/stored-format';
 import { number } from '../../i18n/format';
 
+/** An attempt at a challenge is stored like any run, and its id tells it apart. */
+export const ATTEMPT_PREFIX = 'run-attempt-';
+
 /** The runs there are: those stored in this browser, and those of this tab that go on in memory. */
 export class RunRepository {
   /** Null if the browser denies storage; `trouble` then says why. */
@@ -96,6 +99,7 @@ export class RunRepository {
             ? null
             : { runId: head.forkedFrom.runId, step: head.forkedFrom.step },
         steps: head.steps,
+        ...(head.runId.startsWith(ATTEMPT_PREFIX) && { isAttempt: true }),
         problem:
           this.memory.get(head.runId)?.trouble?.sentence ??
           (head.frames > RUN_FRAMES_MAX ? t().largerThanLimit(number(RUN_FRAMES_MAX)) : null),

@@ -58,8 +58,8 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
       failedAt ??= risenCount(avoid, frame) === undefined ? null : frame.index;
       if (failedAt !== null) return false;
       const reached = count(frame);
-      if (reached > reachedAt.length) reachedAt.push(frame.index);
-      else reachedAt.length = reached;
+      while (reached > reachedAt.length) reachedAt.push(frame.index);
+      reachedAt.length = reached;
       return reached === milestones.length;
     };
     const solvedAt = solvedFrames([{ id, modelId, solvedBy }], track, startsAt + 1).get(id) ?? null;

@@ -1,3 +1,4 @@
+import { callsOf, printedLine } from '../../content/chapter-code';
 import { isLive } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import { commandName } from '../../models';
@@ -77,7 +78,7 @@ function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario i
   return scenario !== null && sameData(scenario.config, track.config);
 }
 
-function scenarioSteps(
+export function scenarioSteps(
   scenario: Scenario | null,
   track: TrackHandle,
   shared: StepNumber,
@@ -86,9 +87,15 @@ function scenarioSteps(
     return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
   const localized = localizeScenario(scenario);
   const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
-  return beats.flatMap((beat, step) =>
+  const steps = beats.flatMap((beat, step) =>
     beat === undefined ? [] : [stepInfo(track, step, localized.beat(beat))],
   );
+  if (scenario.modelId !== 'minikafka' || isUserLessonId(scenario.id)) return steps;
+  return steps.map((info, at) => {
+    const calls = callsOf(track.commands.slice(steps[at - 1]?.step, info.step));
+    const frames = track.frames({ from: info.firstFrame, to: info.frame + 1 });
+    return { ...info, code: { calls, printed: printedLine(scenario.id, info.label, frames) } };
+  });
 }
 
 function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
@@ -145,6 +152,6 @@ function questionsOf(
     if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
     const graded = grade(scenario, question, frames);
     const { ask, about } = question;
-    return [{ step, askedAt: from - 1, answeredAt, ask, about: about.of, ...graded }];
+    return [{ step, askedAt: from - 1, answeredAt, ask, about, ...graded }];
   });
 }

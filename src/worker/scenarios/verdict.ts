@@ -1,5 +1,5 @@
 /**
- * Judges the last move of an attempt by replay. A **way** is a list of moves that completes the goal's next part.
+ * Judges the last move of an attempt by replay. Moves that are made while the clock stands count as one. A **way** is a list of moves that completes the goal's next part.
  *
  * - A move is right if it completes a part, shortens the way, or opens an equally short one that does not undo it.
  * - It is wrong if it undoes a part, or leaves only longer ways.
@@ -50,18 +50,20 @@ function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null 
 }
 
 function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] {
-  const last = after.commands.findLastIndex(
-    ({ type }) => type !== 'advanceClock' && type !== 'runUntil',
-  );
-  const before = after.upTo(Math.max(0, last));
-  // Without a progress, that command is the lesson's own, and the learner has only waited.
-  const was = last < 0 ? undefined : progressOf(scenario, before)?.reachedAt.length;
-  if (was === undefined) return 'neutral';
+  const last = after.commands.findLastIndex((command) => !isWait(command));
+  const start = startStepOf(scenario) ?? 0;
+  // That command is the lesson's own if the learner has only waited.
+  if (last < start) return 'neutral';
+  const first = Math.max(start, after.commands.slice(0, last).findLastIndex(isWait) + 1);
+  const before = after.upTo(first);
+  const was = partsDone(scenario, before);
   const is = partsDone(scenario, after);
   if (is !== was) return is > was ? 'right' : 'wrong';
   const [shortest] = waysFrom(scenario, before, Infinity);
   const needed = shortest?.length ?? Infinity;
-  const undoing = faultsOf(after).find(({ position }) => position === last)?.missing ?? [];
+  const undoing = faultsOf(after).flatMap(({ position, missing }) =>
+    position >= first ? missing : [],
+  );
   let hasWay = false;
   for (const way of waysFrom(scenario, after, needed)) {
     if (way.length < needed) return 'right';

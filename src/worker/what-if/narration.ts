@@ -105,6 +105,7 @@ function scriptOf({ track, staging: given }: Narrated, stops: Script['stops']): 
   return {
     stops,
     askedAt: [],
+    isrAskedAt: [],
     plan: { ...DEFAULT_PLAN, showsEpochs: staging.coloursEpochs },
     stagingAt: () => staging,
     stepEndingAt: (frame) => stops.find((stop) => stop.frame === frame),

@@ -5,6 +5,7 @@
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import { keepFocus } from '../../ui/keep-focus';
+  import StepCode from './StepCode.svelte';
   import type { CaptionButton } from './caption-button';
   import { addsReason } from './layout/adds-reason';
   import { captionText, withUnitsJoined } from './layout/caption-text';
@@ -48,7 +49,7 @@
     onstep,
     oninspect,
   }: Props = $props();
-  const { session, player, narrative, caption, detail, debriefing } = getRunContext();
+  const { session, player, narrative, caption, detail, debriefing, prompts } = getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
@@ -57,8 +58,14 @@
   const lang = $derived(
     caption.step === null || session.run === null ? undefined : foreign(session.run.language),
   );
-  const atStart = $derived(session.restsAt === 0);
-  const atEnd = $derived((session.restsAt ?? -1) >= session.lastFrame);
+  const atStart = $derived(
+    prompts.separatesProblem ? prompts.current === 'problem' : session.restsAt === 0,
+  );
+  const atEnd = $derived(
+    (session.restsAt ?? -1) >= session.lastFrame && prompts.current !== 'verdict',
+  );
+  /** Until the answer is in the picture, the learner has something else to do, and Why would explain another event. */
+  const isGuessing = $derived(prompts.current === 'question' || prompts.current === 'guess');
   const hasInvariants = $derived(showsInvariants && detail.level === 'internals');
   /** During playback, a line that lasts one frame could not be read. The alert stays instead. */
   const violations = $derived(
@@ -66,7 +73,9 @@
       ? []
       : narrative.violations,
   );
-  const lossNotice = $derived(showsLosses ? narrative.lossNotice : null);
+  const lossNotice = $derived(
+    showsLosses && prompts.current === null ? narrative.lossNotice : null,
+  );
   const violatedSoFar = $derived(hasInvariants ? narrative.violatedSoFar : []);
   const isOnlyGap = $derived(
     lossNotice === null &&
@@ -82,7 +91,7 @@
     else if (!player.playing && !player.dragging)
       hadReason =
         session.selection.kind !== 'frame' || caption.answer === null || addsReason(caption.answer);
-    return hadReason;
+    return hadReason && !isGuessing;
   });
 
   /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
@@ -100,6 +109,7 @@
 <section
   class="caption"
   class:collapsed
+  class:whole={prompts.current === 'question' || Boolean(session.run?.tryIt)}
   class:beside={!hasSteps && !collapsed && lossNotice === null && violatedSoFar.length === 0}
   aria-label={t().region}
   data-testid="caption"
@@ -120,6 +130,8 @@
         <h2 class:long={headline.length > LONG_HEADLINE}>{headline}</h2>
         <p class="explanation">{explanation}</p>
       </div>
+      {#if prompts.current === 'problem'}<p class="explanation">{t().rewindHint}</p>
+      {:else if caption.step?.code !== undefined}<StepCode {...caption.step.code} />{/if}
     {/if}
     {#each violations as { id, statement, broken } (id)}
       {@const found = narrative.accountOf(id, broken)}
@@ -186,7 +198,7 @@
         <button
           type="button"
           id="next-button"
-          class:primary={next === undefined ? !atEnd : next.isPrimary}
+          class:primary={next === undefined ? !atEnd && !isGuessing : next.isPrimary}
           aria-disabled={atEnd && next === undefined}
           onclick={() => {
             onstep();
@@ -266,6 +278,7 @@
     flex: 0 0 84px;
     padding-inline: 0;
   }
+
   .buttons button {
     flex: 1 1 auto;
     min-height: 42px;
@@ -370,7 +383,8 @@
     }
   }
   @media (width < 1024px) and (height >= 560px) {
-    .controls {
+    /* The buttons must not cover a choice, or the rule of a Try it. */
+    .caption:not(.whole) .controls {
       position: sticky;
       bottom: var(--covered, 0);
     }

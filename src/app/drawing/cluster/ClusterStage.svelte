@@ -39,6 +39,7 @@
     isStepping = false,
     isOverview = false,
     clusterMarks,
+    overlay,
     onswitch,
     focused,
   }: StageProps & PartitionSwitch = $props();
@@ -183,6 +184,11 @@
   {#each scene.links as link (link.key)}<Link {link} />{/each}
   {#each labels as label, index (index)}<Label {label} />{/each}
   <Flights fetches={[]} {requests} />
+  {@render overlay?.({
+    view: frame.view,
+    columns: null,
+    replicasOf: (partition) => scene.columns.find(({ name }) => name === partition)?.replicas ?? [],
+  })}
 </svg>
 
 <style>

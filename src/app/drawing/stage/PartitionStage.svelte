@@ -28,6 +28,7 @@
     isStepping = false,
     isOverview = false,
     marks,
+    overlay,
     onswitch,
     focused,
     opened,
@@ -97,4 +98,11 @@
     <Widening from={opened} to={layout.cluster} />
   {/if}
   {@render marks?.(scene)}
+  {#snippet above()}
+    {@render overlay?.({
+      view: frame.view,
+      columns: scene.columns,
+      replicasOf: (name) => (name === frame.partition ? picture.lanes : []),
+    })}
+  {/snippet}
 </StageDrawing>

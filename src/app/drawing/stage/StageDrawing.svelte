@@ -7,6 +7,7 @@
   import { linePath, type Path } from './layout/paths';
   import type { Picture } from './layout/picture';
   import { rowRadius } from './layout/rows';
+  import Condition from './marks/Condition.svelte';
   import { setStage } from './marks/context';
   import Card from './marks/Card.svelte';
   import Comparison from './marks/Comparison.svelte';
@@ -43,6 +44,8 @@
     readonly onwindow?: ((offset?: number) => void) | undefined;
     /** More marks, drawn on the lanes and under the labels. */
     readonly children?: Snippet;
+    /** More marks, drawn over everything else. */
+    readonly above?: Snippet;
   }
   const {
     layout,
@@ -56,6 +59,7 @@
     onselect,
     onwindow,
     children,
+    above,
   }: Props = $props();
 
   const id = $props.id();
@@ -133,6 +137,7 @@
   {#if miniMap !== null}<MiniMap map={miniMap} {onwindow} />{/if}
   {#each cards as card (card.name)}<Card {card} />{/each}
   {#each lanes as lane (lane.brokerId)}<Lane {lane} />{/each}
+  {#each picture.conditions as condition (condition.key)}<Condition {condition} />{/each}
   <!-- The edge lies over the rows, so that it is seen to sweep across one. -->
   <path class="isr" d={enclosure} data-testid="isr-enclosure" />
   {#if crown}<g pointer-events="none" data-testid="crown" opacity={crown.opacity}>
@@ -163,6 +168,7 @@
   {#each gates as gate (gate.key)}<Gate {gate} />{/each}
   <Flights {fetches} {requests} />
   {#each comparisons as comparison (comparison.key)}<Comparison {comparison} />{/each}
+  {@render above?.()}
 </svg>
 
 <style>

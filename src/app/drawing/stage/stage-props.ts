@@ -4,6 +4,7 @@ import type { Selection } from '../../../core/model';
 import type { Moment } from '../../run/moment';
 import type { Box, Point } from '../../ui/layout/geometry';
 import type { Card } from './layout/cards';
+import type { StagePlaces } from './layout/places';
 import type { Scene } from './layout/scene';
 
 export interface StageProps {
@@ -26,6 +27,8 @@ export interface StageProps {
   readonly marks?: Snippet<[Scene]>;
   /** More marks in the cluster view, drawn over its cards. */
   readonly clusterMarks?: Snippet<[readonly Card[]]>;
+  /** More marks in either view, drawn over everything else. */
+  readonly overlay?: Snippet<[StagePlaces]>;
   readonly selection?: Selection;
   /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. Without it, the stage is a picture. */
   readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;

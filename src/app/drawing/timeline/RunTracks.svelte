@@ -56,7 +56,8 @@
     touch,
     shown,
   }: Props = $props();
-  const { session, player, predictions, detail, narrative, caption, commands } = getRunContext();
+  const { session, player, predictions, detail, narrative, caption, commands, opening } =
+    getRunContext();
 
   // A challenge must not be solved by deleting its fault.
   const isEditable = $derived(editsFaults && run.isOwn && !commands.isInChallenge);
@@ -171,6 +172,11 @@
     if (step === undefined) return position;
     return (step.frame < index ? t().positionAfterStep : t().positionAtStep)(position, step.name);
   });
+
+  function seek(position: number): void {
+    opening.end();
+    player.seek(position);
+  }
 </script>
 
 <Tracks
@@ -193,11 +199,11 @@
   frames={run.frames}
   {known}
   hiddenFrom={until < known ? until : scale.frames}
-  position={session.position}
+  position={opening.picture.position}
   {index}
   {captioned}
   {valueText}
-  onseek={player.seek}
+  onseek={seek}
   ondrag={player.drag}
 >
   {#snippet details()}
@@ -224,7 +230,7 @@
       invariants.every((each) => narrative.accountOf(each.id, each)?.isKnownGap)}
     right={scale.start(until)}
     {width}
-    onseek={player.seek}
+    onseek={seek}
   />
   {#if run.family.length > 1}
     <Branches {run} {scale} until={known} {stacked} />

@@ -7,9 +7,10 @@
 
   /** The playback controls of the run in context. */
   const { stacked, detailed }: { stacked: boolean; detailed: boolean } = $props();
-  const { session, player, debriefing } = getRunContext();
+  const { session, player, debriefing, opening } = getRunContext();
 
-  const motion = $derived(session.moment === null ? null : motionOf(session.moment));
+  const { moment } = $derived(opening.picture);
+  const motion = $derived(moment === null || moment.frame.hidesClock ? null : motionOf(moment));
   const clock = $derived(
     motion === null
       ? ''
@@ -43,6 +44,6 @@
   clockTooltip={t().clockTooltip}
   {stacked}
   live={hasLiveButton ? player : null}
-  isAtEnd={session.index >= (session.run?.endsFrom ?? 0)}
+  isAtEnd={player.hasPausedLive || session.index >= (session.run?.endsFrom ?? 0)}
   frames={detailed ? session : null}
 />

@@ -36,7 +36,9 @@
     return on(figure, CONTROL_EVENT, followControls);
   });
 
-  const clock = $derived(moment === null ? '' : runningClockText(motionOf(moment)));
+  const clock = $derived(
+    moment === null || moment.frame.hidesClock ? '' : runningClockText(motionOf(moment)),
+  );
 
   function moveScrubber(): void {
     if (scrubber === null) return;

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { TryChart } from '../../../worker/protocol';
   import { setRunContext, type RunContext } from '../../run/context';
   import { formatRoute } from '../../ui/routes/route';
   import TryPanel from '../try-it/TryPanel.svelte';
@@ -9,8 +8,7 @@
   /** An article's Try it, once the simulator runs. */
   const { context, figure }: { context: RunContext; figure: HTMLElement } = $props();
   const link = $derived(figure.querySelector<HTMLAnchorElement>('a[data-position]'));
-  const knownChart = $derived(JSON.parse(figure.dataset['try'] ?? 'null') as TryChart | null);
-  const { session } = setRunContext(untrack(() => context));
+  const { session, discovery } = setRunContext(untrack(() => context));
   const { run, moment } = $derived(session);
 
   /** The figure's link opens the player at the reader's values. */
@@ -19,10 +17,13 @@
   }
 </script>
 
-<div {@attach keepLink}>
+<div
+  {@attach keepLink}
+  {@attach () => void figure.toggleAttribute('data-discovered', discovery.hasRule)}
+>
   {#if run?.tryIt && moment !== null}
-    <TryLayout {run} {moment} headline={run.tryIt.result.headline}>
-      <TryPanel tryIt={run.tryIt} {knownChart} isCompact />
+    <TryLayout {run} {moment} headline={run.tryIt.result.headline} hint={discovery.hint}>
+      <TryPanel tryIt={run.tryIt} isCompact />
     </TryLayout>
   {/if}
 </div>

@@ -9,22 +9,23 @@
     readonly run: FigureRun;
     readonly moment: Moment;
     readonly headline: string;
+    readonly hint?: string | null;
     /** The chart and its controls. */
     readonly children: Snippet;
   }
-  const { run, moment, headline, children }: Props = $props();
+  const { run, moment, headline, hint = null, children }: Props = $props();
 </script>
 
 <div class="layout">
   <div class="picture"><FigureStage {run} {moment} form="narrow" /></div>
-  <p role="status" data-testid="try-headline">{headline}</p>
+  <p role="status"><b data-testid="try-headline">{headline}</b> {hint}</p>
   <div class="panel">{@render children()}</div>
 </div>
 
 <style>
   .layout {
     display: grid;
-    grid-template: 'picture' auto 'headline' 4.2em 'panel' 290px / minmax(0, 1fr);
+    grid-template: 'picture' auto 'headline' 5.4em 'panel' 290px / minmax(0, 1fr);
     gap: 0 16px;
     font-size: 16px;
     line-height: 1.3;
@@ -37,6 +38,8 @@
     grid-area: headline;
     align-self: center;
     margin: 0 8px;
+  }
+  b {
     font-weight: 600;
   }
   .panel {

@@ -7,14 +7,14 @@ export type FigureForm = 'wide' | 'narrow';
 /** Where the wide form is shown. The styles of the site's figures have the same width. */
 export const WIDE_FIGURES = 'width >= 760px';
 
-export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions'>;
+export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions' | 'capabilities'>;
 
 /** In a narrower figure, a record would have no room for its epoch. */
-export function figureSize({ config, internals, partitions }: FigureRun, form: FigureForm) {
-  const { length } = config.brokers;
+export function figureSize(run: FigureRun, form: FigureForm) {
+  const { length } = run.config.brokers;
   return form === 'wide'
     ? { width: 880, height: 120 + 88 * Math.max(3, length), scale: 1, phone: false }
-    : { width: 378, height: phoneStageHeight(length, internals, partitions) + 30, phone: true };
+    : { width: 378, height: phoneStageHeight(length, run.internals, run) + 30, phone: true };
 }
 
 /** How many offsets a frame needs, so that it serves both forms. */

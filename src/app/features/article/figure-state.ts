@@ -3,7 +3,7 @@
  *
  *   <body data-scenario="ID">
  *     <figure data-from="12" data-state="wanted">   plays from frame 12 to the next step
- *     <figure data-try="…" data-state="live">      has its chart as JSON
+ *     <figure data-try data-discovered>            is a Try it whose rule has been found
  *       <div data-live>                             takes the moving picture, which covers the still
  *       <input data-scrubber>                       the position in the step; a still is at its end
  *       <a data-position>                           opens the same position in the player
@@ -45,7 +45,7 @@ export function figuresIn(...states: readonly FigureState[]): readonly HTMLEleme
 /** For when the simulator cannot be loaded: every figure that is wanted, now or later, says so. */
 export function failWantedFigures(): void {
   const fail = (): void => {
-    for (const figure of figuresIn('wanted')) figure.dataset['state'] = 'failed';
+    for (const figure of figuresIn('wanted')) setFigureState(figure, 'failed');
   };
   document.addEventListener(FIGURE_EVENT, fail);
   fail();

@@ -18,6 +18,7 @@ export async function start(scenarioId: string): Promise<void> {
     ui: createUiContext(),
     reducedMotion: () => reduced.matches,
     asksQuestions: () => false,
+    discovers: () => true,
   };
   const running = new Map<HTMLElement, AbortController>();
 

@@ -1,10 +1,13 @@
 <script lang="ts">
+  import { CHAPTER_LESSONS, EXPERIMENT, OBJECTIVES } from '../../../content/chapter';
+  import { StepCode } from '../../drawing';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import { libraryEntries, startHash } from '../library/entries.svelte';
+  import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import ScenarioList from '../library/ScenarioList.svelte';
+  import Objective from './Objective.svelte';
   import { chapter as t } from './messages/chapter';
 
   /** The companion to chapter 6 of the MiniKafka book. */
@@ -12,30 +15,44 @@
   const { session } = getRunContext();
   const { dialogs } = getUiContext();
 
-  const EXPERIMENT = { modelId: 'minikafka', id: 'shrink-recover-fence' };
   const entries = libraryEntries(session, null);
-  const scenarios = $derived((entries.value ?? []).filter(({ group }) => group === 'minikafka'));
-  const steps = $derived([
-    { label: 'shrink', text: t().experimentShrink },
-    { label: 'refuse', text: t().experimentReject },
-    { label: 'recover', text: t().experimentRecover },
-    { label: 'fence', text: t().experimentFence },
-  ]);
+  const scenarios = $derived(
+    (entries.value ?? []).filter(
+      ({ group, id }) =>
+        group === 'minikafka' && !CHAPTER_LESSONS.some((lesson) => lesson.id === id),
+    ),
+  );
+  const experiment = requestLocalized(session, () =>
+    session.request({ type: 'lessonPicture', scenarioId: EXPERIMENT.id }),
+  );
 </script>
 
-<article {@attach entries.load}>
+<article {@attach entries.load} {@attach experiment.load}>
   <h1 tabindex="-1">{contentTitle('chapter')}</h1>
   <p class="lead">{t().whatItIs}</p>
   <p>{t().notKafka} <a href="#/">{t().courseLink}</a></p>
 
+  <h2>{t().objectivesHeading}</h2>
+  <ol class="objectives" data-testid="objectives">
+    {#each OBJECTIVES as { id }, index (id)}<li>
+        <Objective {id} name="{index + 1}. {t()[id]}" {progress} />
+      </li>{/each}
+  </ol>
+
   <h2>{t().experimentHeading}</h2>
   <p>{t().experimentSetup}</p>
   <ol class="steps">
-    {#each steps as { label, text } (label)}
-      <li><a href="#/{EXPERIMENT.modelId}/{EXPERIMENT.id}/{label}">{text}</a></li>
+    {#each experiment.value?.steps ?? [] as { label, name, code } (label)}
+      <li>
+        <a href="#/minikafka/{EXPERIMENT.id}/{label}">{name}</a>{#if code !== undefined}<StepCode
+            {...code}
+          />{/if}
+      </li>
     {/each}
   </ol>
-  <a class="primary" href={startHash(EXPERIMENT)}>{t().runExperiment}</a>
+  <a class="primary" href={startHash({ modelId: 'minikafka', id: EXPERIMENT.id })}>
+    {t().runExperiment}
+  </a>
 
   <h2>{t().exercisesHeading}</h2>
   <p>{t().exercisesIntro}</p>
@@ -98,7 +115,7 @@
   }
   .steps a {
     display: block;
-    padding-block: 3px;
+    padding-top: 8px;
   }
   .primary {
     display: inline-block;
@@ -111,11 +128,12 @@
     text-decoration: none;
     forced-color-adjust: none;
   }
+  .objectives,
   .exercises {
     display: grid;
     grid-template-columns: 100%;
     gap: 10px;
-    margin: 0;
+    margin: 10px 0 0;
     padding: 0;
     list-style: none;
   }

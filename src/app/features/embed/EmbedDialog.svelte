@@ -51,9 +51,7 @@
     tryIt: run.hasTryIt && !run.isOwn && parts.includes('sentence') && parts.includes('stage'),
   });
   const asksQuestions = $derived(offered.questions && switches.questions);
-  const stageHeight = $derived(
-    phoneStageHeight(run.config.brokers.length, detail.internals, run.partitions),
-  );
+  const stageHeight = $derived(phoneStageHeight(run.config.brokers.length, detail.internals, run));
   const startsAtTryIt = $derived(run.tryIt !== null && start !== 'opening');
   const height = $derived(
     wantedHeight ?? String(defaultHeight({ parts, asksQuestions }, { stageHeight, startsAtTryIt })),

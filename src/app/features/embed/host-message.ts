@@ -46,7 +46,7 @@ export type EmbedMessage =
   | { readonly type: 'height'; readonly height: number }
   /**
    * Someone has answered. In a drill, `task` is its id, `part` its variant, and `answer` the fault. For a lesson's
-   * question, they are the scenario, the step's number and the choice, from 0.
+   * question, they are the scenario, the step's number and the choice, from 0. A guess on the stage that no choice offers is -1.
    */
   | {
       readonly type: 'answer';

@@ -8,7 +8,7 @@ export const SIZES = { width: { min: 320, max: 7680 }, height: { min: 240, max: 
 
 /** The px that the parts below the stage take in a lesson, at a width of 360 px. */
 const HEIGHTS = {
-  caption: 230,
+  caption: 250,
   question: 80,
   tryIt: 330,
   timeline: 200,

@@ -40,6 +40,7 @@
         {/each}
       </div>
     </fieldset>
+    <p class="chapter"><a href="#/chapter">{t().chapterLink}</a></p>
   </div>
 </div>
 
@@ -78,8 +79,18 @@
     align-content: start;
     gap: 16px 12px;
   }
+  .chapter {
+    grid-column: 1 / -1;
+    margin: -6px 0 0;
+    font-size: 14px;
+  }
+  .chapter a {
+    display: inline-block;
+    padding-block: 2px;
+    color: var(--accent);
+  }
   button,
-  a {
+  .controls > a {
     display: grid;
     place-items: center;
     min-height: 52px;

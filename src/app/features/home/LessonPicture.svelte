@@ -3,7 +3,7 @@
   import { getRunContext } from '../../run/context';
   import { requestLocalized } from '../library/entries.svelte';
 
-  /** A lesson's key step. The lesson is replayed only once its picture scrolls into view. */
+  /** A lesson's symptom. The lesson is replayed only once its picture scrolls into view. */
   const { scenarioId }: { scenarioId: string } = $props();
   const { session } = getRunContext();
 

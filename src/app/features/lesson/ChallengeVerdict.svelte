@@ -7,12 +7,19 @@
   import ChallengeHint from './ChallengeHint.svelte';
 
   /** What an unsolved challenge says about the attempt so far. `hint` is the lesson's whole solution. */
-  const { nudge, hint, onhint }: { nudge: string; hint: string; onhint: () => void } = $props();
+  const {
+    nudge,
+    hint,
+    hasMoves,
+    onhint,
+  }: { nudge: string; hint: string; hasMoves: boolean; onhint: () => void } = $props();
   const { session, player, commands } = getRunContext();
   let known = $state.raw<{ run: RunInfo; verdict: Verdict | null } | null>(null);
 
-  const isRunning = $derived(player.playing || commands.isSettling);
-  const attempt = $derived(session.run?.isOwn === true && !isRunning ? session.run : null);
+  const isRunning = $derived((player.playing && !hasMoves) || commands.isSettling);
+  const attempt = $derived(
+    session.run?.isOwn === true && !isRunning && !hasMoves ? session.run : null,
+  );
   const verdict = $derived(known?.run === attempt ? known.verdict : null);
   const isEarlier = $derived(attempt !== null && session.index < attempt.endsFrom);
   const position = $derived(`${session.run?.runId ?? ''} ${session.lastFrame} ${nudge}`);
@@ -20,6 +27,11 @@
     if (isEarlier || verdict === null || verdict.remedy === null) return hint;
     return capitalized(t()[`${verdict.needs}Remedy`](verdict.remedy));
   });
+
+  /** On a phone, the task and the checklist can fill the caption. */
+  function reveal(node: HTMLElement): void {
+    if (verdict !== null) node.scrollIntoView({ block: 'nearest' });
+  }
 
   function requestVerdict(): void {
     const run = attempt;
@@ -33,9 +45,11 @@
 </script>
 
 <ChallengeHint {nudge} {solution} {position} {onhint}>
-  <span role="status" data-testid="verdict" {@attach requestVerdict}>
+  <span role="status" data-testid="verdict" {@attach requestVerdict} {@attach reveal}>
     {#if isRunning}
       <span aria-hidden="true">{t().settling}</span>
+    {:else if hasMoves}
+      {t().clockWaits}
     {:else if attempt === null}
       {t().howToAct}
     {:else if isEarlier}

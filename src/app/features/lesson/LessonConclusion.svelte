@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { paragraph } from '../../../i18n/words';
   import { getRunContext } from '../../run/context';
   import ChallengeVerdict from './ChallengeVerdict.svelte';
   import GoalChecklist from './GoalChecklist.svelte';
@@ -44,9 +45,26 @@
     {#if part === 'challenge' && !isSolved}
       <ChallengeVerdict
         nudge={parts[done]?.nudge ?? ''}
-        hint={conclusion.hint}
+        hint={conclusion.hasSolution && session.run?.capabilities.network === true
+          ? paragraph([conclusion.hint, t().clockAfterEach])
+          : conclusion.hint}
+        hasMoves={ending.hasMoves}
         onhint={ending.reportHint}
       />
+    {:else if ending.exercises.length > 0}
+      <p class="related">
+        {t().exercisesLead}
+        {#each ending.exercises as { id, number, title } (id)}
+          <button
+            type="button"
+            onclick={() => {
+              ending.openExercise(id);
+            }}
+          >
+            {number}. {title}
+          </button>
+        {/each}
+      </p>
     {:else if related.length > 0}
       <p class="related">
         {t().relatedLead}
@@ -80,8 +98,17 @@
     font-size: 14px;
     line-height: 24px;
   }
-  a {
+  a,
+  button {
     color: var(--accent);
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    font: inherit;
+    text-align: left;
+    text-decoration: underline;
   }
   @media (width < 1024px) {
     h2 {

@@ -1,7 +1,8 @@
+import { CHAPTER_LESSONS } from '../../../content/chapter';
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
 import { TRY_LABEL } from '../../../input/try-position';
 import { isUserLessonId } from '../../../lessons/user-lesson';
-import type { ConclusionInfo } from '../../../worker/protocol';
+import type { ConclusionInfo, ExerciseSummary } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';
@@ -16,7 +17,12 @@ export class LessonEnding {
   );
   private readonly atLastStep: boolean = $derived.by(() => {
     const { run, restsAt, lastFrame } = this.context.session;
-    return run?.isOwn === false && run.tryIt === null && restsAt === lastFrame;
+    return (
+      run?.isOwn === false &&
+      run.tryIt === null &&
+      restsAt === lastFrame &&
+      this.context.prompts.current === null
+    );
   });
   /** What the caption shows instead of the narration. */
   readonly part: 'takeaway' | 'challenge' | null = $derived.by(() => {
@@ -30,10 +36,23 @@ export class LessonEnding {
   readonly isSolved: boolean = $derived.by(
     () => this.context.session.index >= (this.conclusion?.solvedAt ?? Infinity),
   );
+  /** Whether moves have been made since the clock last ran. */
+  readonly hasMoves: boolean = $derived.by(() => {
+    const { session } = this.context;
+    const last = session.run?.isOwn === true ? session.run.beats.at(-1) : undefined;
+    return last?.frame === session.lastFrame && !['advanceClock', 'runUntil'].includes(last.label);
+  });
+
   /** An author's solution can use commands that the stage's menus do not have. */
   readonly offersAllCommands: boolean = $derived(
     this.part === 'challenge' && this.conclusion?.hasSolution === true,
   );
+  /** Those of MiniKafka's chapter that start from this lesson. */
+  readonly exercises: readonly ExerciseSummary[] = $derived.by(() => {
+    const { run, catalogue } = this.context.session;
+    return catalogue?.exercises.filter(({ scenarioId }) => scenarioId === run?.scenarioId) ?? [];
+  });
+
   private readonly isUserLesson: boolean = $derived.by(() =>
     isUserLessonId(this.context.session.run?.scenarioId ?? ''),
   );
@@ -44,13 +63,15 @@ export class LessonEnding {
   readonly nextLessonId: string | null = $derived.by(() => {
     if (this.isUserLesson) return null;
     const scenarioId = this.context.session.run?.scenarioId;
-    const { lessons } = this.coursePart;
+    const chapter = CHAPTER_LESSONS.map(({ id }) => id);
+    const lessons = chapter.some((id) => id === scenarioId) ? chapter : this.coursePart.lessons;
     return lessons[lessons.findIndex((id) => id === scenarioId) + 1] ?? null;
   });
 
   constructor(
     private readonly context: RunContext,
     private readonly exercise: ActiveExercise,
+    readonly openExercise: (exerciseId: string) => void,
   ) {}
 
   /** Replaces the caption's Back button. */
@@ -68,13 +89,29 @@ export class LessonEnding {
 
   /** Replaces the caption's Next button. */
   get next(): CaptionButton | undefined {
+    const label = this.nextLessonId === null ? t().finishButton : t().nextLessonButton;
     if (this.part === 'challenge') {
-      const label = this.nextLessonId === null ? t().finishButton : t().nextLessonButton;
+      const { session, commands } = this.context;
+      if (session.run?.isOwn === true && session.run.capabilities.network && !this.isSolved)
+        return {
+          label: t().runClockButton,
+          isPrimary: this.hasMoves,
+          perform: commands.runUntilSettled,
+        };
       return { label, isPrimary: this.isSolved, perform: this.openNextLesson };
     }
     if (this.part === 'takeaway') {
+      const exercise = this.exercises.find(({ solvedBy }) => solvedBy === null);
+      if (exercise !== undefined)
+        return {
+          label: t().exerciseButton(exercise.number),
+          isPrimary: true,
+          perform: () => {
+            this.openExercise(exercise.id);
+          },
+        };
       if (this.conclusion?.hasChallenge === false)
-        return { label: t().finishButton, isPrimary: true, perform: this.openNextLesson };
+        return { label, isPrimary: true, perform: this.openNextLesson };
       return { label: t().challengeButton, isPrimary: true, perform: this.startChallenge };
     }
     const { run } = this.context.session;
@@ -104,6 +141,7 @@ export class LessonEnding {
   readonly openNextLesson = (): void => {
     this.exercise.stop();
     if (this.isUserLesson) location.hash = '#/library';
+    else if (this.exercises.length > 0) location.hash = '#/chapter';
     else if (this.nextLessonId === null) location.hash = this.coursePart.recap;
     else this.context.runs.openScenario(this.nextLessonId);
   };

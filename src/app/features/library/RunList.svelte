@@ -19,11 +19,13 @@
     ondelete: (runId: string) => void;
   } = $props();
   const openFiles = getFileOpener();
+  const saved = $derived(runs.filter(({ isAttempt }) => !isAttempt));
+  const attempts = $derived(runs.filter(({ isAttempt }) => isAttempt));
 </script>
 
-<ListSection title={t().myRuns} count={String(runs.length)} open>
+{#snippet list(listed: readonly RunSummary[])}
   <ol>
-    {#each runs as own (own.runId)}
+    {#each listed as own (own.runId)}
       <li class="own">
         <ListRow
           current={openId === own.runId}
@@ -62,6 +64,10 @@
       <li class="quiet">{t().noRuns}</li>
     {/each}
   </ol>
+{/snippet}
+
+<ListSection title={t().myRuns} count={String(saved.length)} open>
+  {@render list(saved)}
   <label class="file">
     <span>{t().openFile}</span>
     <input
@@ -74,6 +80,11 @@
     />
   </label>
 </ListSection>
+{#if attempts.length > 0}
+  <ListSection title={t().attempts} count={String(attempts.length)} open={false}>
+    {@render list(attempts)}
+  </ListSection>
+{/if}
 
 <style>
   ol {

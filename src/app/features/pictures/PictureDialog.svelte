@@ -29,11 +29,12 @@
   });
   const loading = untrack(() =>
     Promise.all([
-      slideMoments(session, run).at(index - 1 + (session.moment?.progress ?? 1)),
+      slideMoments(session, run).at(context.opening.picture.position),
       chartedTry(session, run, closed.signal),
     ]),
   );
-  const caption = context.caption.text;
+  // An exported Try it has its rule, whether or not that has been found.
+  const caption = (session.run?.tryIt && context.caption.step?.text) ?? context.caption.text;
   let hasCaption = $state(readSaved(CAPTION_SETTING) !== 'off');
   let isDark = $state(getComputedStyle(document.documentElement).colorScheme === 'dark');
   let preview = $state<HTMLElement>();

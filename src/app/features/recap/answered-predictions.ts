@@ -1,3 +1,5 @@
+import { labelOf } from '../../../lessons/grading';
+import type { Probe } from '../../../lessons/scenario';
 import type { LibraryEntry } from '../../../worker/protocol/library';
 import type { FirstAnswers } from '../../run/first-answers';
 import { scenarioHash } from '../../ui/routes/route';
@@ -12,19 +14,21 @@ export interface AnsweredPrediction {
   readonly href: string;
 }
 
-/** In the order of the lessons. An answer that its question no longer offers counts as not given. */
+/** In the order of the lessons. An answer that its question cannot have counts as not given. */
 export function answeredPredictions(
   lessons: readonly LibraryEntry[],
   answers: FirstAnswers,
 ): readonly AnsweredPrediction[] {
   return lessons.flatMap((lesson) =>
-    (lesson.recap?.questions ?? []).flatMap(({ step, ask, choices }) => {
+    (lesson.recap?.questions ?? []).flatMap(({ step, ask, about, choices }) => {
       const first = answers.of(lesson.id, step);
       if (first === null) return [];
       const [given, right] = [first.given, first.right].map((value) =>
         choices.find(({ answer }) => JSON.stringify(answer) === value),
       );
-      if (given === undefined || right === undefined) return [];
+      const label =
+        given?.label ?? stageGuessLabel(about, first.given, lesson.recap?.brokers ?? []);
+      if (label === undefined || right === undefined) return [];
       const href = scenarioHash({
         modelId: lesson.modelId,
         scenarioId: lesson.id,
@@ -33,11 +37,26 @@ export function answeredPredictions(
       return {
         lesson,
         ask,
-        given: given.label,
+        given: label,
         right: right.label,
         isRight: given === right,
         href,
       };
     }),
   );
+}
+
+/** On the stage, any offset, broker or set of brokers can be guessed. */
+function stageGuessLabel(
+  about: Probe,
+  json: string,
+  brokers: readonly number[],
+): string | undefined {
+  const numbers = (json.match(/\d+/g) ?? []).map(Number);
+  const isOfBrokers = about.of === 'isr' || about.of === 'leader';
+  if (isOfBrokers && !numbers.every((id) => brokers.includes(id))) return undefined;
+  const answer = about.of === 'isr' ? numbers : numbers[0];
+  return answer !== undefined && JSON.stringify(answer) === json
+    ? labelOf(about, answer)
+    : undefined;
 }

@@ -25,6 +25,9 @@
     <rect {...plot} {y} height="1" fill="var(--line2)" opacity="0.6" />
     <text x={plot.x - 6} y={y + 5} text-anchor="end">{text}</text>
   {/each}
+  {#each layout.unknown.filter(({ width }) => width > 24) as { x, width, height }, at (at)}
+    <text x={x + width / 2} y={height * 0.65} font-size="28" font-weight="600">?</text>
+  {/each}
   {#each layout.xTicks as { x, text }, at (at)}<text {x} y={plot.height + 17}>{text}</text>{/each}
   {#each layout.names as { x, lines, tone }, at (at)}
     <g font-weight="600" fill="var(--{tone ?? 'ink2'})" data-testid="region">

@@ -1,16 +1,15 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { foreign } from '../../../i18n/format';
-  import { series } from '../../../i18n/words';
   import { valueText } from '../../../lessons/try-it/words';
-  import type { TryChart, TryItInfo } from '../../../worker/protocol';
+  import type { TryItInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
   import { observeSize } from '../../ui/observe-size';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import { chartDescription } from './chart-description';
-  import { chartLayout } from './layout/chart';
+  import { chartLayout, highestOf } from './layout/chart';
   import { tryPanel as t } from './messages/try-panel';
   import OutcomeChart from './OutcomeChart.svelte';
   import { TryControls } from './try-controls.svelte';
@@ -20,15 +19,14 @@
     readonly tryIt: TryItInfo;
     readonly isCompact: boolean;
     readonly takesFocus?: boolean;
-    /** The complete chart, where it was computed ahead. It is shown until the worker's own is complete. */
-    readonly knownChart?: TryChart | null;
   }
-  const { tryIt, isCompact, takesFocus = false, knownChart = null }: Props = $props();
+  const { tryIt, isCompact, takesFocus = false }: Props = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   const id = $props.id();
   const keep = shareUnchanged();
 
+  let input = $state<HTMLElement>();
   let size = $state.raw({ width: 480, height: 240 });
   const {
     slider,
@@ -40,17 +38,18 @@
   const { value, option } = $derived(controls.wanted ?? tryIt);
   const index = $derived(slider.values.indexOf(value));
   const last = $derived(slider.values.length - 1);
-  const chart = $derived(
-    controls.chart?.isComplete === true ? controls.chart : (knownChart ?? controls.chart),
-  );
+  const { discovery } = context;
+  const { chart, series } = $derived(discovery);
+  /** The axis has room for the whole chart from the start, so that a curve never changes its shape. */
+  const highest = $derived(Math.max(tryIt.result.outcome, highestOf(chart?.series ?? [])));
   const layout = $derived(
     chartLayout({
       slider,
       outcome,
       regions,
       option: shownOption,
-      series: chart?.series ?? [],
-      including: chart?.isComplete === true ? 0 : tryIt.result.outcome,
+      series,
+      including: highest,
       format: valueText,
       ...size,
     }),
@@ -74,12 +73,14 @@
   }
 </script>
 
+<svelte:window onbeforeprint={discovery.showAll} />
+
 <section
   class="try-it"
   class:compact={isCompact}
   aria-labelledby="{id}-question"
   data-testid="try-it"
-  data-complete={controls.chart?.isComplete}
+  data-complete={chart?.isComplete}
   {@attach controls.fillChart}
 >
   <h2 id="{id}-question">
@@ -90,11 +91,18 @@
   </h2>
   <p class="key">
     <span>{outcome.label}</span>
-    {#if second !== null}<span class="others">
-        {t().otherOptions(
-          series(second.options.flatMap((each) => (each.value === shownOption ? [] : each.name))),
-        )}
-      </span>{/if}
+    {#if chart?.isComplete !== true}<span role="status">{t().computing}</span>
+    {:else if !discovery.isWhole}
+      <button
+        type="button"
+        onclick={() => {
+          discovery.showAll();
+          input?.focus({ preventScroll: true });
+        }}
+      >
+        {t().showAllButton}
+      </button>
+    {/if}
   </p>
   <div
     class="chart"
@@ -118,8 +126,9 @@
   </div>
   <input
     id="{id}-slider"
-    {@attach (input: HTMLElement) => {
-      if (untrack(() => takesFocus)) input.focus({ preventScroll: true });
+    bind:this={input}
+    {@attach (node: HTMLElement) => {
+      if (untrack(() => takesFocus)) node.focus({ preventScroll: true });
     }}
     type="range"
     min="0"
@@ -139,7 +148,12 @@
   </p>
   {#if second !== null}
     <div class="switch">
-      <span aria-hidden="true">{second.label}</span>
+      <span aria-hidden="true">
+        {second.label}
+        <span class="others" class:unseen={layout.others === ''}>
+          {t().otherOptions(second.options.length - 1)}
+        </span>
+      </span>
       <SegmentedSwitch
         label={second.label}
         options={second.options}
@@ -183,11 +197,25 @@
     font-size: 14px;
   }
   .key {
+    min-height: 24px;
     margin: 8px 0 4px;
   }
-  .others {
+  .key button {
     flex: none;
-    max-width: 50%;
+    min-height: 24px;
+    padding-block: 0;
+    font-size: 14px;
+  }
+  .others {
+    display: block;
+  }
+  .switch > span {
+    min-width: 0;
+    line-height: 1.15;
+  }
+  .unseen {
+    height: 0;
+    visibility: hidden;
   }
   .others::before {
     content: '';

@@ -1,4 +1,5 @@
 import { untrack } from 'svelte';
+import builtCharts from 'virtual:try-charts';
 import { tryLabel } from '../../../input/try-position';
 import type { TryChart } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
@@ -10,14 +11,13 @@ interface Position {
 
 /** The slider and the switch of the Try it that a session shows, and its chart. */
 export class TryControls {
-  chart = $state.raw<TryChart | null>(null);
   /** Where the user has put the controls, until that run is on screen. */
   wanted = $state.raw<Position | null>(null);
   private readonly key: string | undefined = $derived.by(
     () => this.context.session.run?.tryIt?.key,
   );
 
-  constructor(private readonly context: Pick<RunContext, 'session' | 'player'>) {}
+  constructor(private readonly context: Pick<RunContext, 'session' | 'player' | 'discovery'>) {}
 
   /** One run is opened at a time, and the positions that the slider passes meanwhile are skipped. */
   async move(position: Position): Promise<void> {
@@ -45,16 +45,18 @@ export class TryControls {
     };
   };
 
+  /** The worker runs every position of a built chart too, so that the slider finds them ready. */
   private async fill(signal: AbortSignal): Promise<void> {
-    const { session } = this.context;
+    const { session, discovery } = this.context;
     const scenarioId = session.run?.scenarioId ?? '';
-    this.chart = null;
+    const built = builtCharts[this.key ?? ''] as TryChart | undefined;
+    discovery.chart = built ?? null;
     await session.attempt(async () => {
       for (;;) {
         const option = session.run?.tryIt?.option ?? null;
         const { chart } = await session.request({ type: 'tryChart', scenarioId, option });
         if (signal.aborted) return;
-        this.chart = chart;
+        discovery.chart = built ?? chart;
         if (chart.isComplete) return;
       }
     });

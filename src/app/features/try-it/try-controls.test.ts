@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenario as lesson } from '../../../content/course/04-follower-leaves-the-isr/lesson';
 import { waitUntil } from '../../../testing/wait-until';
+import { Discovery } from '../../run/discovery.svelte';
 import { RunPlayer } from '../../run/run-player.svelte';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
@@ -18,9 +19,10 @@ test('a move is shown while a point of the chart is awaited, and the chart then 
   const session = new Session(simulator);
   const player = new RunPlayer(session, { reducedMotion: () => true, asks: () => false });
   await session.start({ type: 'openScenario', scenarioId: scenario.id, at: 'try' });
-  const controls = new TryControls({ session, player });
+  const discovery = new Discovery(session, () => true);
+  const controls = new TryControls({ session, player, discovery });
   const charted = () =>
-    controls.chart?.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []));
+    discovery.chart?.series[0]?.points.flatMap((point, at) => (point ? at + 1 : []));
   const computed = (points: number) => waitUntil(() => held.length === points);
   const leave = controls.fillChart();
   await computed(1);
@@ -28,7 +30,7 @@ test('a move is shown while a point of the chart is awaited, and the chart then 
   await controls.move({ value: 20_000, option: '10000' });
   expect(session.run?.tryIt?.value).toBe(20_000);
   expect(session.moment?.frame.view.partition.isr).toEqual([1, 2]);
-  expect(controls.chart).toBeNull();
+  expect(discovery.chart).toBeNull();
 
   held[0]?.();
   await computed(2);

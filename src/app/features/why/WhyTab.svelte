@@ -4,6 +4,7 @@
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import Prediction from '../lesson/Prediction.svelte';
+  import { lesson } from '../lesson/messages/lesson';
   import BrokerLog from './BrokerLog.svelte';
   import DecidingFrames from './DecidingFrames.svelte';
   import { clockStepFrom } from '../../run/clock-step';
@@ -15,10 +16,11 @@
     readonly asksQuestions?: boolean;
   }
   const { run, moment, asksQuestions = false }: Props = $props();
-  const { session, player, narrative, predictions, caption, detail } = getRunContext();
+  const { session, player, narrative, predictions, prompts, caption, detail } = getRunContext();
   /** The inspector then takes the place of the caption's text. */
   const stacked = new MediaQuery('width < 1024px');
   const { frame } = $derived(moment);
+  const isPredicting = $derived(asksQuestions && prompts.current !== null);
   const stepFrom = $derived(clockStepFrom(frame, narrative.step));
   const broken = $derived(
     (detail.level === 'internals' ? narrative.violations : []).map((each) => ({
@@ -33,6 +35,7 @@
     <i>{t().explainsNextEvent(clockText(frame.view.nowMs - frame.startMs, false))}</i>
   </p>
 {/if}
+{#if isPredicting}<Prediction {run} />{/if}
 <WhyPanel
   {frame}
   beat={narrative.step}
@@ -40,12 +43,14 @@
   selection={session.selection}
   answer={session.selection.kind === 'frame' ? caption.answer : session.selectedAnswer}
   {broken}
-  narrates={asksQuestions || stacked.current}
+  narrates={(asksQuestions || stacked.current) && !isPredicting}
   onseek={player.seek}
   onclear={() => void session.select({ kind: 'frame' })}
 />
-{#if asksQuestions && predictions.question !== null}
-  <Prediction question={predictions.question} language={run.language} />
+{#if asksQuestions && (prompts.current === 'verdict' || (predictions.question !== null && prompts.current === null))}
+  <button type="button" class="primary" onclick={() => prompts.turn(1)}>
+    {isPredicting ? lesson().explainButton : lesson().predictButton}
+  </button>
 {/if}
 {#if stepFrom !== null && session.selection.kind === 'frame' && !player.dragging}
   <DecidingFrames from={stepFrom} {frame} />

@@ -41,7 +41,7 @@
     return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
-  const { session, player, view, detail } = context;
+  const { session, player, view, detail, opening, prompts } = context;
   const { theme, dialogs } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
@@ -68,8 +68,11 @@
   const leastHeight = $derived.by(() => {
     if (inSpaceTime) return phone ? SPACE_TIME : STAGE_HEIGHT;
     if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
-    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run?.partitions);
+    return phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run);
   });
+  const opensOnProblem = $derived(
+    embedding.has('sentence') && !embedding.has('panel') && !inSpaceTime,
+  );
   const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
   const idle = $derived(
     session.pending === 0 &&
@@ -161,6 +164,8 @@
   aria-label={t().embeddedScenario}
   data-idle={idle ? 'true' : undefined}
   data-testid="embed"
+  {@attach embedding.asksQuestions && prompts.showQuestions}
+  {@attach opensOnProblem && opening.show}
   bind:this={main}
   bind:clientWidth={width}
   bind:clientHeight={mainHeight}

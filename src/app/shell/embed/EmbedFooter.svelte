@@ -31,7 +31,11 @@
       </svg>
     </button>
     {#if session.moment !== null}
-      <span class="clock">{runningClockText(motionOf(session.moment))}</span>
+      <span class="clock">
+        {session.moment.frame.hidesClock
+          ? run?.modelTitle
+          : runningClockText(motionOf(session.moment))}
+      </span>
     {/if}
   {/if}
   <h1>{run?.title ?? 'isrscope'}</h1>

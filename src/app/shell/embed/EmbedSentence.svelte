@@ -1,6 +1,8 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
   import { foreign } from '../../../i18n/format';
+  import GuessVerdict from '../../features/lesson/GuessVerdict.svelte';
+  import Question from '../../features/lesson/Question.svelte';
   import { common } from '../../ui/messages/common';
   import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '../../../worker/protocol';
@@ -17,11 +19,11 @@
    * room for them, so nothing else moves.
    */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, narrative, caption, predictions } = getRunContext();
+  const { session, narrative, caption, predictions, prompts } = getRunContext();
   const narrates = $derived(!embedding.has('panel'));
   const asks = $derived(narrates && embedding.asksQuestions);
   const narrated = $derived(session.selection.kind === 'frame');
-  const question = $derived(asks && narrated ? predictions.question : null);
+
   const own = $derived(caption.step === null ? null : captionText(caption.text));
   /** Under one of a step's earlier events, its narration says where the step leads, unless a question comes first. */
   const ahead = $derived.by(() => {
@@ -66,12 +68,6 @@
   }
 </script>
 
-{#snippet context()}
-  {#if !caption.isState}
-    <p class="narration" lang={own === null ? undefined : foreign(run.language)}>{caption.text}</p>
-  {/if}
-{/snippet}
-
 <section
   class="sentence"
   style:min-height="{keptHeight}px"
@@ -81,16 +77,8 @@
 >
   <div class="room" {@attach embedding.isLoading ? undefined : observeSize(keepRoom)}>
     <div>
-      {#if question !== null}
-        {#key question}
-          <Prediction
-            {question}
-            language={run.language}
-            {context}
-            nextButtonId="next-button"
-            revealsAnswers={false}
-          />
-        {/key}
+      {#if asks && narrated && prompts.current !== null}
+        <Prediction {run} />
       {:else}
         <p class="frame">
           {#if caption.isAhead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
@@ -112,25 +100,10 @@
         {#if narrates}<p class="narration">{explanation}</p>{/if}
       </div>
     {/each}
-    {#each asks ? run.questions : [] as each (each.step)}
-      {#snippet before()}
-        <p class="narration">
-          {run.beats.find(({ frame }) => frame === each.askedAt)?.text ??
-            embedding.sentences[each.askedAt]?.headline ??
-            embedding.sentences[each.askedAt]?.sentence}
-        </p>
-      {/snippet}
-      {#each [null, ...each.choices.keys()] as choice (choice)}
-        <div class="ruler" aria-hidden="true">
-          <Prediction
-            question={each}
-            language={run.language}
-            context={before}
-            nextButtonId="next-button"
-            revealsAnswers={false}
-            sample={{ choice }}
-          />
-        </div>
+    {#each asks ? run.questions : [] as question (question.step)}
+      <div class="ruler" aria-hidden="true"><Question {run} {question} hasStage /></div>
+      {#each question.choices as { answer }, choice (choice)}
+        <div class="ruler" aria-hidden="true"><GuessVerdict {run} {question} {answer} /></div>
       {/each}
     {/each}
   </div>

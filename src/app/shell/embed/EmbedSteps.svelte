@@ -9,11 +9,13 @@
 
   /** Back, "3 of 9" and Next. A lesson's Try it comes after its last step. */
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
-  const { session, player } = getRunContext();
+  const { session, player, prompts } = getRunContext();
 
   const stops = $derived(stopsOf(run.beats, embedding.asksQuestions ? run.questions : []));
   const atStart = $derived(run.tryIt === null && session.position === 0);
-  const hasStepsLeft = $derived(run.tryIt === null && session.position < (stops.at(-1) ?? 0));
+  const hasStepsLeft = $derived(
+    run.tryIt === null && (session.position < (stops.at(-1) ?? 0) || prompts.current === 'verdict'),
+  );
   const isTryItNext = $derived(
     !hasStepsLeft &&
       run.tryIt === null &&

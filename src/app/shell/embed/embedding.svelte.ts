@@ -4,6 +4,7 @@ import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '../../../i18n/messages';
 import { readTryPosition, tryLabelAt } from '../../../input/try-position';
 import type { StepInfo, FrameSentence } from '../../../worker/protocol';
+import type { Guess } from '../../run/predictions.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';
 import {
@@ -60,8 +61,7 @@ export class Embedding {
    * 3. The Try it opens, although the host asked for the step last.
    */
   private switching: Promise<unknown> | null = null;
-  /** By scenario and step. */
-  private readonly answers = new Map<string, { choice: number | null; attempts: number }>();
+  private reportedGuess: Guess | null = null;
 
   constructor(
     world: { simulator: Simulator; host: Host; reducedMotion: () => boolean },
@@ -77,6 +77,7 @@ export class Embedding {
       ui: this.ui,
       reducedMotion,
       asksQuestions: () => this.asksQuestions,
+      discovers: () => this.has('stage'),
     });
     this.context.player.allowsLive = false;
     this.ui.theme.current = given.theme;
@@ -149,15 +150,11 @@ export class Embedding {
 
   /** Sends the answer to the question at the playhead, and its verdict, once for each choice. */
   reportAnswer(): void {
-    const { question, choice } = this.context.predictions;
-    if (question === null) return;
+    const { latest } = this.context.predictions;
+    if (latest === null || latest === this.reportedGuess) return;
+    this.reportedGuess = latest;
+    const { question, choice, attempts } = latest;
     const about = { task: this.context.session.run?.scenarioId ?? '', part: String(question.step) };
-    const key = `${about.task} ${about.part}`;
-    const last = this.answers.get(key) ?? { choice: null, attempts: 0 };
-    if (choice === last.choice) return;
-    const attempts = last.attempts + Number(choice !== null);
-    this.answers.set(key, { choice, attempts });
-    if (choice === null) return;
     this.host.tell({ type: 'answer', ...about, answer: String(choice), brokers: [] });
     this.host.tell({
       type: 'verdict',
@@ -287,7 +284,11 @@ export class Embedding {
     else if (message.type === 'seek') this.seek(message.to);
     // Pause must also cancel a play that is still seeking from the last frame to the first.
     else if (message.type === 'pause') player.stop();
-    else if (!player.playing) player.toggle();
+    else if (!player.playing) {
+      // The host's Play goes past a question.
+      this.context.prompts.pose();
+      player.toggle();
+    }
   }
 
   private seek(to: number | string): void {

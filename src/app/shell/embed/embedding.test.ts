@@ -172,11 +172,12 @@ test('each answer to a question is reported once, with its verdict', async () =>
   const { embedding, heard } = embedded('&questions=1', '#/kafka/slow-follower', { scenarios });
   const { session, predictions } = embedding.context;
   await embedding.start();
-  const { askedAt, right, step } = defined(session.run?.questions[0]);
+  const { askedAt, right, step, choices } = defined(session.run?.questions[0]);
   await session.seek(askedAt);
   const wrong = right === 0 ? 1 : 0;
-  for (const choice of [wrong, wrong, right]) {
-    predictions.choose(choice);
+  for (const choice of [wrong, right]) {
+    predictions.guess(defined(choices[choice]).answer);
+    embedding.reportAnswer();
     embedding.reportAnswer();
   }
   const about = { task: 'slow-follower', part: String(step) };

@@ -60,4 +60,5 @@ export const shell = messages('shell', {
   frameNumber: (index: Value) => `Frame ${index}.`,
   languageItem: 'Switch to Chinese',
   otherLanguageName: '中文',
+  clickToAct: 'Click a broker or the controller to crash, pause or disconnect it.',
 });

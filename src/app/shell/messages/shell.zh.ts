@@ -59,4 +59,5 @@ export const shell: Translation<typeof english> = {
   frameNumber: (index) => `第 ${index} 帧。`,
   languageItem: '切换到英文',
   otherLanguageName: 'English',
+  clickToAct: '点击 broker 或 controller，让它崩溃、暂停或断开连接。',
 };

@@ -15,8 +15,6 @@ export const lessonEnding = messages('lesson-ending', {
   challengeButton: 'Try the challenge',
   nextLessonButton: 'Next lesson',
   finishButton: 'Finish',
-  howToAct:
-    'Click a broker, a client or the controller to act on it. The clock runs by itself after each action.',
   settling: 'The clock is running…',
   earlierMoment: 'This is an earlier moment of your attempt. An action continues from here.',
   checklistLabel: 'Parts of the goal',
@@ -35,4 +33,11 @@ export const lessonEnding = messages('lesson-ending', {
   actionRemedy: (remedy: string) => `${remedy}.`,
   timeRemedy: (remedy: string) => `Press Play to ${remedy}.`,
   newAttemptRemedy: (remedy: string) => `Try again, and this time ${remedy}.`,
+  howToAct:
+    'Click a broker, a client or the controller to make one or more moves. Then run the clock.',
+  clockWaits: 'The clock is stopped, so you can make more moves.',
+  runClockButton: 'Run the clock',
+  exerciseButton: (number: string) => `Exercise ${number}`,
+  exercisesLead: 'Exercises:',
+  clockAfterEach: 'Run the clock after each move.',
 });

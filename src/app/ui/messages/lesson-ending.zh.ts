@@ -16,7 +16,6 @@ export const lessonEnding: Translation<typeof english> = {
   challengeButton: '开始挑战',
   nextLessonButton: '下一课',
   finishButton: '完成本部分',
-  howToAct: '点击 broker、客户端或 controller 进行操作。每次操作之后，时钟会自行运行。',
   settling: '时钟正在运行…',
   earlierMoment: '这是你这次尝试中较早的时刻。操作会从这里继续。',
   checklistLabel: '目标的各个部分',
@@ -35,4 +34,10 @@ export const lessonEnding: Translation<typeof english> = {
   actionRemedy: (remedy) => `请${remedy}。`,
   timeRemedy: (remedy) => `请按“播放”，${remedy}。`,
   newAttemptRemedy: (remedy) => `请再试一次，这次${remedy}。`,
+  howToAct: '点击 broker、客户端或 controller，进行一步或几步操作，然后运行时钟。',
+  clockWaits: '时钟停着，你还可以继续操作。',
+  runClockButton: '运行时钟',
+  exerciseButton: (number) => `练习 ${number}`,
+  exercisesLead: '练习：',
+  clockAfterEach: '每步操作之后都要运行时钟。',
 };

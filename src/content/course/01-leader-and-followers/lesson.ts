@@ -19,7 +19,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Three replicas',
-    text: 'Your topic is on three brokers, yet one of them gets every write. Each broker holds a copy of this partition, called a replica. The crown marks the leader. The others are followers, which ask it for the next record with fetch requests.',
+    text: 'Your topic is on three brokers, yet your record goes to only one of them. Each broker holds a copy of this partition, called a replica. The crown marks the leader. The others are followers, which ask it for the next record with fetch requests.',
   },
   steps: [
     { command: { type: 'produce', acks: 'all', values: ['a'] } },

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个副本',
-      text: '你的主题存放在三个 broker 上，写入却全都发往其中一个。每个 broker 都有这个分区的一份拷贝，称为副本。戴王冠的是 leader，其余是 follower，它们用拉取请求向 leader 索取下一条记录。',
+      text: '你的主题存放在三个 broker 上，记录却只发往其中一个。每个 broker 都有这个分区的一份拷贝，称为副本。戴王冠的是 leader，其余是 follower，它们用拉取请求向 leader 索取下一条记录。',
     },
     append: {
       name: 'leader 追加记录',

@@ -2,6 +2,8 @@ import { WRITE, type LessonGuide } from '../guide';
 import { texts as t } from './messages/follower-leaves-the-isr';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'lagging',
+  withoutFigure: ['healthy'],
   challenge: [
     {
       nudge: t().removedByLeaderNudge,

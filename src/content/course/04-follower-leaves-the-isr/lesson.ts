@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The controller',
-    text: 'One morning your producer waits ten seconds and gets no error. To see why, watch the ISR. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
+    text: 'Your producer has waited six seconds, although every broker is running. To see why, watch the ISR. The controller, which manages the cluster, keeps the official record of each partition’s leader and ISR.',
     subject: { topics: ['controller', 'isr'] },
   },
   steps: [

@@ -18,7 +18,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'controller',
-      text: '一天早上，你的生产者等了十秒，却没有任何报错。要找原因，请留意 ISR。controller 负责管理集群，每个分区的 leader 和 ISR 都以它的记录为准。',
+      text: '每个 broker 都在运行，你的生产者却已经等了六秒。要找原因，请留意 ISR。controller 负责管理集群，每个分区的 leader 和 ISR 都以它的记录为准。',
     },
     healthy: {
       name: '所有副本都存下“a”',

@@ -2,6 +2,8 @@ import { pause, resume, type LessonGuide } from '../guide';
 import { texts as t } from './messages/follower-rejoins-the-isr';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'crash',
+  withoutFigure: ['healthy', 'three copies'],
   challenge: [
     { label: t().leavesLabel, nudge: t().leavesNudge, moves: [pause(2)] },
     { label: t().rejoinsLabel, nudge: t().rejoinsNudge, moves: [resume(2)] },

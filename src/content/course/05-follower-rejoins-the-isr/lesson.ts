@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Heartbeats and sessions',
-    text: 'You restart a crashed broker, but the alert for under-replicated partitions keeps firing. The controller tracks which brokers are alive. Each sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
+    text: 'One of your brokers has crashed, yet Kafka still lists it as in sync. The controller tracks which brokers are alive. Each sends it a heartbeat every 2 s. After 9 s without one, that broker’s session expires.',
     subject: { topics: ['heartbeats'] },
   },
   steps: [
@@ -168,10 +168,10 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'The alert clears when the follower rejoins the ISR. It must be unfenced and reach the high watermark first. Again, the leader proposes and the controller decides.',
+      'A crashed broker leaves the ISR when its session expires. To rejoin, it must be unfenced and reach the high watermark. Again, the leader proposes and the controller decides.',
     challenge: {
       task: 'Take broker 2 out of the ISR without a crash or a shutdown. Then bring it back.',
-      hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, and then resume it.',
+      hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, run the clock, and then resume it.',
       success:
         'Broker 2 left the ISR and is back. A leader proposes adding a follower once it fetches again and has reached the high watermark.',
       waitMs: 120_000,

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '心跳与会话',
-      text: '你重启了崩溃的 broker，副本不足的告警却还在响。controller 会跟踪哪些 broker 还活着：每个 broker 每 2 秒向它发送一次心跳，9 秒没有心跳，会话就会过期。',
+      text: '你的一个 broker 崩溃了，Kafka 却仍把它列为同步副本。controller 会跟踪哪些 broker 还活着：每个 broker 每 2 秒向它发送一次心跳，9 秒没有心跳，会话就会过期。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -63,9 +63,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      'follower 重新加入 ISR，告警才会消失。为此它要先解除隔离并追到高水位。同样是 leader 提议，controller 决定。',
+      '崩溃的 broker 在会话过期时离开 ISR。要重新加入，它得先解除隔离并追到高水位。同样是 leader 提议，controller 决定。',
     task: '不让 broker 2 崩溃或关闭，使它离开 ISR。然后让它重新加入。',
-    hint: '长时间暂停同样会让心跳中断。点击 broker 2 并暂停它，然后让它恢复运行。',
+    hint: '长时间暂停同样会让心跳中断。点击 broker 2 并暂停它，运行时钟，然后让它恢复运行。',
     success:
       'broker 2 离开 ISR 后又回来了。follower 恢复拉取并追上高水位后，leader 就会提议把它重新加入。',
   },

@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The leader epoch',
-    text: 'A broker dies, your writes stall for nine seconds, and you wonder what was lost. Kafka counts a partition’s leader changes with the leader epoch. Broker 1 leads in epoch 0. Each record carries the epoch in which it was written.',
+    text: 'Your leader has been dead for six seconds, and no broker has taken over. Kafka counts a partition’s leader changes with the leader epoch. Broker 1 leads in epoch 0. Each record carries the epoch in which it was written.',
     subject: { topics: ['leaderEpoch'] },
   },
   steps: [

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'leader epoch',
-      text: '一个 broker 宕机，写入停了九秒，你担心丢了数据。Kafka 用 leader epoch 给每一任 leader 编号。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
+      text: '你的 leader 已经宕机六秒，却没有 broker 接手。Kafka 用 leader epoch 给每一任 leader 编号。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
     },
     healthy: {
       name: '所有副本都存下“a”',

@@ -6,12 +6,14 @@ export const scenario = defineScenario({
   id: 'deposed-leader-is-fenced',
   number: '7',
   chapter: 'The course',
-  title: 'A deposed leader is fenced',
+  title: 'Two leaders for one partition',
   summary:
-    'A replaced leader still thinks it leads. Requests with its old leader epoch are rejected with FENCED_LEADER_EPOCH.',
+    'A replaced leader still thinks it leads. The leader epoch decides what becomes of its requests.',
   level: 'intermediate',
   keywords: [
     'split brain',
+    'deposed leader is fenced',
+    'FENCED_LEADER_EPOCH',
     'zombie leader',
     'network partition',
     'stale epoch',
@@ -61,8 +63,8 @@ export const scenario = defineScenario({
       beat: {
         label: 'deposed',
         name: 'Two brokers think they lead',
-        text: 'The controller elects broker 2 in epoch 1, but broker 1 still thinks it leads. The news is slow to reach broker 3 as well, so broker 3 keeps fetching from broker 1.',
-        subject: { topics: ['leaderEpoch', 'controller'] },
+        text: 'The controller elects broker 2 in epoch 1, but broker 1 still thinks it leads. Broker 1 is fenced, which means only that its session has expired. Broker 3 has not heard the news either, and keeps fetching from broker 1.',
+        subject: { topics: ['leaderEpoch', 'controller', 'heartbeats'] },
       },
     },
     {
@@ -80,7 +82,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'The controller rejects it',
-        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current epoch is 1. The ISR does not change, so broker 1 cannot commit “b”.',
+        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current one is 1. A fenced request has an old epoch, whereas a fenced broker has lost contact with the controller.',
         subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
       question: {
@@ -203,7 +205,7 @@ export const scenario = defineScenario({
       'Two brokers can both think they lead, but only the newer leader can commit new records. The controller and the brokers reject requests with an old leader epoch.',
     challenge: {
       task: 'Replace broker 2 as the leader without letting it find out. Then test whether it can still commit an acks=all record.',
-      hint: 'Isolate broker 2 from the cluster. Then choose “Produce to this broker” in its menu, with acks=all.',
+      hint: 'Isolate broker 2 from the cluster, and produce with acks=all before you run the clock.',
       success:
         'Broker 2 appended the acks=all record, but never acknowledged it. The new leader does not fetch from it, and it cannot shrink the ISR with an old epoch.',
       waitMs: 120_000,

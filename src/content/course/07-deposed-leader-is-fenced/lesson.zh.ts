@@ -3,9 +3,8 @@ import type { LabelOf } from '../../../lessons/scenario';
 import type { scenario } from './lesson';
 
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
-  title: '旧 leader 被隔离',
-  summary:
-    '已被替换的 leader 仍以为自己在任。携带旧 leader epoch 的请求会被 FENCED_LEADER_EPOCH 拒绝。',
+  title: '一个分区，两个 leader',
+  summary: '已被替换的 leader 仍以为自己在任。它的请求结果如何，由 leader epoch 决定。',
   beats: {
     start: {
       name: '看似宕机的 leader',
@@ -21,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     deposed: {
       name: '两个 broker 都自认是 leader',
-      text: 'controller 选出 broker 2 作为 epoch 1 的 leader，但 broker 1 仍以为自己是 leader。消息也迟迟没有传到 broker 3，所以它还在向 broker 1 拉取。',
+      text: 'controller 选出 broker 2 作为 epoch 1 的 leader，但 broker 1 仍以为自己是 leader。broker 1 被隔离了，这只表示它的会话已过期。消息也迟迟没有传到 broker 3，所以它还在向 broker 1 拉取。',
     },
     proposed: {
       name: '旧 leader 发起提议',
@@ -29,7 +28,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     fenced: {
       name: 'controller 拒绝提议',
-      text: 'controller 以 FENCED_LEADER_EPOCH 拒绝了这个 AlterPartition 请求。请求携带的 leader epoch 是 0，而当前是 1。ISR 保持不变，broker 1 因此无法提交“b”。',
+      text: 'controller 以 FENCED_LEADER_EPOCH 拒绝了这个 AlterPartition 请求。请求携带的 leader epoch 是 0，而当前是 1。请求被隔离是因为 epoch 过期，而 broker 被隔离是因为与 controller 失联。',
       question: {
         ask: '网络现在放行了 broker 1 的 AlterPartition 请求。controller 会如何响应？',
         ifOnly: [
@@ -83,7 +82,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '两个 broker 可能都自认是 leader，但只有新 leader 能提交新的记录。controller 和 broker 都会拒绝携带旧 leader epoch 的请求。',
     task: '让 broker 2 在不知情的情况下失去 leader 身份，再试试它是否还能提交 acks=all 的记录。',
-    hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，并使用 acks=all。',
+    hint: '让 broker 2 与集群断开，以 acks=all 发送一条记录，然后才运行时钟。',
     success:
       'broker 2 追加了这条 acks=all 记录，但始终没有确认它。新 leader 不会从旧 leader 拉取，而旧 leader 凭旧的 epoch 也无法缩小 ISR。',
   },

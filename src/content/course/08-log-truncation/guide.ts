@@ -2,6 +2,8 @@ import { isolate, WRITE, type LessonGuide } from '../guide';
 import { texts as t } from './messages/log-truncation';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'isolated',
+  withoutFigure: ['healthy'],
   challenge: [
     {
       nudge: t().truncateNudge,

@@ -18,7 +18,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Logs must match',
-    text: 'Your producer logged two successful writes, but no consumer ever gets them. A follower’s log must match the leader’s, offset for offset. After a failover, a replica may have records that the new leader never received.',
+    text: 'Your last two writes were acknowledged, but only an isolated broker has them. A follower’s log must match the leader’s, offset for offset. After a failover, a replica may have records that the new leader never received.',
     subject: { topics: ['isr'] },
   },
   steps: [
@@ -49,7 +49,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'elected',
         name: 'Broker 2 is elected',
-        text: 'Broker 2 is elected, although it has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
+        text: 'Broker 2, the next in the replica list, is elected although it has only “a”. This is a normal election: broker 2 has every committed record. But the two acknowledged records are now lost, because the new leader does not have them.',
         subject: { topics: ['leaderEpoch', 'producer'], brokers: [1, 2] },
       },
       question: {
@@ -116,9 +116,10 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'The followers stall until 4.9 s. What does a crash lose?',
+    question:
+      'Records pile up on the leader until the followers fetch at 4.9 s. How many does a crash lose?',
     explanation:
-      'The old leader truncates whatever no follower had fetched. With acks=1, it has already acknowledged those records.',
+      'A crash loses what no follower has fetched: one more record with each write, and none after the fetch. Only acks=1 has already acknowledged those records.',
     commands: [
       { type: 'produce', acks: '1', values: ['a'] },
       { type: 'advanceClock', ms: 200 },
@@ -182,7 +183,7 @@ export const scenario = defineScenario({
       'Your writes were acknowledged with acks=1, but never committed. The old leader used leader epochs to find where its log diverged, and truncated them. Use acks=all.',
     challenge: {
       task: 'Make broker 2, the current leader, truncate a record.',
-      hint: 'Isolate broker 2. Then choose “Produce to this broker” in its menu, and finally restore its connections.',
+      hint: 'Isolate broker 2 and produce a record. Run the clock, and then restore its connections.',
       success:
         'Broker 2 had a record that the new leader lacks. As a follower, it removed that record, because the leader’s log always wins.',
       waitMs: 120_000,

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '日志必须一致',
-      text: '生产者的日志显示两次写入成功，却没有消费者收到它们。follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。',
+      text: '你最近的两次写入得到了确认，却只有一个失联的 broker 存着它们。follower 的日志必须与 leader 的逐个偏移量一致。故障转移之后，某个副本可能有新 leader 从未收到的记录。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -20,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     elected: {
       name: 'broker 2 当选',
-      text: '只有“a”的 broker 2 当选了。这是一次正常的选举：broker 2 拥有全部已提交的记录。但那两条已确认的记录就此丢失，因为新的 leader 没有它们。',
+      text: 'broker 2 只有“a”，却因为在副本列表中排在下一位而当选。这是一次正常的选举：broker 2 拥有全部已提交的记录。但那两条已确认的记录就此丢失，因为新的 leader 没有它们。',
       question: {
         ask: '那两条已确认的记录只有 broker 1 才有。它的会话过期之后，谁是 leader？',
         ifOnly: [
@@ -52,8 +52,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: 'follower 停顿到第 4.9 秒。崩溃会丢失什么？',
-    explanation: '旧 leader 会截断所有未被 follower 拉取的记录。在 acks=1 时，这些记录已经被确认。',
+    question: '记录在 leader 上积压，直到 follower 在第 4.9 秒拉取。崩溃会丢几条？',
+    explanation:
+      '崩溃丢失的是 follower 还没拉取的记录：每写一次多一条，拉取之后一条不丢。只有 acks=1 已经确认了这些记录。',
     slider: 'leader 崩溃的时刻',
     regions: [
       { name: '已确认，却丢失', headline: 'broker 1 恢复后，截断了它确认过的 {outcome} 条记录。' },
@@ -65,7 +66,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '这两次写入按 acks=1 得到确认，却从未提交。旧 leader 借助 leader epoch 找到日志的分歧点，把它们截断了。请使用 acks=all。',
     task: '让现任 leader broker 2 截断一条记录。',
-    hint: '让 broker 2 与集群断开，再在它的菜单里选择“向这个 broker 发送”，最后恢复它的连接。',
+    hint: '让 broker 2 与集群断开，发送一条记录，运行时钟，最后恢复它的连接。',
     success:
       'broker 2 有一条新 leader 没有的记录。成为 follower 后，它删掉了这条记录，因为总是以 leader 的日志为准。',
   },

@@ -2,6 +2,8 @@ import { crash, start, type LessonGuide } from '../guide';
 import { texts as t } from './messages/unclean-leader-election';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'outage',
+  withoutFigure: ['healthy'],
   challenge: [{ nudge: t().electWithoutLossNudge, moves: [start(3), crash(1), crash(2)] }],
   transition: t().transition,
 });

@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Clean elections',
-    text: 'You are paged at night: two brokers are down, and a colleague suggests forcing an election. So far, every election was clean: the new leader had every committed record. This time, no such replica will be running.',
+    text: 'You are paged at night: both brokers that have your newest record are down. So far, every election was clean: the new leader had every committed record. This time, no such replica will be running.',
     subject: { topics: ['controller', 'isr'] },
   },
   steps: [
@@ -178,7 +178,7 @@ export const scenario = defineScenario({
       'Force an unclean election only if you would rather lose data than wait. It is off by default. After crashes, even waiting can lose acks=all records, so copy every replica’s log before restarting.',
     challenge: {
       task: 'You are back before the outage, and broker 3 is down without “b”. Make it the leader without losing “b”.',
-      hint: 'Restart broker 3 first, so that it copies “b” and rejoins the ISR. Only then stop brokers 1 and 2.',
+      hint: 'Restart broker 3 and run the clock, so that it copies “b” and rejoins the ISR. Only then stop brokers 1 and 2.',
       success:
         'Broker 3 had copied “b” before it was elected, so nothing was lost. An election from the ISR guarantees that; an unclean one does not.',
       from: 'two copies',

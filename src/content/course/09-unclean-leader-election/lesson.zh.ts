@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'clean 选举',
-      text: '半夜你被告警叫醒：两个 broker 宕机了，同事建议强制选举。到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。这一次，这样的副本都会停机。',
+      text: '半夜你被告警叫醒：存着最新记录的两个 broker 都宕机了。到目前为止，每次选举都是 clean 的：新的 leader 拥有全部已提交的记录。这一次，这样的副本都会停机。',
     },
     healthy: {
       name: '所有副本都存下“a”',
@@ -64,7 +64,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '只有宁可丢数据也不能等的时候，才强制进行 unclean 选举。它默认是关闭的。崩溃之后，即使等待也可能丢失 acks=all 的记录，所以重启前先备份每个副本的日志。',
     task: '回到故障之前：broker 3 已停机，而且没有“b”。请在不丢失“b”的前提下让它成为 leader。',
-    hint: '先重启 broker 3，让它复制“b”并重新加入 ISR。之后再停掉 broker 1 和 2。',
+    hint: '先重启 broker 3 并运行时钟，让它复制“b”并重新加入 ISR。之后再停掉 broker 1 和 2。',
     success:
       'broker 3 在当选之前已复制“b”，所以没有丢失记录。从 ISR 中选举能保证这一点，unclean 选举则不能。',
   },

@@ -39,7 +39,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'When a request fails',
-    text: 'Your code sends a payment once, and the customer is charged twice. Producers retry after an error or a timeout, even though the first attempt may have succeeded. This producer starts with enable.idempotence=false.',
+    text: 'Your payment timed out, and yet all three brokers have stored it. Producers retry after an error or a timeout, even though the first attempt may have succeeded. This producer starts with enable.idempotence=false.',
     subject: { topics: ['producer'] },
   },
   steps: [
@@ -194,7 +194,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'The second charge was a retry: a timeout does not mean that the write failed. Keep idempotence on, so that the leader recognizes a retry and stores the record once.',
+      'A timeout does not mean that the write failed, so a retry can charge twice. Keep idempotence on, so that the leader recognizes a retry and stores the record once.',
     challenge: {
       task: 'The producer is about to retry “b”. Make broker 2 the leader first, and see whether it recognizes the retry.',
       hint: 'Click broker 1 and crash it. The producer keeps retrying until it finds the new leader.',

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '请求失败时',
-      text: '你的代码只发送了一笔付款，客户却被扣了两次钱。生产者遇到错误或超时会重试，哪怕第一次尝试已经成功。这个生产者先使用 enable.idempotence=false。',
+      text: '你的付款请求超时了，三个 broker 却都存下了它。生产者遇到错误或超时会重试，哪怕第一次尝试已经成功。这个生产者先使用 enable.idempotence=false。',
     },
     timeout: {
       name: '请求超时',
@@ -60,7 +60,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '第二次扣款来自重试：超时并不代表写入失败。请保持幂等性开启，这样 leader 才能认出重试，只保存一份记录。',
+      '超时并不代表写入失败，所以重试可能扣两次款。请保持幂等性开启，这样 leader 才能认出重试，只保存一份记录。',
     task: '生产者马上要重试“b”。先让 broker 2 成为 leader，看看它能否认出这次重试。',
     hint: '点击 broker 1，让它崩溃。生产者会不断重试，直到找到新的 leader。',
     success:

@@ -51,7 +51,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Six partitions',
-    text: 'You send records to one topic, and your consumer gets them in a different order. A topic is split into partitions, and each is replicated separately. Here each row is a broker, and each column is a partition.',
+    text: 'You send four records to one topic, and they end up in different logs. A topic is split into partitions, and each is replicated separately. Here each row is a broker, and each column is a partition.',
   },
   steps: [
     { command: send('a', 'alice') },
@@ -197,7 +197,7 @@ export const scenario = defineScenario({
       'Records stay in order only within a partition, so give related records the same key. Every partition has its own replicas, leader and ISR.',
     challenge: {
       task: 'Take the partition audit-1 offline. Then give every partition a leader again.',
-      hint: 'Stop brokers 2 and 4, which hold the two replicas of audit-1. Then restart the one that you stopped last.',
+      hint: 'Stop brokers 2 and 4, which hold the two replicas of audit-1, and run the clock after each. Then restart the one that you stopped last.',
       success:
         'audit-1 was offline, and has a leader again. Each partition elects its leader among its own replicas, so no other broker could take over.',
       from: 'replicas',

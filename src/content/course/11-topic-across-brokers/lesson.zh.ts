@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '六个分区',
-      text: '你向同一个主题发送记录，消费者收到的顺序却不一样。主题被分成多个分区，每个分区单独复制。这里每一行是一个 broker，每一列是一个分区。',
+      text: '你向同一个主题发送了四条记录，它们却进了不同的日志。主题被分成多个分区，每个分区单独复制。这里每一行是一个 broker，每一列是一个分区。',
     },
     key: {
       name: '键决定分区',
@@ -62,7 +62,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '记录只在分区内有序，所以请给相关的记录使用同一个键。每个分区都有自己的副本、leader 和 ISR。',
     task: '让分区 audit-1 离线，然后让每个分区重新拥有 leader。',
-    hint: '停掉 broker 2 和 4，audit-1 的两个副本就在它们上面。然后重启最后停掉的那一个。',
+    hint: '停掉 broker 2 和 4，audit-1 的两个副本就在它们上面。每停一个就运行时钟，然后重启最后停掉的那一个。',
     success:
       'audit-1 曾经离线，现在又有了 leader。每个分区只在自己的副本中选举 leader，所以别的 broker 无法接任。',
   },

@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The roles of broker 2',
-    text: 'One broker crashes, and some of your customers get timeouts while others notice nothing. Broker 2 follows in orders-0, leads orders-1, and has no replica of orders-2. It also has the only replica of clicks-0.',
+    text: 'One of your brokers has crashed, and yet some of your customers notice nothing. Broker 2 follows in orders-0, leads orders-1, and has no replica of orders-2. It also has the only replica of clicks-0.',
   },
   steps: [
     { command: { type: 'crash', node: 2 } },

@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'broker 2 的角色',
-      text: '一个 broker 崩溃，你的一些客户遇到超时，另一些却毫无察觉。broker 2 是 orders-0 的 follower、orders-1 的 leader，没有 orders-2 的副本。clicks-0 唯一的副本也在它上面。',
+      text: '你的一个 broker 崩溃了，有些客户却毫无察觉。broker 2 是 orders-0 的 follower、orders-1 的 leader，没有 orders-2 的副本。clicks-0 唯一的副本也在它上面。',
     },
     crash: {
       name: 'broker 2 崩溃',

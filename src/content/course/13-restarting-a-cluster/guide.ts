@@ -2,6 +2,8 @@ import { shutDown, start, type LessonGuide } from '../guide';
 import { texts as t } from './messages/restarting-a-cluster';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'starting',
+  withoutFigure: ['writes'],
   challenge: [
     { label: t().firstStoppedLabel, nudge: t().firstStoppedNudge, moves: [shutDown(1)] },
     { label: t().firstBackLabel, nudge: t().firstBackNudge, moves: [start(1)] },

@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'One broker to spare',
-    text: 'Your upgrade script restarts one broker at a time, and producers still get errors. Each partition has three replicas and min.insync.replicas=2, so the cluster can spare exactly one broker.',
+    text: 'Your upgrade script is ready for the next broker, but every partition is under-replicated. Each partition has three replicas and min.insync.replicas=2, so the cluster can spare exactly one broker.',
   },
   steps: [
     { command: { type: 'shutdown', broker: 1 } },
@@ -192,7 +192,7 @@ export const scenario = defineScenario({
       'Your script moved on too soon: a running broker may not be in sync yet. Wait until no partition is under-replicated before you stop the next one.',
     challenge: {
       task: 'Shut down and restart broker 1, and then broker 2. No partition may fall below min.insync.replicas.',
-      hint: 'Shut down broker 1 cleanly and restart it. When every partition is healthy again, do the same with broker 2.',
+      hint: 'Shut down broker 1 cleanly and restart it, and run the clock after each move. When every partition is healthy again, do the same with broker 2.',
       success:
         'Both brokers were restarted, and every partition kept at least two in-sync replicas. Broker 1 had rejoined every ISR before broker 2 stopped.',
       waitMs: 120_000,

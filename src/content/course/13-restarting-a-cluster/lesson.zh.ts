@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '只能少一个 broker',
-      text: '你的升级脚本每次只重启一个 broker，生产者却还是报错。每个分区有三个副本，min.insync.replicas=2，所以集群恰好只能少一个 broker。',
+      text: '你的升级脚本准备处理下一个 broker，可每个分区都副本不足。每个分区有三个副本，min.insync.replicas=2，所以集群恰好只能少一个 broker。',
     },
     shutdown: {
       name: 'broker 1 关闭',
@@ -65,7 +65,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '你的脚本太心急了：broker 在运行，不等于已经同步。等到没有分区副本不足，再关闭下一个。',
     task: '先关闭并重启 broker 1，再关闭并重启 broker 2。任何分区都不得低于 min.insync.replicas。',
-    hint: '正常关闭 broker 1，然后重启它。等所有分区恢复健康，再对 broker 2 做同样的操作。',
+    hint: '正常关闭 broker 1，然后重启它，每步之后都运行时钟。等所有分区恢复健康，再对 broker 2 做同样的操作。',
     success:
       '两个 broker 都已重启，每个分区始终至少有两个同步副本。broker 2 停止之前，broker 1 已经回到所有 ISR。',
   },

@@ -2,6 +2,7 @@ import { start, type LessonGuide } from '../guide';
 import { texts as t } from './messages/leader-imbalance';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'shutdown',
   challenge: [
     {
       nudge: t().preferredLeadersNudge,

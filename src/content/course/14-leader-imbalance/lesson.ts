@@ -43,7 +43,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Preferred leaders',
-    text: 'After an upgrade, one of your brokers gets all the client traffic. The first broker in a partition’s replica list is its preferred leader. Kafka spreads those evenly when it creates a topic, so each broker here starts out leading one partition.',
+    text: 'You stop one broker for an upgrade, and another gets twice its usual load. The first broker in a partition’s replica list is its preferred leader. Kafka spreads those evenly when it creates a topic, so each broker here starts out leading one partition.',
     subject: { topics: ['replicaList', 'controller'] },
   },
   steps: [
@@ -203,7 +203,7 @@ export const scenario = defineScenario({
       'One broker got all the traffic because restarted brokers come back as followers. A preferred election moves the leaders back, on request or every five minutes.',
     challenge: {
       task: 'Broker 3 is shut down. Give every partition its preferred leader again, without waiting five minutes.',
-      hint: 'Restart broker 3 first, so that it is in the ISR. Then elect the preferred leader from the controller’s menu.',
+      hint: 'Restart broker 3 and run the clock, so that it is in the ISR. Then elect the preferred leader from the controller’s menu.',
       success:
         'Every partition has its preferred leader. Broker 3 had to rejoin the ISR first, and only an election could make it the leader again.',
       waitMs: 120_000,

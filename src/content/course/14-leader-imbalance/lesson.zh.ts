@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '首选 leader',
-      text: '升级之后，客户端流量全压在你的一个 broker 上。分区副本列表中的第一个 broker 是它的首选 leader。Kafka 创建主题时会把它们均匀分开，所以起初每个 broker 都是一个分区的 leader。',
+      text: '你为升级停掉一个 broker，另一个的负载就翻了一倍。分区副本列表中的第一个 broker 是它的首选 leader。Kafka 创建主题时会把它们均匀分开，所以起初每个 broker 都是一个分区的 leader。',
     },
     shutdown: {
       name: 'broker 2 关闭',
@@ -72,7 +72,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '流量全压在一个 broker 上，是因为重启后的 broker 都成了 follower。首选副本选举把 leader 移回去，可以手动发起，也会每五分钟自动进行。',
     task: 'broker 3 已经关闭。不要等五分钟，让每个分区都恢复首选 leader。',
-    hint: '先重启 broker 3，让它回到 ISR。再从 controller 的菜单发起首选副本选举。',
+    hint: '先重启 broker 3 并运行时钟，让它回到 ISR。再从 controller 的菜单发起首选副本选举。',
     success:
       '每个分区都恢复了首选 leader。broker 3 必须先回到 ISR，而且只有选举才能把 leader 身份还给它。',
   },

@@ -50,7 +50,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Two disks',
-    text: 'All your brokers are up, but one has a replica that never catches up. Broker 2 has two disks with a log directory on each, a setup called JBOD. It stores orders-1 on disk 1, and its other replicas on disk 0.',
+    text: 'All your brokers are up and in sync, although a disk has just failed. Broker 2 has two disks with a log directory on each, a setup called JBOD. It stores orders-1 on disk 1, and its other replicas on disk 0.',
     subject: { topics: ['logDirs'] },
   },
   steps: [

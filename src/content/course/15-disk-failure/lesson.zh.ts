@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '两块磁盘',
-      text: '你的 broker 都在运行，却有一个副本始终追不上。broker 2 有两块磁盘，每块盘上有一个日志目录，这种部署叫作 JBOD。orders-1 在磁盘 1，其余副本在磁盘 0。',
+      text: '一块磁盘刚刚坏了，你的 broker 却都在运行，也都同步。broker 2 有两块磁盘，每块盘上有一个日志目录，这种部署叫作 JBOD。orders-1 在磁盘 1，其余副本在磁盘 0。',
     },
     fails: {
       name: '一块磁盘损坏',

@@ -2,6 +2,7 @@ import { crash, isolate, type LessonGuide } from '../guide';
 import { texts as t } from './messages/reading-from-a-follower';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'leader',
   challenge: [
     { label: t().staleReplicaLabel, nudge: t().staleReplicaNudge, moves: [isolate(3)] },
     { label: t().backToLeaderLabel, nudge: t().backToLeaderNudge, moves: [crash(3)] },

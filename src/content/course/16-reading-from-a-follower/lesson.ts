@@ -54,7 +54,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'redirected',
         name: 'Redirected to broker 3',
-        text: 'The consumer sets client.rack=c, and the leader redirects it to broker 3. The leader picks an in-sync replica in that zone. For this, the brokers need broker.rack and replica.selector.class.',
+        text: 'The consumer sets client.rack=c, and the leader redirects it to broker 3. The leader picks an in-sync replica in that zone. For this, the brokers need broker.rack, and RackAwareReplicaSelector as their replica.selector.class.',
         subject: { topics: ['read'] },
       },
     },
@@ -175,10 +175,10 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'To lower that bill, set client.rack, so that consumers read from an in-sync follower in their own zone. They see records a little later, once its high watermark advances.',
+      'To lower that bill, give brokers broker.rack and the RackAwareReplicaSelector, and consumers client.rack. Consumers then read from a follower in their own zone, and see records a little later.',
     challenge: {
       task: 'Take only broker 3 out of the ISR without the consumer noticing. Then make the consumer leave broker 3.',
-      hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Then crash it, so that the consumer’s fetch fails.',
+      hint: 'Isolate broker 3 from the cluster, which leaves its clients connected. Run the clock, and then crash it, so that the consumer’s fetch fails.',
       success:
         'The consumer stayed with broker 3 outside the ISR, and has now left it. A smaller ISR does not send it back to the leader, but a failed fetch does.',
       // Differs from the limit of release 0.3, by which released-goals.ts recognizes attempts at its challenge.

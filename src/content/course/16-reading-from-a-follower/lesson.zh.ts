@@ -17,7 +17,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     redirected: {
       name: '重定向到 broker 3',
-      text: '消费者设置 client.rack=c，leader 把它重定向到 broker 3。leader 选的是该可用区中的同步副本。为此，broker 需要配置 broker.rack 和 replica.selector.class。',
+      text: '消费者设置 client.rack=c，leader 把它重定向到 broker 3。leader 选的是该可用区中的同步副本。为此，broker 需要配置 broker.rack，并把 replica.selector.class 设为 RackAwareReplicaSelector。',
     },
     'not yet': {
       name: '已提交，但还不可见',
@@ -63,9 +63,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '想省下这笔钱，就设置 client.rack，让消费者从同一可用区的同步 follower 读取。代价是要等它的高水位推进，看到记录会晚一些。',
+      '想省下这笔钱，就给 broker 配置 broker.rack 和 RackAwareReplicaSelector，给消费者配置 client.rack，让它从同一可用区的同步 follower 读取。代价是要等它的高水位推进，看到记录会晚一些。',
     task: '在消费者没有察觉的情况下只让 broker 3 离开 ISR，然后让消费者离开 broker 3。',
-    hint: '让 broker 3 与集群断开，这时客户端仍然连得上它。然后让它崩溃，使消费者的拉取失败。',
+    hint: '让 broker 3 与集群断开，这时客户端仍然连得上它。运行时钟，然后让它崩溃，使消费者的拉取失败。',
     success:
       'broker 3 离开 ISR 后，消费者仍留在它那里，现在才离开。ISR 缩小不会让它回到 leader，拉取失败则会。',
   },

@@ -2,6 +2,7 @@ import type { LessonGuide } from '../guide';
 import { texts as t } from './messages/moving-a-replica';
 
 export const guide = (): LessonGuide => ({
+  symptom: 'data',
   challenge: [
     {
       label: t().movedLabel,

@@ -35,7 +35,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'A new broker is empty',
-    text: 'You add a broker to share the load, and a day later it is still empty. Broker 4 is the new one here. Kafka never moves replicas by itself, so someone has to request a reassignment.',
+    text: 'You add a broker to share the load, and it stays empty. Broker 4 is the new one here. Kafka never moves replicas by itself, so someone has to request a reassignment.',
     subject: { topics: ['isr'] },
   },
   steps: [
@@ -178,7 +178,7 @@ export const scenario = defineScenario({
       'To fill a new broker, reassign replicas to it. Kafka removes an old replica only once the new one is in sync. Throttle the copying, and remove the throttle afterwards.',
     challenge: {
       task: 'Move broker 2’s replica to broker 3 with a throttle, and leave no throttle behind.',
-      hint: 'In the controller’s menu, reassign the replicas to brokers 1, 3 and 4, with a throttle such as 1 MB/s. When broker 3 is in sync, remove the throttle from the same menu.',
+      hint: 'In the controller’s menu, reassign the replicas to brokers 1, 3 and 4, with a throttle such as 1 MB/s. Run the clock, and then remove the throttle from the same menu.',
       success:
         'The replicas are on brokers 1, 3 and 4, and the throttle is gone. The reassignment completed by itself, but removing the throttle took a second command.',
       waitMs: 120_000,

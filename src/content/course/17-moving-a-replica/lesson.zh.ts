@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '新 broker 是空的',
-      text: '你加了一个 broker 来分担负载，一天后它却还是空的。这里新加入的是 broker 4。Kafka 从不自动迁移副本，必须有人发起重新分配。',
+      text: '你加了一个 broker 来分担负载，它却一直是空的。这里新加入的是 broker 4。Kafka 从不自动迁移副本，必须有人发起重新分配。',
     },
     data: {
       name: '要迁移三条记录',
@@ -61,7 +61,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '要用上新 broker，就把副本重新分配给它。新副本同步之后，Kafka 才移除旧副本。复制时请限流，完成后记得移除限流。',
     task: '在限流下把 broker 2 的副本迁到 broker 3，并且不要留下限流。',
-    hint: '在 controller 的菜单中，把副本重新分配到 broker 1、3 和 4，并填写限流速率，例如 1 MB/s。broker 3 同步之后，再从同一个菜单移除限流。',
+    hint: '在 controller 的菜单中，把副本重新分配到 broker 1、3 和 4，并填写限流速率，例如 1 MB/s。运行时钟，再从同一个菜单移除限流。',
     success:
       '副本现在位于 broker 1、3 和 4，限流也已移除。重新分配会自动完成，但移除限流需要另一条命令。',
   },

@@ -21,8 +21,6 @@ export const isolate = (broker: number) => on(broker, /^Isolate/);
 export const restore = (broker: number) => on(broker, /^Restore all/);
 export const produceTo = (broker: number, acks: string) =>
   on(broker, /^Produce to this/, new RegExp(`acks=${acks}$`));
-/** Lets the clock run before the next action. */
-export const WAIT: Action = [''];
 export const shutDown = (broker: number) => on(broker, /^Shut down/);
 export const restart = (broker: number) => on(broker, 'Restart');
 export const electPreferred: Action = ['controller-card', /^Elect the preferred/];
@@ -36,3 +34,18 @@ type Unfinished = [actions: Action[], verdict: string, solution?: string];
 
 /** A solution, and plausible other attempts. */
 export type Clicks = [Action[], ...Unfinished[]];
+
+/** Where a lesson makes several moves before its clock runs, those moves on the challenge's broker. The clock runs after each list. */
+export const RECIPES: readonly (readonly [lesson: string, ...Action[][]])[] = [
+  ['deposed-leader-is-fenced', [isolate(2), produce('all')]],
+  [
+    'deposed-leader-is-fenced',
+    [disconnectFromLeader, on(2, /^Disconnect from/, /controller/i), produce('all')],
+  ],
+  ['log-truncation', [isolate(2), produce('1')], [restore(2)]],
+  ['leader-and-followers', [pause(2), produce('all'), produce('all')]],
+  ['how-a-record-is-committed', [pause(3), produce('all')], [on(3, /^Resume/)]],
+  ['follower-leaves-the-isr', [disconnectFromLeader, produce('all')]],
+  ['unclean-leader-election', [restart(3)], [crash(1), crash(2)]],
+  ['disk-failure', [on(3, /^Disk/, /^Repair/), restart(3)]],
+];

@@ -33,7 +33,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Both replicas are in sync',
-    text: 'Two brokers store one empty partition, and both are in the ISR. The offset lag limit is 0, so a follower that falls even one record behind is out of sync.',
+    text: 'Broker 2 lacks your acknowledged record, yet it still counts as in sync. At first, both brokers are in the ISR. Here a follower may not lag by even one record. Kafka has no such limit.',
   },
   steps: [
     {
@@ -49,7 +49,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'shrink',
         name: 'Broker 2 leaves the ISR',
-        text: 'An ISR refresh removes broker 2, which is one record behind. The high watermark now depends only on the leader, so “one” becomes readable with a single copy. Unlike MiniKafka, Kafka measures lag only in time.',
+        text: 'An ISR refresh removes broker 2, which is one record behind. The high watermark now depends only on the leader, so “one” becomes readable. Kafka measures lag only in time, and commits nothing below min.insync.replicas.',
       },
       question: {
         ask: 'Broker 2 is one record behind. Which brokers are in the ISR after a refresh?',
@@ -90,7 +90,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'recover',
         name: 'Broker 2 rejoins the ISR',
-        text: 'Broker 2 fetches “one” and rejoins the ISR. It meets all three conditions: low lag, a recent fetch, and a log that reaches the high watermark. MiniKafka replicates only when you run a fetch round.',
+        text: 'Broker 2 fetches “one” and rejoins the ISR. It meets all three conditions again. MiniKafka replicates only when you run a fetch round. Kafka’s followers fetch by themselves, and its controller decides who rejoins.',
       },
       question: {
         ask: 'Every follower fetches once. Which brokers are in the ISR afterwards?',
@@ -115,7 +115,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fence',
         name: 'A stale request is fenced',
-        text: 'The leader rejects a late request from epoch 0 with FENCED_LEADER_EPOCH. The epoch is checked before anything else. This is called fencing, and it works even if the old leader is still running.',
+        text: 'The leader rejects a late request from epoch 0 with FENCED_LEADER_EPOCH. This is called fencing, and it works even if the old leader is still running. In Kafka, fetches and ISR changes carry the epoch, but produce requests do not.',
       },
       question: {
         ask: 'The producer sends “stale” with acks=1 and leader epoch 0. What happens to the request?',
@@ -131,6 +131,11 @@ export const scenario = defineScenario({
       },
     },
   ],
+  conclusion: {
+    takeaway:
+      'The high watermark waits only for the ISR, and acks=all is rejected while the ISR is too small. A new leader epoch turns a stale request into an error.',
+    related: ['three-predicates', 'fence-a-stale-leader'],
+  },
   checks: [
     // The six lines that the chapter's program prints, in their order.
     { after: 'start', expect: { isr: [1, 2] } },

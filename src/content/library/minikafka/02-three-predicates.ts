@@ -30,7 +30,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The three conditions',
-    text: 'An ISR refresh checks three conditions for each follower. Here, broker 2 may lag by at most one record. Its last fetch is allowed to be 10 s old, and its log must reach the high watermark.',
+    text: 'Your follower is running, yet it has dropped out of the ISR. An ISR refresh checks three conditions, shown as lamps. They concern the follower’s lag, its last fetch, and whether its log end offset (LEO) reaches the high watermark (HW).',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -56,7 +56,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'far',
         name: 'Lag exceeds the limit',
-        text: 'Broker 2 falls two records behind and leaves the ISR. With only the leader in the ISR, the high watermark jumps to 2, even though no other broker has the records.',
+        text: 'Broker 2 falls two records behind and leaves the ISR. With only the leader in the ISR, the high watermark jumps to 2. Kafka would keep broker 2 for now, because it measures lag only in time.',
       },
     },
     {
@@ -64,7 +64,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'back',
         name: 'Broker 2 catches up',
-        text: 'Broker 2 fetches both records and rejoins the ISR. Every fetch round ends with an ISR refresh, and broker 2 meets all three conditions again.',
+        text: 'Broker 2 fetches both records and rejoins the ISR. Every fetch round ends with an ISR refresh, and broker 2 meets all three conditions again. In Kafka, the controller has to accept each ISR change.',
       },
     },
     { command: { type: 'advanceClock', ms: 10_000 } },
@@ -73,7 +73,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'on time',
         name: '10 s without a fetch',
-        text: 'Broker 2 stays in the ISR after exactly 10 s without a fetch. Again, a value equal to the limit is allowed. MiniKafka checks the time only during an ISR refresh.',
+        text: 'Broker 2 stays in the ISR after exactly 10 s without a fetch. Again, a value equal to the limit is allowed. MiniKafka checks the time only during an ISR refresh, and Kafka’s leader does so periodically.',
       },
     },
     { command: { type: 'advanceClock', ms: 1 } },
@@ -109,7 +109,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'removed',
         name: 'Broker 2 is removed manually',
-        text: 'A command removes broker 2 from the ISR. Broker 2 still meets all three conditions, so a refresh right now would add it back without a fetch.',
+        text: 'A command removes broker 2 from the ISR. Broker 2 still meets all three conditions, so a refresh right now would add it back without a fetch. In Kafka, only a fetch brings a follower back.',
       },
     },
     { command: { type: 'produce', acks: '1', values: ['c'] } },
@@ -138,6 +138,56 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'Broker 2 stops fetching. When does a refresh remove it?',
+    explanation: 'One failed condition is enough. A value that equals its limit still passes.',
+    commands: [
+      { type: 'produce', acks: '1', values: ['a'] },
+      { type: 'produce', acks: '1', values: ['b'] },
+      { type: 'advanceClock', ms: 4_000 },
+      { type: 'refreshIsr' },
+    ],
+    slider: {
+      label: 'The refresh comes after',
+      varies: { of: 'number', commands: [2], field: 'ms' },
+      unit: 'ms',
+      from: 2_000,
+      to: 16_000,
+      step: 1_000,
+      start: 4_000,
+    },
+    switch: {
+      label: 'Records that it misses',
+      varies: { of: 'count', commands: [0, 1] },
+      start: '1',
+      options: [{ value: '0' }, { value: '1' }, { value: '2' }],
+    },
+    outcome: 'finalIsr',
+    regions: [
+      {
+        name: 'Stays in the ISR',
+        headline: 'After {value}, broker 2 meets all three conditions and stays in the ISR.',
+        when: [{ measure: 'finalIsr', min: 2 }],
+      },
+      {
+        name: 'Too far behind',
+        headline: 'Broker 2 lags by two records, so the refresh removes it.',
+        tone: 'warn',
+        when: [{ measure: 'logLength', min: 2 }],
+      },
+      {
+        name: 'Fetched too long ago',
+        headline: 'Broker 2 has not fetched for {value}, so the refresh removes it.',
+        tone: 'warn',
+      },
+    ],
+    shows: { at: 'last', event: { type: 'IsrChanged' } },
+  },
+  conclusion: {
+    takeaway:
+      'A refresh keeps or admits a follower only if it is close enough, has fetched recently enough, and has every committed record.',
+    related: ['follower-leaves-the-isr', 'old-leader-returns'],
+  },
   checks: [
     { after: 'near', expect: { isr: [1, 2], highWatermark: 0, logEndOffset: { 1: 1, 2: 0 } } },
     { after: 'far', expect: { isr: [1], highWatermark: 2 } },

@@ -33,7 +33,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Two replicas are required',
-    text: 'Writes with acks=all need two in-sync replicas in this cluster. The lag limit is 0, so broker 2 drops out easily. Two writes will fail. Watch broker 1’s log to see how the failures differ.',
+    text: 'Your next write needs two in-sync replicas, and only one is left. The lag limit is 0, so broker 2 drops out easily. Two acks=all writes will fail. Watch broker 1’s log to see how the failures differ.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -42,7 +42,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'shrink',
         name: 'Broker 2 leaves the ISR',
-        text: 'Broker 2 has not fetched “a”, so a refresh removes it from the ISR. The leader alone does not satisfy min.insync.replicas.',
+        text: 'Broker 2 has not fetched “a”, so a refresh removes it from the ISR. The leader alone does not satisfy min.insync.replicas. Kafka would wait for replica.lag.time.max.ms first, and would not commit “a” with one copy.',
       },
     },
     {
@@ -74,7 +74,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'retry',
         name: 'The producer retries “b”',
-        text: 'The producer retries, and this time the leader appends “b”. The request captures the current ISR, {1, 2}, and waits until both brokers have the record.',
+        text: 'The producer retries, and this time the leader appends “b”. The request captures the current ISR, {1, 2}, and waits until both brokers have the record. Kafka waits for the high watermark instead.',
       },
     },
     {
@@ -98,7 +98,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'after',
         name: 'Failed after the append',
-        text: 'Broker 2 leaves the ISR, and the waiting request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. In the same step, the high watermark advances to 3. The record becomes readable even though its producer received an error.',
+        text: 'Broker 2 leaves the ISR, and the waiting request fails with NOT_ENOUGH_REPLICAS_AFTER_APPEND. The high watermark advances to 3, so the record becomes readable despite the error. Kafka 4 would hold the high watermark, and keep the request waiting.',
         subject: { topics: ['produce', 'isr', 'highWatermark'] },
       },
       question: {
@@ -142,6 +142,11 @@ export const scenario = defineScenario({
       },
     },
   ],
+  conclusion: {
+    takeaway:
+      'After NOT_ENOUGH_REPLICAS, nothing was written, and a retry is safe. After NOT_ENOUGH_REPLICAS_AFTER_APPEND, the record is in the log, and a retry can duplicate it.',
+    related: ['captured-set', 'idempotent-retry'],
+  },
   checks: [
     { after: 'shrink', expect: { isr: [1], highWatermark: 1 } },
     {

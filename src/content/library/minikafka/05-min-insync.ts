@@ -30,7 +30,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'min.insync.replicas is 2',
-    text: 'The partition has three replicas, and min.insync.replicas is 2. You might expect that setting to protect every write. Watch which requests it actually affects.',
+    text: 'You set min.insync.replicas=2, yet your ISR has shrunk to one broker. The partition starts with three in-sync replicas. You might expect the minimum to protect every write. Watch which requests it actually affects.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -39,7 +39,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'one copy',
         name: 'The ISR shrinks to broker 1',
-        text: 'Both followers fall behind, and the ISR shrinks to broker 1. The ISR is now smaller than min.insync.replicas, but nothing notifies the producers.',
+        text: 'Both followers fall behind, and the ISR shrinks to broker 1. The ISR is now smaller than min.insync.replicas, but nothing notifies the producers. Kafka would wait for replica.lag.time.max.ms first, and would not commit “a” with one copy.',
       },
     },
     {
@@ -97,7 +97,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'read',
         name: 'Four records, one copy',
-        text: 'A consumer reads four records that exist only on broker 1.',
+        text: 'A consumer reads four records that exist only on broker 1. Kafka 4 would not show them until the ISR has two members again.',
       },
       question: {
         ask: 'A consumer reads from offset 0. Which records does it get?',
@@ -140,6 +140,54 @@ export const scenario = defineScenario({
       },
     },
   ],
+  tryIt: {
+    question: 'The ISR has two members. Which minimum stops a write?',
+    explanation:
+      'Only acks=all is checked against the minimum. With acks=1, the leader acknowledges its own copy, whatever the minimum is.',
+    commands: [
+      { type: 'removeFromIsr', broker: 3 },
+      { type: 'produce', acks: '1', values: ['a'] },
+    ],
+    slider: {
+      label: 'min.insync.replicas is',
+      varies: { of: 'setting', name: 'minInsyncReplicas' },
+      unit: 'count',
+      from: 1,
+      to: 3,
+      step: 1,
+    },
+    switch: {
+      label: 'acks',
+      varies: { of: 'setting', name: 'acks' },
+      start: 'all',
+      options: [{ value: '1' }, { value: 'all' }],
+    },
+    outcome: 'failed',
+    regions: [
+      {
+        name: 'Acknowledged with one copy',
+        headline: 'The leader acknowledges “a” before any follower has it.',
+        tone: 'warn',
+        when: [{ measure: 'acknowledged', min: 1 }],
+      },
+      {
+        name: 'Rejected',
+        headline: 'The leader rejects “a”, because the ISR has fewer than {value} members.',
+        tone: 'bad',
+        when: [{ measure: 'failed', min: 1 }],
+      },
+      {
+        name: 'Waits for a second copy',
+        headline: 'The leader appends “a”, and waits for the whole ISR.',
+      },
+    ],
+    shows: { at: 'end' },
+  },
+  conclusion: {
+    takeaway:
+      'MiniKafka checks min.insync.replicas only for acks=all. To get two copies of every acknowledged record, you need both settings.',
+    related: ['promotion-loses-tail', 'acks-and-min-isr'],
+  },
   checks: [
     { after: 'one copy', expect: { isr: [1], highWatermark: 1 } },
     { after: 'acks=1', expect: { outcome: 'acknowledged', highWatermark: 2 } },

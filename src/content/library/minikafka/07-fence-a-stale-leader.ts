@@ -30,7 +30,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Broker 1 leads in epoch 0',
-    text: 'Broker 1 is the leader in epoch 0. After a leader change, a client may keep using the old epoch for a long time.',
+    text: 'The leader has changed, and your client has not heard of it. At first, broker 1 leads in epoch 0. After a leader change, a client may keep using the old epoch for a long time.',
   },
   steps: [
     { command: { type: 'produce', acks: '1', values: ['a'] } },
@@ -47,7 +47,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'tail',
         name: 'Epoch 0 is accepted',
-        text: 'The leader accepts “b”, because the request carries the current epoch, 0. No follower has fetched this record yet.',
+        text: 'The leader accepts “b”, because the request carries the current epoch, 0. No follower has fetched this record yet. In Kafka, produce requests carry no leader epoch.',
       },
     },
     {
@@ -55,7 +55,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'promote',
         name: 'Broker 2 leads in epoch 1',
-        text: 'Broker 2 becomes the leader in epoch 1. The new epoch is saved, so it survives a restart. The promotion does not need broker 1 to agree or to stop.',
+        text: 'Broker 2 becomes the leader in epoch 1. The new epoch is saved, so it survives a restart. MiniKafka resets the ISR to the new leader. Kafka’s controller elects the leader, and keeps healthy followers in sync.',
       },
     },
     {
@@ -63,7 +63,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'late',
         name: 'An older epoch is rejected',
-        text: 'The leader rejects a write that still carries epoch 0 with FENCED_LEADER_EPOCH. The leader checks the epoch first, before the producer’s state, the ISR or the log.',
+        text: 'The leader rejects a write that still carries epoch 0 with FENCED_LEADER_EPOCH. The leader checks the epoch first, before the producer’s state, the ISR or the log. Kafka checks it in fetch and AlterPartition requests instead.',
       },
       question: {
         ask: 'The client sends “late” with acks=1 and leader epoch 0. What happens to the request?',
@@ -102,7 +102,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'cut',
         name: 'Broker 1 truncates “b”',
-        text: 'Broker 1, now a follower, truncates its log to the high watermark and rejoins the ISR. The old leader had acknowledged “b” without replicating it, so that record is lost.',
+        text: 'Broker 1, now a follower, truncates its log to the high watermark and rejoins the ISR. The old leader had acknowledged “b” without replicating it, so that record is lost. Kafka finds where to truncate by comparing leader epochs.',
       },
     },
     {
@@ -138,6 +138,11 @@ export const scenario = defineScenario({
       },
     },
   ],
+  conclusion: {
+    takeaway:
+      'A promotion raises the leader epoch and saves it. The leader then rejects any request with another epoch, whether or not the old leader has stopped.',
+    related: ['old-leader-returns', 'deposed-leader-is-fenced'],
+  },
   checks: [
     { after: 'level', expect: { highWatermark: 1, isr: [1, 2, 3] } },
     { after: 'tail', expect: { outcome: 'acknowledged', logEndOffset: { 1: 2, 2: 1, 3: 1 } } },

@@ -8,7 +8,7 @@ export const scenario = defineScenario({
   id: 'restart-and-promote',
   number: '6.12',
   chapter: 'MiniKafka: ISR and fencing',
-  title: 'A restart and a promotion lose committed data',
+  title: 'A restart and a promotion in MiniKafka',
   summary:
     'A restart lowers MiniKafka’s high watermark, and the next leader truncates a committed record that the whole ISR had.',
   level: 'advanced',
@@ -26,7 +26,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'Three replicas are in sync',
-    text: 'In MiniKafka, a restart followed by a promotion can lose committed records. Scenario 6.9 showed the restart alone, which lowered the high watermark but lost nothing.',
+    text: 'Your payment is committed on two brokers, and now you must restart and change the leader. At first, all three replicas are in sync. Keep an eye on the high watermark.',
   },
   steps: [
     {
@@ -42,7 +42,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'send',
         name: '“paid” waits for broker 2',
-        text: 'The leader appends “paid” with acks=all and waits for broker 2. The request captures the ISR {1, 2}.',
+        text: 'The leader appends “paid” with acks=all and waits for broker 2. The request captures the ISR {1, 2}. Kafka waits for the high watermark instead.',
       },
     },
     {
@@ -66,7 +66,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'restart',
         name: 'The high watermark drops',
-        text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log, and broker 3’s log is empty. Both ISR members still have “paid”.',
+        text: 'The cluster restarts, and the high watermark drops to 0. MiniKafka recomputes it from the shortest log, and broker 3’s log is empty. Kafka reads the high watermark back from disk.',
         subject: { topics: ['highWatermark'] },
       },
       question: {
@@ -104,7 +104,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'cut',
         name: 'The last copy is deleted',
-        text: 'Broker 1 also truncates its log, which is now longer than the leader’s. Every ISR member had “paid”, and now no broker does.',
+        text: 'Broker 1 also truncates its log, which is now longer than the leader’s. Every ISR member had “paid”, and now no broker does. Kafka’s followers truncate by leader epoch, not to the high watermark.',
       },
     },
     {
@@ -127,6 +127,11 @@ export const scenario = defineScenario({
       },
     },
   ],
+  conclusion: {
+    takeaway:
+      'MiniKafka’s new leader truncates its log to the high watermark, which can lose committed records. Kafka’s keeps its whole log, and the followers match it by leader epoch.',
+    related: ['same-length', 'log-truncation'],
+  },
   checks: [
     { after: 'outside', expect: { isr: [1, 2] } },
     { after: 'send', expect: { outcome: 'waiting' } },

@@ -32,9 +32,7 @@
   const PHONE_WIDTH = 688;
   let width = $state(0);
   const phone = $derived(width < PHONE_WIDTH);
-  const height = $derived(
-    phone ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run?.partitions) : 390,
-  );
+  const height = $derived(phone ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run) : 390);
   const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
 
   function open(): void {

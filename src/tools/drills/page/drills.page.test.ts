@@ -101,7 +101,10 @@ test('homework goes from a teacher to a student and back', async () => {
   await open(attempt);
   await find('conclusion');
   await act('producer-card', /acks=all$/);
+  await click(button(/^Run the clock/));
   await act('broker-2', /^Resume/);
+  await click(button(/^Run the clock/));
+
   await press('End');
   await expectText('homework-banner', 'Solved.');
   await open(homework);

@@ -22,7 +22,7 @@ const QUESTION: QuestionInfo = {
     { answer: 'yes', label: 'yes & at once', ifOnly: null },
   ],
   right: 1,
-  about: 'isr',
+  about: { of: 'isr' },
   leadUp: null,
   corrects: null,
 };

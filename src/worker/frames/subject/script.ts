@@ -24,6 +24,8 @@ export interface Script {
   readonly stops: readonly Stop[];
   /** The frames at which a question is asked. */
   readonly askedAt: readonly FrameIndex[];
+  /** Those of them whose question is about the ISR. */
+  readonly isrAskedAt: readonly FrameIndex[];
   stagingAt(frame: FrameIndex): Staging;
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
@@ -44,6 +46,7 @@ export const NO_SCRIPT: Script = {
   plan: DEFAULT_PLAN,
   stops: [],
   askedAt: [],
+  isrAskedAt: [],
   stagingAt: () => UNSTAGED,
   stepEndingAt: () => undefined,
 };
@@ -57,7 +60,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   if (scenario === null || (shared === 0 && scenario.start.subject === undefined)) return NO_SCRIPT;
   const isScripted = shared === track.commands.length && shared === scenario.steps.length;
   // The challenge of a lesson is played on the lesson's own stage.
-  const keepsStage = isScripted || scenario.conclusion !== undefined;
+  const keepsStage = isScripted || scenario.conclusion?.challenge !== undefined;
   let firstFrame = 0;
   const steps = [
     scenario.start,
@@ -133,6 +136,11 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
     askedAt: scenario.steps
       .slice(0, shared)
       .flatMap(({ question }, before) => (question ? track.lastFrameOf(before) : [])),
+    isrAskedAt: scenario.steps
+      .slice(0, shared)
+      .flatMap(({ question }, before) =>
+        isScripted && question?.about.of === 'isr' ? track.lastFrameOf(before) : [],
+      ),
     stagingAt: (frame) => ({
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],

@@ -72,6 +72,25 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   };
 }
 
+/** Where a fault or a repair only sets a step up, the most important event on the step's topics. That is what Why has to explain. */
+export function frameOnTopic(
+  track: TrackHandle,
+  index: FrameIndex,
+  step?: EndingStep,
+): Frame | undefined {
+  const topics = step?.named.topics;
+  if (step === undefined || topics === undefined || step.isAboutFirstFrame === true)
+    return undefined;
+  const { importances } = track.rows;
+  const main = mostImportant(importances, { from: step.firstFrame, to: index + 1 });
+  if (main === null || importances[main] !== IMPORTANCE.fault) return undefined;
+  const frames = track
+    .frames({ from: Math.max(main, index - FRAMES_BACK_MAX), to: index + 1 })
+    .filter(({ event }) => track.subjectOf(event).topics.some((topic) => topics.includes(topic)));
+  const own = frames.map((frame) => importances[frame.index] ?? IMPORTANCE.idle);
+  return frames[mostImportant(own, { from: 0, to: own.length }) ?? -1];
+}
+
 /** FF-25: whether a consumer still reads from a follower that has left the ISR. */
 function readsOutsideIsr({ clients, partition }: ClusterView): boolean {
   return (clients?.consumers ?? []).some(

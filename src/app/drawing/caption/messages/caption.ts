@@ -13,4 +13,7 @@ export const caption = messages('caption', {
     count === 1 ? '1 invariant violated' : `${count} invariants violated`,
   knownGap: 'A known gap in Kafka, with no loss',
   violatedHere: (invariant: string) => `Invariant violated: ${invariant}`,
+  rewindHint: 'How did this happen? Next rewinds to the start.',
+  callLead: 'Call:',
+  printedLead: 'Prints:',
 });

@@ -12,4 +12,7 @@ export const caption: Translation<typeof english> = {
   invariantsViolated: (count) => `${count} 条不变式被违反`,
   knownGap: 'Kafka 的已知缺口，没有丢失记录',
   violatedHere: (invariant) => `不变式被违反：${invariant}`,
+  rewindHint: '这是怎么发生的？点“下一步”倒回开头。',
+  callLead: '调用：',
+  printedLead: '输出：',
 };

@@ -5,6 +5,7 @@ import { brokerOf, type TrackedProduce } from '../../../../core/view';
 import { series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import { cards as t } from '../messages/cards';
+import { conditions } from '../messages/conditions';
 import type { CardContent, Row } from './cards';
 import type { Line, Tone } from './labels';
 import { seconds } from './replicas';
@@ -24,10 +25,20 @@ function isIsrKnown({ withheld }: FrameData['staging']): boolean {
 function outcomeOf({ view, produceRequests, staging }: FrameData, produce: TrackedProduce): Line {
   const line = (text: string, tone: Tone): Line => ({ text, tone, bold: true });
   switch (produce.status) {
-    case 'pending':
-      return view.waiters.some(({ request }) => request === produce.request)
-        ? line(isIsrKnown(staging) ? t().waitingForIsr : t().waiting, 'warn')
-        : line(produce.batch === undefined ? t().inFlight : t().awaitingResponse, 'ink2');
+    case 'pending': {
+      const waiter = view.waiters.find(({ request }) => request === produce.request);
+      if (waiter === undefined)
+        return line(produce.batch === undefined ? t().inFlight : t().awaitingResponse, 'ink2');
+      if (waiter.captured === null)
+        return line(isIsrKnown(staging) ? t().waitingForIsr : t().waiting, 'warn');
+      const missing = waiter.captured.filter(
+        (id) => (brokerOf(view, id)?.log.endOffset ?? 0) < waiter.target,
+      );
+      return line(
+        missing.length === 0 ? t().waiting : conditions().waitsFor(series(missing)),
+        'warn',
+      );
+    }
     case 'acknowledged':
       if (produceRequests.astray.includes(produce.request)) return line(t().notOnLeader, 'warn');
       return line(produce.duplicate ? t().duplicate : t().acknowledged, 'ok');

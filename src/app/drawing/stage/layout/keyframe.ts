@@ -5,6 +5,7 @@
 import type { Flight } from '../../../../core/flight';
 import type { Ms } from '../../../../core/ids';
 import { flightAt } from '../../../../engine/playback/route';
+import type { Phase } from '../../../../engine/playback/transition';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Moment } from '../../../run/moment';
 import type { View } from './replicas';
@@ -16,6 +17,7 @@ export interface Keyframe {
   /** A reader stays here, so the picture points at its subject and says more about it. */
   readonly isStop: boolean;
   readonly isLeadIn: boolean;
+  readonly evaluated?: Phase['evaluated'];
 }
 
 /** Countdowns show tenths of a second. */
@@ -47,6 +49,7 @@ export function keyframeAt(
     flights,
     isStop: false,
     isLeadIn: false,
+    evaluated: own.evaluated,
   };
 }
 

@@ -9,6 +9,7 @@ import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
 import { cellBox, isInWindow, type Columns } from './columns';
+import { capturedLines } from './conditions';
 import { crownPlace } from './crown';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
@@ -111,7 +112,11 @@ export function laneMark(given: LaneContext): LaneMark {
     !cells.some(({ truncated, box }) => truncated && box.y === lane.cellY) &&
     !isUnusable(broker) &&
     hasReplica;
-  const details = brokerDetails(view, broker, layout.internals);
+  const leads = view.partition.leader === brokerId;
+  const details = [
+    ...(leads ? capturedLines(frame) : []),
+    ...brokerDetails(view, broker, layout.internals),
+  ];
   return {
     brokerId,
     box: lane.box,
@@ -126,7 +131,8 @@ export function laneMark(given: LaneContext): LaneMark {
         : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    details: lane.details === null ? [] : flow(details, lane.details),
+    details:
+      lane.details === null || (layout.hasConditions && !leads) ? [] : flow(details, lane.details),
     description: describeBroker(view, broker, details),
   };
 }

@@ -12,6 +12,7 @@
 import { scaleBand } from 'd3';
 import type { BrokerId } from '../../../../core/ids';
 import type { Internal } from '../../../../core/internals';
+import type { RunInfo } from '../../../../worker/protocol';
 import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 import { TILE_ROW } from './tiles';
 
@@ -24,6 +25,8 @@ export interface StageSize {
   readonly scale?: number | undefined;
   readonly phone?: boolean;
   readonly hasController?: boolean;
+  /** Whether followers show MiniKafka's conditions for the ISR, in the place of their internals. */
+  readonly hasConditions?: boolean;
   /** False leaves no room for the producer's and the consumer's cards. */
   readonly hasClients?: boolean;
   readonly internals?: readonly Internal[];
@@ -60,6 +63,8 @@ export interface StageLayout {
   readonly width: number;
   readonly height: number;
   readonly stacked: boolean;
+  /** Whether a lane's details are under its log, and not beside it. */
+  readonly hasDetailsBelow: boolean;
   readonly internals: readonly Internal[];
   readonly lanes: readonly Lane[];
   /** The box around all lanes, and the space between two of them. */
@@ -85,6 +90,7 @@ export interface StageLayout {
   /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
   readonly controller: Box | null;
   readonly hasThirdCard: boolean;
+  readonly hasConditions: boolean;
   /** Where the page puts its Internals button; null where it has none. */
   readonly corner: Box | null;
   /** The stacked layout's room for pinned metrics. */
@@ -98,6 +104,9 @@ const LANES_MIN_WIDTH = 380;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
 const HEAD_WIDTH = { badge: 196, 'three-lines': 126, 'two-lines': 126 };
 const EPOCH_COLUMN = 40;
+/** The room for MiniKafka's conditions: beside a log with their whole names, and under it. */
+export const CONDITIONS_WIDTH = 300;
+const CONDITIONS_HEIGHT = 40;
 /** The least gap above a row, and above one with a flag or the ISR's label. */
 export const ROW_GAP = { least: 5, labelled: 19 };
 /** On a phone, a request to the controller is checked between the rows and the controller's card. */
@@ -134,7 +143,13 @@ const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas',
 type Contents = Required<
   Pick<
     StageSize,
-    'hasController' | 'hasClients' | 'internals' | 'pinnedTiles' | 'hasTiles' | 'longestLog'
+    | 'hasController'
+    | 'hasConditions'
+    | 'hasClients'
+    | 'internals'
+    | 'pinnedTiles'
+    | 'hasTiles'
+    | 'longestLog'
   >
 > & {
   count: number;
@@ -147,8 +162,11 @@ function stackedTop({ hasClients, bar }: Contents): number {
   return bar + (hasClients ? 110 : 50);
 }
 
-function hasDetails({ hasController, internals }: Contents): boolean {
-  return internals.some((name) => (hasController ? name in DETAIL_WIDTHS : name === 'fetchTimers'));
+function hasDetails({ hasController, hasConditions, internals }: Contents): boolean {
+  return (
+    hasConditions ||
+    internals.some((name) => (hasController ? name in DETAIL_WIDTHS : name === 'fetchTimers'))
+  );
 }
 
 /** MiniKafka has no controller, but the internals that it saves take that card's place. */
@@ -170,7 +188,11 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
   const { length } = contents.internals;
   return {
     card: hasThirdCard(contents) ? 46 + 18 * Math.min(length, 5) : 0,
-    details: hasDetails(contents) ? 16 + 17 * Math.min(length, 4) : 0,
+    details: contents.hasConditions
+      ? CONDITIONS_HEIGHT
+      : hasDetails(contents)
+        ? 16 + 17 * Math.min(length, 4)
+        : 0,
   };
 }
 
@@ -178,6 +200,8 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
 function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
   const { card, details } = stackedExtras(contents);
   const spare = height - stackedRest(contents) - rowsHeight(contents.count, STACKED_ROW) + 0.01;
+  if (contents.hasConditions)
+    return { card: Math.min(card, spare - contents.count * details), details };
   const perLane = Math.min(details, (spare - card) / contents.count);
   return { card: Math.min(card, spare), details: perLane < 33 ? 0 : perLane };
 }
@@ -192,19 +216,21 @@ function stackedHeight(contents: Contents): number {
 export function phoneStageHeight(
   brokers: number,
   internals: readonly Internal[] = [],
-  partitions: readonly string[] = [],
+  run: Pick<RunInfo, 'partitions' | 'capabilities'> | null = null,
 ): number {
+  const hasController = run?.capabilities.controller ?? true;
   return (
-    CHECK_HEIGHT +
+    (hasController ? CHECK_HEIGHT : 0) +
     stackedHeight({
       count: Math.max(1, brokers),
-      hasController: true,
+      hasController,
+      hasConditions: !hasController,
       hasClients: true,
       internals,
       pinnedTiles: 0,
       hasTiles: false,
       longestLog: null,
-      bar: partitions.length > 0 ? BAR_HEIGHT : 0,
+      bar: (run?.partitions.length ?? 0) > 0 ? BAR_HEIGHT : 0,
     })
   );
 }
@@ -220,6 +246,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const {
     brokers,
     hasController = true,
+    hasConditions = false,
     hasClients = true,
     internals = [],
     pinnedTiles = 0,
@@ -232,6 +259,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const contents = {
     count: Math.max(1, brokers.length),
     hasController,
+    hasConditions,
     hasClients,
     internals,
     pinnedTiles,
@@ -247,7 +275,11 @@ export function stageLayout(size: StageSize): StageLayout {
   const stackedScale = Math.min(
     wanted,
     width / STACKED_MIN_WIDTH,
-    height / stackedHeight({ ...contents, internals: [] }),
+    height /
+      stackedHeight({
+        ...contents,
+        internals: hasConditions && hasThirdCard(contents) ? ['savedState'] : [],
+      }),
   );
   // The wide arrangement reads better, so it is worth a slightly smaller scale.
   const prefersStacked = stackedScale > wideScale * 1.12;
@@ -269,19 +301,29 @@ export function stageLayout(size: StageSize): StageLayout {
   const { cluster, gap } = regions;
 
   const laneHeight = (cluster.height + gap) / contents.count - gap;
-  const detailsHeight = stacked ? extras.details : 0;
+  // Beside a short log, the conditions would leave no room for the records.
+  const isShort = hasConditions && cluster.width < 560 && cluster.height >= 92 * contents.count;
+  const hasDetailsBelow = stacked || isShort;
+  const detailsHeight = stacked ? extras.details : isShort ? CONDITIONS_HEIGHT : 0;
   const { gap: rowGap, ...measured } = rowMeasures(cluster.height, contents, {
     details: detailsHeight,
     stacked,
   });
   const measures = isPlain || !hasClients ? null : measured;
   const logHeight = measures?.logHeight ?? laneHeight - detailsHeight;
-  const needed = Math.max(...internals.map((name) => DETAIL_WIDTHS[name] ?? 0));
+  const needed = hasConditions
+    ? cluster.width >= 680
+      ? CONDITIONS_WIDTH + 8
+      : 215
+    : Math.max(...internals.map((name) => DETAIL_WIDTHS[name] ?? 0));
   const share = internals.length > 3 && hasController ? cluster.width * 0.42 : needed;
   const detailsWidth =
-    stacked || !hasDetails(contents)
+    hasDetailsBelow || !hasDetails(contents)
       ? 0
-      : clamp(share, { min: Math.min(needed, 170), max: Math.min(400, cluster.width * 0.42) });
+      : clamp(share, {
+          min: Math.min(needed, 170),
+          max: Math.min(400, cluster.width * (hasConditions ? 0.46 : 0.42)),
+        });
   const roomy =
     logHeight >= (measures ? 68 : 84) && cluster.width - detailsWidth >= (isPlain ? 480 : 580);
   const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
@@ -313,8 +355,13 @@ export function stageLayout(size: StageSize): StageLayout {
     const y = rows(brokerId) ?? cluster.y;
     const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
     const spare = logHeight - cellSize;
-    const details = stacked
-      ? { x: box.x + 10, y: y + logHeight + 13, width: box.width - 20, height: detailsHeight - 16 }
+    const details = hasDetailsBelow
+      ? {
+          x: box.x + 10,
+          y: y + logHeight + 13,
+          width: box.width - 20,
+          height: detailsHeight - (hasConditions ? 6 : 16),
+        }
       : {
           x: log.x + log.width + 10,
           y: y + (laneHeight - linesHeight) / 2,
@@ -338,8 +385,10 @@ export function stageLayout(size: StageSize): StageLayout {
     gap: measures === null ? gap : rowGap,
     scale,
     stacked,
+    hasDetailsBelow,
     hasCards,
     hasThirdCard: hasThirdCard(contents),
+    hasConditions,
     corner:
       stacked || size.scale !== undefined
         ? null
@@ -421,16 +470,22 @@ function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: 
       ? clamp(Math.min(spare * 0.76, unwanted), { min: 52, max: longestLog === null ? 185 : 270 })
       : 40;
   // Rows are as long as the lesson's logs need, and the clients' messages get the rest.
-  const rest = longestLog === null || hasDetails(contents) ? 0 : unwanted - trafficLane;
+  const isFitted = longestLog !== null && (contents.hasConditions ? roomy : !hasDetails(contents));
+  const rest = isFitted ? unwanted - trafficLane - (contents.hasConditions ? 80 : 0) : 0;
   const x = contents.hasClients
     ? margin + clientWidth + gutter + clamp(rest - 60, { min: 0, max: 110 })
     : 34;
   const isCornerTaken = cornerHeight === SWITCH_HEIGHT;
-  const right = width - margin - (hasColumn || isCornerTaken ? cardWidth + trafficLane : 30);
+  // Rows with conditions need the width, so they end above the corner instead of beside it.
+  const isAboveCorner = isCornerTaken && contents.hasConditions && !hasColumn && width < 1200;
+  const right =
+    width -
+    margin -
+    (hasColumn || (isCornerTaken && !isAboveCorner) ? cardWidth + trafficLane : 30);
 
   const tight = height < 100 + count * 64;
   const top = tight ? 46 : 60;
-  const available = height - top - (tight ? 18 : 22);
+  const available = height - top - (isAboveCorner ? SWITCH_HEIGHT + 8 : tight ? 18 : 22);
   const gap = clamp((available / count) * 0.4 - 16, { min: WIDE_ROW.gap, max: 46 });
   const laneHeight = Math.min(count === 1 ? 150 : 132, (available + gap) / count - gap);
   const cardsY = top - 12;

@@ -1,6 +1,7 @@
 import type { Box } from '../../../ui/layout/geometry';
 import type { Card } from './cards';
 import type { ComparisonMark, GateMark } from './checks';
+import type { Condition } from './conditions';
 import type { Crown } from './crown';
 import type { FetchMark } from './fetches';
 import type { Label, Text } from './labels';
@@ -24,6 +25,7 @@ export interface Picture {
   readonly miniMap: MiniMap | null;
   readonly zoneBands: readonly Box[];
   readonly lanes: readonly LaneMark[];
+  readonly conditions: readonly Condition[];
   readonly cards: readonly Card[];
   readonly crown: Crown | null;
   readonly watermarks: readonly Watermark[];
@@ -46,6 +48,7 @@ export const EMPTY_PICTURE: Picture = {
   miniMap: null,
   zoneBands: [],
   lanes: [],
+  conditions: [],
   cards: [],
   crown: null,
   watermarks: [],

@@ -15,7 +15,7 @@ import { ROW_GAP, type Lane, type StageLayout } from './layout';
 import { roleOf, type View } from './replicas';
 
 export function withRows(layout: StageLayout, view: View): StageLayout {
-  const { lanes, cluster, rows, stacked, cellSize } = layout;
+  const { lanes, cluster, rows, hasDetailsBelow, cellSize } = layout;
   if (rows === null) return layout;
   const { leader, isr } = view.partition;
   const isMember = lanes.map(({ brokerId }) => isr.includes(brokerId));
@@ -58,7 +58,7 @@ export function withRows(layout: StageLayout, view: View): StageLayout {
       const box = { ...lane.box, y, height: rows.height + extra };
       const cellY = y + (rows.logHeight - cellSize) / 2;
       const under = y + rows.logHeight + extra;
-      const details = stacked ? { y: under + 2 } : { y, height: box.height };
+      const details = hasDetailsBelow ? { y: under + 2 } : { y, height: box.height };
       bottom = y + box.height;
       return {
         ...lane,

@@ -10,6 +10,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { stage as t } from '../messages/stage';
 import { comparisonsOf, controllerGate, gateBox, gatesOf, requestLabels } from './checks';
 import { columnsOf, columnX, type Columns } from './columns';
+import { conditionsOf } from './conditions';
 import { crownOf } from './crown';
 import { emphasisOf, isComplete, type Attention } from './emphasis';
 import { enclosurePath } from './enclosure';
@@ -46,6 +47,7 @@ export function contentsOf(
     StageSize,
     | 'brokers'
     | 'hasController'
+    | 'hasConditions'
     | 'internals'
     | 'pinnedTiles'
     | 'hasTiles'
@@ -57,6 +59,8 @@ export function contentsOf(
   return {
     brokers: view.brokers.map(({ brokerId }) => brokerId),
     hasController: view.capabilities.controller && !isUnused,
+    // Half a screen has no room for them.
+    hasConditions: !view.capabilities.controller && staging.use !== 'comparison',
     internals,
     pinnedTiles,
     hasTiles: staging.hasTiles,
@@ -85,6 +89,7 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     const lane = laneOf(layout, broker.brokerId);
     return lane === undefined ? [] : [laneMark({ frame, layout, columns, lane, broker, emphasis })];
   });
+  const conditions = conditionsOf(keyframe, layout);
   const cards = cardsOf(frame, layout, emphasis, flights);
   const watermarks = watermarksOf({ view, layout, columns, emphasis });
   const progress = followerProgressOf({ view, layout, columns, emphasis });
@@ -99,6 +104,7 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
   space.take(
     ...lanes.flatMap(occupiedIn),
     ...cards.map(({ box }) => box),
+    ...conditions.map(({ box }) => ({ ...box, x: box.x - 8, width: box.width + 8 })),
     ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
     ...[...offsets, ...progress.flatMap(({ texts }) => texts)].map(textBox),
     ...(crown === null ? [] : [boxAt(crown, square(16))]),
@@ -146,7 +152,7 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
   for (const { line, sign } of paths)
     if (sign === null)
       lines.push(...line.flatMap((point, at) => (at % 2 === 0 ? [] : boxAt(point, square(8)))));
-  const notes = notesOf(frame);
+  const notes = notesOf(frame).filter(({ topic }) => topic !== 'lag' || conditions.length === 0);
 
   const rings = rowNotes(
     notes.filter(({ ring }) => ring !== undefined),
@@ -176,6 +182,7 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     miniMap: miniMapOf(view, columns, layout),
     zoneBands: zoneBands(view, layout, cards.find(({ name }) => name === 'consumer')?.box),
     lanes,
+    conditions,
     cards,
     crown,
     watermarks,

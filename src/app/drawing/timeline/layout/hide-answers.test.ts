@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './hide-answers';
 import { chapterOverview, chapterSteps } from './testing/chapter';
 
-const question = { askedAt: 4, answeredAt: 5, about: 'outcome' } as const;
+const question = { askedAt: 4, answeredAt: 5, about: { of: 'outcome' } } as const;
 
 test('an open question hides its own marks and the names of later steps', () => {
   const { marks } = chapterOverview;
@@ -14,5 +14,5 @@ test('an open question hides its own marks and the names of later steps', () => 
 
 test('the bands stay unless a question is about what they show', () => {
   expect(bandsHiddenFrom([question])).toBe(Infinity);
-  expect(bandsHiddenFrom([question, { askedAt: 6, answeredAt: 8, about: 'isr' }])).toBe(7);
+  expect(bandsHiddenFrom([question, { askedAt: 6, answeredAt: 8, about: { of: 'isr' } }])).toBe(7);
 });

@@ -6,7 +6,7 @@ import { timeline as t } from '../messages/timeline';
 type Open = readonly Pick<QuestionInfo, 'askedAt' | 'answeredAt' | 'about'>[];
 
 /** What the bands show. A state lasts, so any later part of them can give it away. */
-const IN_BANDS: readonly QuestionInfo['about'][] = [
+const IN_BANDS: readonly QuestionInfo['about']['of'][] = [
   'isr',
   'elr',
   'leader',
@@ -21,7 +21,7 @@ const IN_BANDS: readonly QuestionInfo['about'][] = [
 
 /** The first frame whose bands are hidden, or Infinity. */
 export function bandsHiddenFrom(open: Open): FrameIndex {
-  return (open.find(({ about }) => IN_BANDS.includes(about))?.askedAt ?? Infinity) + 1;
+  return (open.find(({ about }) => IN_BANDS.includes(about.of))?.askedAt ?? Infinity) + 1;
 }
 
 export function marksWithoutAnswers(marks: Overview['marks'], open: Open): Overview['marks'] {

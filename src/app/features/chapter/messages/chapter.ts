@@ -11,11 +11,6 @@ export const chapter = messages('chapter', {
   experimentHeading: 'The experiment',
   experimentSetup:
     'Two brokers hold one partition. min.insync.replicas is 2, and a follower may not lag by even one record.',
-  experimentShrink: 'Broker 2 misses one record, so the ISR shrinks to the leader.',
-  experimentReject: 'A write with acks=all is rejected with NOT_ENOUGH_REPLICAS.',
-  experimentRecover: 'Broker 2 fetches the record and rejoins the ISR.',
-  experimentFence:
-    'Broker 2 is promoted, and a write with the old epoch is rejected with FENCED_LEADER_EPOCH.',
   runExperiment: 'Run the experiment',
 
   exercisesHeading: 'The exercises',
@@ -29,5 +24,12 @@ export const chapter = messages('chapter', {
   differencesIntro:
     'Leader election, truncation, what acks=all waits for and membership of the ISR all follow other rules in Kafka. Do not carry MiniKafka’s over to a real cluster.',
 
-  scenariosHeading: 'The chapter’s scenarios',
+  scenariosHeading: 'More scenarios',
+  objectivesHeading: 'The five learning objectives',
+  'three-predicates': 'Predict who is in the ISR, from lag, time and the high watermark',
+  'two-ways-acks-all-fails': 'Tell whether acks=all failed before or after the append',
+  'min-insync': 'See why min.insync.replicas needs acks=all',
+  'fence-a-stale-leader':
+    'Follow a promotion, its saved leader epoch, and the fencing of a stale request',
+  'restart-and-promote': 'Find where MiniKafka’s failover differs from Kafka’s',
 });

@@ -11,11 +11,6 @@ export const chapter: Translation<typeof english> = {
   experimentHeading: '实验',
   experimentSetup:
     '两个 broker 保存一个分区。min.insync.replicas 为 2，follower 连一条记录也不允许落后。',
-  experimentShrink: 'Broker 2 缺少一条记录，ISR 收缩到只剩 leader。',
-  experimentReject: 'acks=all 的写入被拒绝，错误为 NOT_ENOUGH_REPLICAS。',
-  experimentRecover: 'Broker 2 拉取到这条记录，重新加入 ISR。',
-  experimentFence:
-    'Broker 2 被提升为 leader，带旧 epoch 的写入被拒绝，错误为 FENCED_LEADER_EPOCH。',
   runExperiment: '运行实验',
 
   exercisesHeading: '练习',
@@ -28,5 +23,11 @@ export const chapter: Translation<typeof english> = {
   differencesIntro:
     '在 Kafka 中，leader 选举、日志截断、acks=all 等待的对象以及 ISR 成员资格的规则都不一样。请不要把 MiniKafka 的规则套用到真实集群上。',
 
-  scenariosHeading: '本章的场景',
+  scenariosHeading: '更多场景',
+  objectivesHeading: '五个学习目标',
+  'three-predicates': '根据滞后、时间和高水位，预测谁在 ISR 中',
+  'two-ways-acks-all-fails': '分清 acks=all 是在追加之前还是之后失败的',
+  'min-insync': '理解 min.insync.replicas 为什么离不开 acks=all',
+  'fence-a-stale-leader': '追踪提升、leader epoch 的保存，以及过期请求的隔离',
+  'restart-and-promote': '找出 MiniKafka 的故障转移与 Kafka 的区别',
 };

@@ -58,4 +58,5 @@ export const library = messages('library', {
   deleteTooltip: 'Delete',
   noRuns: 'Open the sandbox, or act on a lesson’s stage, to start a run of your own.',
   openFile: 'Open a file',
+  attempts: 'Attempts at challenges',
 });

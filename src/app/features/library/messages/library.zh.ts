@@ -55,4 +55,5 @@ export const library: Translation<typeof english> = {
   deleteTooltip: '删除',
   noRuns: '打开沙盒，或在课程的舞台上操作，就会开始你自己的运行。',
   openFile: '打开文件',
+  attempts: '挑战的尝试记录',
 };

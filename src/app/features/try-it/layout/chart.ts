@@ -48,6 +48,8 @@ export interface ChartLayout {
   readonly plot: Box;
   /** Runs of neighbouring values in one region. */
   readonly bands: readonly { box: Box; tone: Tone; name: string; from: number; to: number }[];
+  /** Runs of values without a point. */
+  readonly unknown: readonly Box[];
   readonly names: readonly { x: number; lines: readonly string[]; tone: Tone }[];
   readonly line: string;
   /** The lines of the switch's other options. */
@@ -73,10 +75,8 @@ export function chartLayout(input: ChartInput): ChartLayout {
     height: Math.max(1, height - MARGIN.bottom),
   };
   const x = scaleLinear([-0.5, values.length - 0.5], [plot.x, plot.x + plot.width]);
-  const highest =
-    max(series.flatMap(({ points }) => points.map((point) => point?.outcome ?? 0))) ?? 0;
   const y = scaleLinear(
-    [0, Math.max(1, highest, input.including ?? 0)],
+    [0, Math.max(1, highestOf(series), input.including ?? 0)],
     [plot.height - 8, HEADROOM],
   ).clamp(true);
   const pathOf = line<Series['points'][number]>(
@@ -86,14 +86,16 @@ export function chartLayout(input: ChartInput): ChartLayout {
     .defined((point) => point !== null)
     .curve(outcome.unit === 'count' && values.length > DOTS_MAX ? curveStep : curveLinear);
   const points = series.find((each) => each.option === option)?.points ?? [];
-  const bands = bandsOf(points, input, (from, to) => ({
+  const boxOf = (from: number, to: number): Box => ({
     ...plot,
     x: x(from - 0.5),
     width: x(to + 1) - x(from),
-  }));
+  });
+  const bands = bandsOf(points, input, boxOf);
   return {
     plot,
     bands,
+    unknown: runsOf(points).flatMap(([from, to]) => (points[from] === null ? boxOf(from, to) : [])),
     names: namesOf(bands, width),
     line: pathOf(points) ?? '',
     others: series.map((each) => (each.option === option ? '' : pathOf(each.points))).join(''),
@@ -116,14 +118,24 @@ export function chartLayout(input: ChartInput): ChartLayout {
   };
 }
 
+export function highestOf(series: TryChart['series']): number {
+  return max(series.flatMap(({ points }) => points.map((point) => point?.outcome ?? 0))) ?? 0;
+}
+
+/** The first and the last index of each run of points in one region, or of missing points. */
+function runsOf(points: Series['points']): readonly (readonly [number, number])[] {
+  const starts = range(points.length).filter(
+    (at) => at === 0 || points[at]?.region !== points[at - 1]?.region,
+  );
+  return starts.map((from, at) => [from, (starts[at + 1] ?? points.length) - 1]);
+}
+
 function bandsOf(
   points: Series['points'],
   { regions, slider: { values } }: ChartInput,
   boxOf: (from: number, to: number) => Box,
 ): ChartLayout['bands'] {
-  const starts = range(points.length).filter((at) => points[at]?.region !== points[at - 1]?.region);
-  return starts.flatMap((from, at) => {
-    const to = (starts[at + 1] ?? points.length) - 1;
+  return runsOf(points).flatMap(([from, to]) => {
     const region = regions[points[from]?.region ?? -1];
     if (region === undefined) return [];
     const { name, tone } = region;

@@ -1,6 +1,6 @@
-import { crash, restart, shutDown, WAIT, type Clicks } from '../../testing/clicks';
+import { crash, restart, shutDown, type Clicks } from '../../testing/clicks';
 
 export const clicks: Clicks = [
-  [crash(2), WAIT, shutDown(4), WAIT, restart(4)],
+  [crash(2), shutDown(4), restart(4)],
   [[crash(1)], 'in audit-1'],
 ];

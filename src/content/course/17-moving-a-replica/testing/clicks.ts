@@ -1,4 +1,4 @@
-import { RIGHT, shutDown, WAIT, type Action, type Clicks } from '../../testing/clicks';
+import { RIGHT, shutDown, type Action, type Clicks } from '../../testing/clicks';
 
 /** From broker 2 to broker 3. */
 const moveReplica = (throttle: string): Action => ({
@@ -8,7 +8,7 @@ const moveReplica = (throttle: string): Action => ({
 });
 
 export const clicks: Clicks = [
-  [moveReplica('1'), WAIT, ['controller-card', /^Remove the throttle/]],
+  [moveReplica('1'), ['controller-card', /^Remove the throttle/]],
   [[moveReplica('')], 'the replicas were moved without a throttle'],
   [[moveReplica('1')], RIGHT, 'Remove it in the controller’s menu'],
   [[shutDown(2)], 'replica list is', 'Reassign the partition to 1, 3, 4'],

@@ -9,11 +9,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'min.insync.replicas 是 2',
-      text: '分区有三个副本，min.insync.replicas 是 2。你也许以为这项设置保护每一次写入。来看看它实际影响哪些请求。',
+      text: '你设置了 min.insync.replicas=2，ISR 却只剩一个 broker。分区起初有三个同步副本。你也许以为这个下限保护每一次写入。来看看它实际影响哪些请求。',
     },
     'one copy': {
       name: 'ISR 只剩 broker 1',
-      text: '两个 follower 都落后了，ISR 收缩到只剩 broker 1。ISR 现在小于 min.insync.replicas，但生产者不会收到通知。',
+      text: '两个 follower 都落后了，ISR 收缩到只剩 broker 1。ISR 现在小于 min.insync.replicas，但生产者不会收到通知。Kafka 会先等过 replica.lag.time.max.ms，也不会提交只有一份副本的“a”。',
     },
     'acks=1': {
       name: 'acks=1 被接受',
@@ -41,7 +41,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     read: {
       name: '四条记录，一份副本',
-      text: '消费者读到四条只存在于 broker 1 上的记录。',
+      text: '消费者读到四条只存在于 broker 1 上的记录。在 Kafka 4 中，要等 ISR 重新有两个成员，它们才可见。',
       question: {
         ask: '消费者从偏移量 0 开始读。它得到什么？',
         ifOnly: ['ISR 低于最小值时高水位停住不动', null, '“d”在被拒绝之前已经写入'],
@@ -59,5 +59,20 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '“d”得到确认',
       text: '两个 follower 都拉取了“d”，leader 确认它位于偏移量 4。',
     },
+  },
+  tryIt: {
+    question: 'ISR 有两个成员。下限是多少才会拦住写入？',
+    explanation:
+      '只有 acks=all 受下限约束。使用 acks=1 时，无论下限是多少，leader 自己存下就确认。',
+    slider: 'min.insync.replicas 为',
+    regions: [
+      { name: '一份副本就确认', headline: '还没有 follower 拿到“a”，leader 就确认了它。' },
+      { name: '被拒绝', headline: 'ISR 的成员少于 {value} 个，所以 leader 拒绝了“a”。' },
+      { name: '等待第二份副本', headline: 'leader 追加“a”，并等待整个 ISR。' },
+    ],
+  },
+  conclusion: {
+    takeaway:
+      'MiniKafka 只对 acks=all 检查 min.insync.replicas。要让每条得到确认的记录都有两份副本，两项设置缺一不可。',
   },
 };

@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '两个副本都已同步',
-      text: '两个 broker 保存同一个空分区，都在 ISR 中。偏移量滞后上限是 0，所以 follower 哪怕只落后一条记录也算不同步。',
+      text: 'broker 2 缺少你已得到确认的记录，却仍算作同步。起初，两个 broker 都在 ISR 中。这里 follower 连一条记录也不能落后。Kafka 没有这样的上限。',
     },
     append: {
       name: 'leader 追加“one”',
@@ -17,7 +17,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     shrink: {
       name: 'broker 2 离开 ISR',
-      text: 'ISR 刷新移除了落后一条记录的 broker 2。高水位现在只取决于 leader，所以“one”只有一份副本就变得可读。与 MiniKafka 不同，Kafka 只按时间衡量滞后。',
+      text: 'ISR 刷新移除了落后一条记录的 broker 2。高水位现在只取决于 leader，所以“one”只有一份副本就变得可读。Kafka 只按时间衡量滞后，而且低于 min.insync.replicas 时不会提交。',
       question: {
         ask: 'broker 2 落后一条记录。刷新之后哪些 broker 在 ISR 中？',
         ifOnly: [
@@ -42,7 +42,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     recover: {
       name: 'broker 2 回到 ISR',
-      text: 'broker 2 拉取“one”并回到 ISR。它满足全部三个条件：滞后小、最近拉取过、日志到达高水位。MiniKafka 只在你执行一轮拉取时才复制。',
+      text: 'broker 2 拉取“one”并回到 ISR。它满足全部三个条件：滞后小、最近拉取过、日志到达高水位。MiniKafka 只在你执行一轮拉取时才复制。Kafka 的 follower 会自行拉取，由 controller 决定谁能回来。',
       question: {
         ask: '每个 follower 拉取一次。之后哪些 broker 在 ISR 中？',
         ifOnly: ['拉取之后 broker 2 仍落后至少一条记录', null, '拉取可以更换 leader'],
@@ -54,11 +54,15 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     fence: {
       name: '过期请求被隔离',
-      text: 'leader 以 FENCED_LEADER_EPOCH 拒绝了来自 epoch 0 的迟到请求。epoch 是最先检查的。这叫作隔离，即使旧 leader 仍在运行也有效。',
+      text: 'leader 以 FENCED_LEADER_EPOCH 拒绝了来自 epoch 0 的迟到请求。这叫作隔离，即使旧 leader 仍在运行也有效。在 Kafka 中，拉取和 ISR 变更带有 epoch，生产请求则不带。',
       question: {
         ask: '生产者以 acks=1 和 leader epoch 0 发送“stale”。这个请求会怎样？',
         ifOnly: ['请求带着 epoch 1，或者根本不带 epoch', null, '请求使用 acks=all 并带着 epoch 1'],
       },
     },
+  },
+  conclusion: {
+    takeaway:
+      '高水位只等待 ISR，ISR 太小时 acks=all 会被拒绝。新的 leader epoch 让过期的请求变成错误。',
   },
 };

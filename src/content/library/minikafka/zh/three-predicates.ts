@@ -9,7 +9,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '三个条件',
-      text: 'ISR 刷新对每个 follower 检查三个条件。这里 broker 2 最多可以落后一条记录，距上次拉取不能超过 10 秒，而且日志必须到达高水位。',
+      text: '你的 follower 还在运行，却掉出了 ISR。ISR 刷新检查三个条件，图中用三盏灯表示：follower 的滞后、它上次拉取的时间，以及它的日志末端偏移量（LEO）是否到达高水位（HW）。',
     },
     near: {
       name: '滞后恰好等于上限',
@@ -21,15 +21,15 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     far: {
       name: '滞后超过上限',
-      text: 'broker 2 落后两条记录，离开 ISR。ISR 中只剩 leader，高水位跳到 2，尽管其他 broker 都没有这些记录。',
+      text: 'broker 2 落后两条记录，离开 ISR。ISR 中只剩 leader，高水位跳到 2。Kafka 只按时间衡量滞后，所以暂时会留下 broker 2。',
     },
     back: {
       name: 'broker 2 追上',
-      text: 'broker 2 拉取两条记录并回到 ISR。每轮拉取最后都会刷新 ISR，而 broker 2 又满足了全部三个条件。',
+      text: 'broker 2 拉取两条记录并回到 ISR。每轮拉取最后都会刷新 ISR，而 broker 2 又满足了全部三个条件。在 Kafka 中，每次 ISR 变更都要经 controller 接受。',
     },
     'on time': {
       name: '10 秒没有拉取',
-      text: '恰好 10 秒没有拉取，broker 2 仍留在 ISR 中。等于上限同样是允许的。MiniKafka 只在刷新 ISR 时检查时间。',
+      text: '恰好 10 秒没有拉取，broker 2 仍留在 ISR 中。等于上限同样是允许的。MiniKafka 只在刷新 ISR 时检查时间，而 Kafka 的 leader 会定期检查。',
     },
     late: {
       name: '超过时限',
@@ -45,7 +45,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     removed: {
       name: '手动移除 broker 2',
-      text: '一条命令把 broker 2 移出 ISR。broker 2 仍满足全部三个条件，此刻刷新一次，不用拉取就能让它回来。',
+      text: '一条命令把 broker 2 移出 ISR。broker 2 仍满足全部三个条件，此刻刷新一次，不用拉取就能让它回来。在 Kafka 中，follower 只有拉取才能回来。',
     },
     uncovered: {
       name: '落后于高水位',
@@ -59,5 +59,19 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '三个条件都满足',
       text: 'broker 2 拉取“c”并回到 ISR。仅仅滞后小还不够，follower 还需要拥有每条已提交的记录。',
     },
+  },
+  tryIt: {
+    question: 'broker 2 停止拉取。刷新什么时候会移除它？',
+    explanation: '只要有一个条件不满足就会被移除。恰好等于上限仍算满足。',
+    slider: '刷新发生在',
+    switch: { label: '它缺少的记录数', options: ['0', '1', '2'] },
+    regions: [
+      { name: '留在 ISR 中', headline: '{value} 之后，broker 2 满足全部三个条件，留在 ISR 中。' },
+      { name: '落后太多', headline: 'broker 2 落后两条记录，所以刷新移除了它。' },
+      { name: '太久没有拉取', headline: 'broker 2 已有 {value} 没有拉取，所以刷新移除了它。' },
+    ],
+  },
+  conclusion: {
+    takeaway: 'follower 只有足够接近、最近拉取过，并且拥有每条已提交的记录，刷新才会保留或接纳它。',
   },
 };

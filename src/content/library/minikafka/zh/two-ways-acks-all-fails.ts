@@ -10,11 +10,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: '需要两个副本',
-      text: '在这个集群中，acks=all 写入需要两个同步副本。滞后上限是 0，broker 2 很容易掉出 ISR。将有两次写入失败，请看 broker 1 的日志有何不同。',
+      text: '你的下一次写入需要两个同步副本，却只剩下一个。滞后上限是 0，broker 2 很容易掉出 ISR。将有两次 acks=all 写入失败，请看 broker 1 的日志有何不同。',
     },
     shrink: {
       name: 'broker 2 离开 ISR',
-      text: 'broker 2 还没有拉取“a”，刷新把它移出 ISR。只有 leader 不满足 min.insync.replicas。',
+      text: 'broker 2 还没有拉取“a”，刷新把它移出 ISR。只有 leader 不满足 min.insync.replicas。Kafka 会先等过 replica.lag.time.max.ms，也不会提交只有一份副本的“a”。',
     },
     before: {
       name: '追加之前被拒绝',
@@ -30,7 +30,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     retry: {
       name: '生产者重试“b”',
-      text: '生产者重试，这次 leader 追加了“b”。请求捕获当前的 ISR {1, 2}，等待两个 broker 都拥有这条记录。',
+      text: '生产者重试，这次 leader 追加了“b”。请求捕获当前的 ISR {1, 2}，等待两个 broker 都拥有这条记录。Kafka 等待的则是高水位。',
     },
     answer: {
       name: '“b”得到确认',
@@ -42,7 +42,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     after: {
       name: '追加之后失败',
-      text: 'broker 2 离开 ISR，等待中的请求以 NOT_ENOUGH_REPLICAS_AFTER_APPEND 失败。在同一步里，高水位推进到 3。生产者收到了错误，这条记录却变得可读。',
+      text: 'broker 2 离开 ISR，等待中的请求以 NOT_ENOUGH_REPLICAS_AFTER_APPEND 失败。在同一步里，高水位推进到 3。生产者收到了错误，这条记录却变得可读。Kafka 4 会让高水位停住，请求继续等待。',
       question: {
         ask: '“c”还在等待时，刷新把 broker 2 移出。之后高水位是多少？',
         ifOnly: ['失败的请求会把它的记录从日志里收回', null],
@@ -64,5 +64,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '重试使“c”重复',
       text: '生产者重试，日志中现在有两条“c”。遇到这种错误之后，只有 leader 能识别重复，重试才是安全的。做法见场景 6.8。',
     },
+  },
+  conclusion: {
+    takeaway:
+      'NOT_ENOUGH_REPLICAS 表示什么都没写入，重试是安全的。NOT_ENOUGH_REPLICAS_AFTER_APPEND 表示记录已在日志中，重试可能造成重复。',
   },
 };

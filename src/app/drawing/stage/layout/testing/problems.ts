@@ -62,7 +62,7 @@ function wordParts(picture: Drawn): readonly Part[] {
     ...picture.watermarks.flatMap(({ flag }) => (flag === null ? [] : labelPart(flag))),
     ...picture.labels.map(labelPart).filter(({ box }) => !notes.some((note) => note.box === box)),
     ...notes,
-    ...picture.progress.flatMap(({ texts }) => textParts(texts)),
+    ...[...picture.progress, ...picture.conditions].flatMap(({ texts }) => textParts(texts)),
     ...picture.comparisons.map(({ box, texts }) => ({ name: wordsIn(texts), box })),
     ...picture.requests.map(requestPart),
   ];

@@ -12,7 +12,11 @@
 <div class="prediction">
   <p><b>{t().predictLead}</b> {question.ask}</p>
   <ul>
-    {#each choices as { label }, index (index)}<li><BreakableName text={label} /></li>{/each}
+    {#each choices as { label }, index (index)}<li>
+        <button type="button" aria-pressed="false" data-choice="{question.step}-{index}">
+          <BreakableName text={label} />
+        </button><span><BreakableName text={label} /></span>
+      </li>{/each}
   </ul>
   <details>
     <summary>{site().showAnswer}</summary>
@@ -39,8 +43,33 @@
     margin: 0 0 8px;
   }
   ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
     margin-bottom: 0;
-    padding-left: 24px;
+    padding: 0;
+    list-style: none;
+  }
+  li button {
+    min-width: 64px;
+    padding: 6px 14px;
+    border-color: var(--accent);
+    color: var(--ink);
+    font-size: 15px;
+    font-weight: 600;
+  }
+  li > span {
+    display: block;
+    padding: 2px 12px;
+    border-radius: 6px;
+    background: var(--surface);
+  }
+  :global(html:not([data-script])) button,
+  :global([data-script]) li > span {
+    display: none;
+  }
+  li :global([aria-pressed='true']) {
+    outline: 2px dashed var(--ink);
   }
   summary {
     padding-block: 9px;

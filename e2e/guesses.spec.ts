@@ -1,0 +1,39 @@
+import { violationsInBothThemes } from './axe';
+import { boxOf } from './box-of';
+import { expect, test } from './simulator-page';
+
+test('the high watermark is dragged to a guess, which stays beside the answer @rest', async ({
+  simulator,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await simulator.open('#/kafka/how-a-record-is-committed/17');
+  const handle = await boxOf(page.getByTestId('guess-handle').locator('rect'));
+  const record = await boxOf(page.getByTestId('record').first());
+  await page.mouse.move(handle.x + handle.width / 2, handle.y + 10);
+  await page.mouse.down();
+  await page.mouse.move(record.right, handle.y + 10, { steps: 3 });
+  await page.mouse.up();
+  await expect(simulator.caption).toContainText('Answer: 2.');
+  await expect(simulator.stage).toContainText('High watermark 2');
+  await expect(page.getByTestId('ghost')).toHaveText('✗ Your guess: 1');
+  expect(await violationsInBothThemes(page)).toEqual([]);
+});
+
+test('an article answers a guess, hides its Try it’s rule, and prints everything @rest', async ({
+  page,
+}) => {
+  await page.goto('learn/log-truncation/');
+  const step = page.getByText('This is a normal election').first();
+  const rule = page.getByText('A crash loses what no follower has fetched');
+  for (const text of [step, rule]) await expect(text).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  for (const text of [step, rule]) await expect(text).toBeVisible();
+  await page.emulateMedia({ media: 'screen' });
+  await page.getByRole('button', { name: 'no leader' }).click();
+  await expect(page.getByText('You assumed').filter({ visible: true })).toHaveCount(1);
+  await expect(step).toBeVisible();
+  await page.locator('figure[data-try]').scrollIntoViewIfNeeded();
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await expect(rule).toBeVisible();
+});

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { isRefresh } from '../../../../engine/isr-conditions';
+import { framesOf, momentAt, pictureOf, picturesIn } from './testing/pictures';
+
+test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(
+  'each refresh in %s lights the lamps in turn, with the results of its rule',
+  async (id) => {
+    const frames = await framesOf(id);
+    const refreshes = frames.filter(({ event }) => isRefresh(event));
+    expect(refreshes).not.toEqual([]);
+    for (const frame of refreshes) {
+      const moment = momentAt(frames, (each) => each === frame);
+      const lit = frame.transition.phases.flatMap(({ evaluated }, phase) =>
+        evaluated === undefined
+          ? []
+          : [picturesIn({ ...moment, phase })(1).conditions.filter(({ isLit }) => isLit)],
+      );
+      const { compared } = frame.event.why;
+      expect(lit.map(({ length }) => (3 * length) / compared.length)).toEqual([0, 1, 2, 3, 3]);
+      expect(lit.at(-1)?.map(({ state }) => state === 'met')).toEqual(
+        compared.map(({ holds }) => holds),
+      );
+    }
+  },
+);
+
+test('under a question about the ISR, the lamps have their numbers and no result', async () => {
+  const { conditions } = pictureOf(
+    momentAt(await framesOf('three-predicates'), ({ isIsrAsked }) => isIsrAsked === true),
+  );
+  expect(conditions.map(({ state, texts }) => `${state} ${texts[1]?.text}`)).toEqual([
+    'open lag 1 ≤ 1?',
+    'open 0 s ≤ 10 s?',
+    'open LEO 0 ≥ HW 0?',
+  ]);
+});
+
+test('each waiting write shows the replicas that it captured', async () => {
+  const { lanes } = pictureOf(
+    momentAt(await framesOf('captured-set'), ({ view }) => view.waiters.length === 2),
+  );
+  expect(lanes[0]?.details.map(({ text }) => text)).toEqual([
+    '“a” captured {1, 2, 3}',
+    '“b” captured {1, 2}',
+  ]);
+});

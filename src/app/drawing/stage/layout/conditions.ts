@@ -1,0 +1,138 @@
+/**
+ * MiniKafka's three conditions as lamps in each follower's row. They always show the present numbers, although only a
+ * refresh acts on them. It lights them one after the other.
+ *
+ *     ✗ Close enough               lag 2 > 1          ✗ Close   ✓ Recent     ✓ Committed
+ *     ✓ Recent enough             0 s ≤ 10 s    or    2 > 1     0 ≤ 10 s     0 ≥ 0
+ *     ✓ Has committed records   LEO 0 ≥ HW 0
+ */
+import { ISR_CONDITIONS, isRefresh, isrConditionsOf } from '../../../../engine/isr-conditions';
+import type { Comparison } from '../../../../core/why';
+import { quoted, series } from '../../../../i18n/words';
+import type { FrameData } from '../../../../worker/protocol';
+import type { Box, Point } from '../../../ui/layout/geometry';
+import { conditions as t } from '../messages/conditions';
+import type { Keyframe } from './keyframe';
+import { fitted, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
+import { CONDITIONS_WIDTH, type StageLayout } from './layout';
+import type { Tweened } from './tween';
+
+type Name = (typeof ISR_CONDITIONS)[number];
+
+export interface Condition extends Point, Tweened {
+  readonly key: string;
+  readonly state: 'met' | 'unmet' | 'open';
+  /** A refresh has just evaluated it. */
+  readonly isLit: boolean;
+  readonly box: Box;
+  readonly texts: readonly Text[];
+  readonly description: string;
+}
+
+const LAMP_WIDTH = 21;
+/** Where each of three columns begins and ends. */
+const COLUMNS = [0, 0.29, 0.64, 1];
+
+export function conditionsOf(
+  { frame, evaluated }: Keyframe,
+  layout: StageLayout,
+): readonly Condition[] {
+  if (!layout.hasConditions || !frame.view.open) return [];
+  const known = evaluated ?? (frame.isIsrAsked === true ? 0 : Infinity);
+  const isRefreshing = evaluated !== undefined || isRefresh(frame.event);
+  return layout.lanes.flatMap(({ brokerId, details: room }) => {
+    const compared = isrConditionsOf(frame.view, brokerId);
+    if (compared === null || room === null) return [];
+    return ISR_CONDITIONS.map((name, index): Condition => {
+      const state = index >= known ? 'open' : compared[name].holds ? 'met' : 'unmet';
+      const numbers = numbersOf(name, compared[name], state);
+      const look = { tone: state === 'unmet' ? 'bad' : 'ink', bold: state === 'unmet' } as const;
+      const place = room.height >= 3 * LINE_HEIGHT ? inLine : inColumn;
+      return {
+        key: `${brokerId} ${name}`,
+        state,
+        isLit: isRefreshing && state !== 'open',
+        ...place(room, index, { name, numbers, look }),
+        description: t().described(brokerId, t()[name], series([t()[state], numbers.named])),
+      };
+    });
+  });
+}
+
+function numbersOf(name: Name, { left, right, operator }: Comparison, state: Condition['state']) {
+  const signs = operator === '<=' ? ['≤', '>'] : ['≥', '<'];
+  const between = (one: string | number, other: string | number): string =>
+    [one, signs[Number(state === 'unmet')], other].join(' ') + (state === 'open' ? '?' : '');
+  if (name === 'recent') {
+    // One millisecond can decide, so these are not rounded further.
+    const [age, limit] = [
+      Math.round(Number(left.value)) / 1_000,
+      `${Number(right.value) / 1_000} s`,
+    ];
+    return { named: between(`${age} s`, limit), bare: between(age, limit) };
+  }
+  return {
+    named:
+      name === 'close'
+        ? between(t().lag(left.value), right.value)
+        : between(`LEO ${left.value}`, `HW ${right.value}`),
+    bare: between(left.value, right.value),
+  };
+}
+
+interface Words {
+  readonly name: Name;
+  readonly numbers: ReturnType<typeof numbersOf>;
+  readonly look: Omit<Line, 'text'>;
+}
+type Placed = Pick<Condition, 'x' | 'y' | 'box' | 'texts'>;
+
+function numbersIn(width: number, { numbers, look }: Words): Line {
+  const named = { ...look, text: numbers.named };
+  return widthOf(named) <= width - 6 ? named : fitted({ ...look, text: numbers.bare }, width);
+}
+
+function inLine(room: Box, index: number, words: Words): Placed {
+  const height = Math.min(23, room.height / 3);
+  const y = room.y + room.height / 2 + (index - 1) * height;
+  const text = t()[room.width >= CONDITIONS_WIDTH ? words.name : (`${words.name}Short` as const)];
+  const name: Text = { text, tone: 'ink2', x: room.x + LAMP_WIDTH, y };
+  const numbers = numbersIn(room.width - LAMP_WIDTH - widthOf(name) - 12, words);
+  return {
+    x: room.x + 8,
+    y,
+    box: { ...room, y: y - height / 2, height },
+    texts: [name, { ...numbers, anchor: 'end', x: room.x + room.width - 6, y }],
+  };
+}
+
+function inColumn(room: Box, index: number, words: Words): Placed {
+  const [x = 0, end = 0] = COLUMNS.slice(index).map((share) => room.x + share * room.width);
+  const width = end - x - 3;
+  const y = room.y + (room.height - LINE_HEIGHT) / 2;
+  const name = fitted<Line>({ text: t()[`${words.name}Short`], tone: 'ink2' }, width - LAMP_WIDTH);
+  return {
+    x: x + 8,
+    y,
+    box: { ...room, x, width },
+    texts: [
+      { ...name, x: x + LAMP_WIDTH, y },
+      { ...numbersIn(width, words), x, y: y + LINE_HEIGHT },
+    ],
+  };
+}
+
+/** For the leader's row: the ISR that each waiting write has captured. */
+export function capturedLines({ view, produceRequests }: FrameData): readonly Line[] {
+  return view.waiters.flatMap(({ request, captured }): Line[] => {
+    const values = produceRequests.promises.find((each) => each.request === request)?.values;
+    if (captured === null || values === undefined) return [];
+    return [
+      {
+        text: t().captured(quoted(values.slice(0, 1)), series(captured)),
+        tone: 'warn',
+        bold: true,
+      },
+    ];
+  });
+}

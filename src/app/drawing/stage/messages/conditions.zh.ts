@@ -1,0 +1,18 @@
+import type { Translation } from '../../../../i18n/messages';
+import type { conditions as english } from './conditions';
+
+export const conditions: Translation<typeof english> = {
+  close: '足够接近',
+  recent: '拉取够新',
+  committed: '有已提交的记录',
+  closeShort: '接近',
+  recentShort: '够新',
+  committedShort: '已提交',
+  lag: (records) => `滞后 ${records}`,
+  described: (broker, name, numbers) => `Broker ${broker}。${name}：${numbers}`,
+  met: '是',
+  unmet: '否',
+  open: '尚未判断',
+  captured: (record, brokers) => `${record}捕获了 {${brokers}}`,
+  waitsFor: (brokers) => `等待 ${brokers}`,
+};

@@ -1,0 +1,79 @@
+<script lang="ts">
+  import { firstSentence } from '../../../i18n/words';
+  import { Stage } from '../../drawing';
+  import { getRunContext } from '../../run/context';
+  import { requestLocalized, startHash } from '../library/entries.svelte';
+  import type { LessonProgress } from '../library/progress.svelte';
+  import ProgressMark from '../library/ProgressMark.svelte';
+
+  /** One of the chapter's objectives, with its scenario's problem and the picture of that. */
+  const { id, name, progress }: { id: string; name: string; progress: LessonProgress } = $props();
+  const { session } = getRunContext();
+  const picture = requestLocalized(session, () =>
+    session.request({ type: 'lessonPicture', scenarioId: id }),
+  );
+</script>
+
+<a href={startHash({ modelId: 'minikafka', id })} {@attach picture.load}>
+  <div>
+    <h3>{name}</h3>
+    <p>{firstSentence(picture.value?.steps[0]?.text ?? '')}</p>
+    <ProgressMark progress={progress.progressOf(id)} />
+  </div>
+  <div class="picture" inert aria-hidden="true" data-testid="lesson-picture">
+    {#if picture.value !== null}
+      <Stage
+        moment={{ before: null, frame: picture.value.frame, progress: 1 }}
+        width={860}
+        height={320}
+        scale={1}
+        isOverview
+      />
+    {/if}
+  </div>
+</a>
+
+<style>
+  a {
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    align-items: center;
+    gap: 8px 20px;
+    padding: 10px 10px 10px 18px;
+    border: 1px solid var(--line2);
+    border-radius: 12px;
+    background: var(--surface);
+    color: var(--ink);
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  a:hover {
+    border-color: var(--accent);
+  }
+  h3 {
+    margin: 0;
+    color: var(--accent);
+    font-size: 17px;
+    line-height: 1.3;
+  }
+  p {
+    margin: 6px 0;
+    line-height: 1.4;
+  }
+  .picture {
+    aspect-ratio: 860 / 320;
+    border-radius: 8px;
+    background: var(--bg);
+    contain: strict;
+  }
+  .picture :global(svg.stage) {
+    width: 100%;
+    height: 100%;
+  }
+  @media (width < 700px) {
+    a {
+      grid-template-columns: 100%;
+      padding: 10px;
+    }
+  }
+</style>

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { foreign } from '../../../i18n/format';
+  import { labelOf } from '../../../lessons/grading';
+  import type { ProbeValue } from '../../../lessons/scenario';
+  import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+  import BreakableName from '../../ui/BreakableName.svelte';
+  import { gestureOf } from './layout/guess';
+  import { lesson as t } from './messages/lesson';
+
+  interface Props {
+    readonly run: RunInfo;
+    readonly question: QuestionInfo;
+    /** Whether a stage that takes guesses is in view. */
+    readonly hasStage: boolean;
+    /** The brokers that are marked there. */
+    readonly marked?: readonly number[];
+    readonly onguess?: (answer: ProbeValue) => void;
+  }
+  const { run, question, hasStage, marked = [], onguess }: Props = $props();
+  const gesture = $derived(hasStage ? gestureOf(question.about) : null);
+</script>
+
+<h2>
+  <span class="lead">{t().predictLead}</span>
+  <span lang={foreign(run.language)}>{question.ask}</span>
+</h2>
+<div class="choices">
+  {#if marked.length > 0}
+    <button type="button" class="primary" onclick={() => onguess?.(marked)}>
+      {t().confirmButton(labelOf(question.about, marked))}
+    </button>
+  {:else}
+    {#if gesture !== null}<span class="hint" aria-hidden="true">{t()[`${gesture}Hint`]}</span>{/if}
+    {#each question.choices as { answer, label }, index (index)}
+      <button type="button" onclick={() => onguess?.(answer)}>
+        <BreakableName text={label} />
+      </button>
+    {/each}
+  {/if}
+</div>
+
+<style>
+  h2 {
+    margin: 0 0 6px;
+    font-size: 18px;
+    font-weight: 600;
+    line-height: 1.3;
+  }
+  .lead {
+    color: var(--accent);
+  }
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 8px;
+  }
+  .hint {
+    color: var(--ink2);
+    font-size: 15px;
+  }
+  .choices button {
+    min-width: 64px;
+    border-color: var(--accent);
+    font-size: 15px;
+    font-weight: 600;
+  }
+  @media (width < 1024px) {
+    h2 {
+      font-size: 16px;
+    }
+    .hint {
+      flex-basis: 100%;
+      font-size: 14px;
+      line-height: 1.1;
+    }
+    .choices button {
+      flex: 1 1 auto;
+    }
+  }
+</style>

@@ -1,0 +1,100 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { StagePlaces } from '../../drawing/layout';
+  import { getRunContext } from '../../run/context';
+  import type { ProbeValue } from '../../../lessons/scenario';
+  import type { QuestionInfo } from '../../../worker/protocol';
+  import GuessTag from './GuessTag.svelte';
+  import { gestureOf, offsetScale, replicasOf } from './layout/guess';
+  import { lesson as t } from './messages/lesson';
+  import OffsetGuess from './OffsetGuess.svelte';
+
+  /** Takes a guess on the stage, or shows one as a ghost. The keyboard and screen readers have the list of choices. */
+  const {
+    places,
+    question,
+    answer,
+  }: { places: StagePlaces; question: QuestionInfo; answer: ProbeValue | null } = $props();
+  const { session, predictions, prompts } = getRunContext();
+
+  /** A narrower replica has room for a sign, but not for words. */
+  const WORDS_WIDTH = 300;
+  const gesture = $derived(gestureOf(question.about));
+  const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
+  const scale = $derived(gesture === 'offset' ? offsetScale(question, places, replicas) : null);
+  const isOffered = $derived(gesture === 'offset' ? scale !== null : replicas.length > 0);
+  const chosen = $derived([answer ?? predictions.marked].flat());
+
+  /** Once the answer is in the picture, the ghost says how it compares. */
+  const sign = $derived.by(() => {
+    if (answer === null || session.restsAt !== question.answeredAt) return '';
+    return predictions.played?.choice === question.right ? '✓ ' : '✗ ';
+  });
+
+  function pick(broker: number): void {
+    const { marked } = predictions;
+    if (gesture === 'leader') prompts.guess(broker);
+    else if (marked.includes(broker)) predictions.marked = marked.filter((id) => id !== broker);
+    else predictions.marked = [...marked, broker].sort((one, other) => one - other);
+  }
+
+  function offer(): () => void {
+    predictions.isOnStage = isOffered;
+    return () => (predictions.isOnStage = false);
+  }
+</script>
+
+<g aria-hidden="true" {@attach offer}>
+  {#if scale !== null}
+    <OffsetGuess
+      {scale}
+      {sign}
+      guess={answer === null ? null : Number(answer)}
+      onguess={prompts.guess}
+    />
+  {:else if gesture === 'leader' || gesture === 'isr'}
+    {#each replicas as { brokerId, box } (brokerId)}
+      {@const isChosen = chosen.includes(brokerId)}
+      {@const words = isChosen ? sign + t().yourGuess : t()[`${gesture}Offer`]}
+      {#if answer === null || isChosen}
+        <g
+          role="presentation"
+          class:chosen={isChosen}
+          cursor="pointer"
+          pointer-events={answer === null ? undefined : 'none'}
+          data-testid={answer === null ? `guess-broker-${brokerId}` : 'ghost'}
+          onclick={() => {
+            pick(brokerId);
+          }}
+        >
+          <rect x={box.x} y={box.y} width={box.width} height={box.height} rx="10" />
+          <GuessTag
+            text={box.width >= WORDS_WIDTH ? words : isChosen ? '●' : '?'}
+            x={box.x + box.width + 12}
+            y={box.y + 1}
+            align={1}
+            isFilled={!isChosen}
+          />
+        </g>
+      {/if}
+    {/each}
+  {/if}
+</g>
+
+<style>
+  rect {
+    fill: transparent;
+    stroke-width: 3;
+    stroke-dasharray: 7 5;
+  }
+  @media (hover: hover) {
+    g:hover > rect {
+      stroke: var(--accent);
+    }
+  }
+  g.chosen > rect {
+    stroke: var(--ink);
+    stroke-opacity: 0.7;
+  }
+</style>

@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest';
+import {
+  all,
+  button,
+  click,
+  expectAbsent,
+  expectText,
+  find,
+  frame,
+  open,
+  press,
+  textOf,
+} from '../testing/user';
+
+const EXPERIMENT = '#/minikafka/shrink-recover-fence';
+const next = () => click(button(/^Next/, 'caption'));
+const back = () => click(button(/Back/, 'caption'));
+
+test('a lesson opens on its symptom, and rewinds without leaving frame 0', async () => {
+  await open('#/kafka/how-a-record-is-committed/0');
+  await expectText('caption-text', /^Your record has reached the leader[^.]*\.$/);
+  await expect.poll(() => all('record').length).toBe(4);
+  await next();
+  await expectText('caption-text', /^The leader and the followers/);
+  expect([frame(), all('record').length]).toEqual([0, 0]);
+  await back();
+  await expect.poll(() => all('record').length).toBe(4);
+});
+
+test('a step, its frame’s question, the verdict and the next step come one at a time', async () => {
+  await open(`${EXPERIMENT}/refuse`);
+  expect(textOf(await find('caption'))).not.toContain('Predict');
+  await next();
+  await expectAbsent('caption-text');
+  expect(frame()).toBe(5);
+  await click(button('{1}', 'caption'));
+  await expectText('caption', /Answer: \{1, 2\}\.\s*You assumed that broker 2 is still/);
+  expect(frame()).toBe(7);
+  expect(await button(/^Next/, 'caption')).toHaveFocus();
+  await back();
+  await click(button('{1, 2}', 'caption'));
+  await expectText('caption', '✓ Correct: {1, 2}.');
+  await next();
+  await expectText('step-code', /fetch_followers_once.*after follower catch-up: \[1, 2\] HW: 1/);
+});
+
+test('an ISR that no choice offers is marked on the stage, stays as a ghost, and reaches the recap', async () => {
+  await open('#/kafka/leader-failover/unavailable');
+  await next();
+  for (const broker of [3, 2, 1, 2]) await click(`guess-broker-${broker}`);
+  await click(button('Guess {1, 3}'));
+  await expectText('caption', 'Answer: {2, 3}.');
+  expect(all('ghost').map(textOf)).toEqual(['✗ Your guess', '✗ Your guess']);
+  await open('#/recap');
+  await expectText('wrong-predictions', '{1, 3}');
+});
+
+test('a leader is picked in the cluster view too', async () => {
+  await open('#/kafka/leader-imbalance/waiting');
+  await next();
+  await click('guess-broker-3');
+  await expectText('caption', '✓ Correct: broker 3.');
+});
+
+test('Why explains the rejection in lesson 7, and not the repair that let the request through', async () => {
+  await open('#/kafka/deposed-leader-is-fenced/fenced');
+  await click(button('Why?', 'caption'));
+  await expectText('why', /leader epoch/i);
+});
+
+test('a Try it names a region when it is entered, and gives its rule after the last', async () => {
+  const regions = () => all('region').length;
+  await open('#/minikafka/min-insync/try');
+  await expect.poll(regions).toBe(1);
+  await expectText('caption', 'Drag the slider');
+  await open('#/minikafka/min-insync/try-3-all');
+  await expect.poll(regions).toBe(2);
+  await expectText('caption', 'Try the switch');
+  await open('#/minikafka/min-insync/try-3-1');
+  await expectText('caption', 'Only acks=all is checked');
+});
+
+test('Show all reveals the chart and the rule', async () => {
+  await open('#/minikafka/three-predicates/try');
+  await click(button('Show all'));
+  expect(all('region')).toHaveLength(2);
+  await expectText('caption', 'One failed condition is enough');
+});
+
+test('the chapter’s page has the six lines that its program prints', async () => {
+  await open('#/chapter');
+  await expect
+    .poll(() => [...document.querySelectorAll('samp')].map(textOf))
+    .toEqual([
+      'initial ISR: [1, 2]',
+      'after leader-only append: [1]',
+      'acks=all precheck: NOT_ENOUGH_REPLICAS',
+      'after follower catch-up: [1, 2] HW: 1',
+      'promoted leader/epoch: 2 1',
+      'stale request: FENCED_LEADER_EPOCH',
+    ]);
+});
+
+test('the last objective leads to the experiment, which has no clock and leads to the exercises', async () => {
+  await open('#/minikafka/restart-and-promote/empty');
+  await next();
+  await click(button(/^Next lesson/));
+  await expectText('title', /^MiniKafka 6\.1 /);
+  expect(textOf(await find('clock'))).toBe('');
+  await press('End');
+  await next();
+  await click(button(/^Exercise 1/));
+  await click(button('Open the scenario'));
+  await expectText('task', 'Keep a follower out of the ISR');
+});

@@ -1,0 +1,93 @@
+import { SvelteSet } from 'svelte/reactivity';
+import { paragraph } from '../../i18n/words';
+import type { TryChart, TryItInfo } from '../../worker/protocol';
+import { discovery as t } from './messages/discovery';
+import type { Session } from './session.svelte';
+
+type Position = Pick<TryItInfo, 'key' | 'option' | 'value'>;
+
+/** What the learner has found of the Try it on screen: the values that the slider has passed, their regions, and last the rule. */
+export class Discovery {
+  /** The whole chart, as far as it is computed. The slider's controls provide it. */
+  chart = $state.raw<TryChart | null>(null);
+  private readonly visited = new SvelteSet<string>();
+  /** The keys of the Try its that are shown whole. */
+  private readonly revealed = new SvelteSet<string>();
+  private last: Position | null = null;
+
+  private readonly key: string = $derived.by(() => this.session.run?.tryIt?.key ?? '');
+  private readonly isRevealed: boolean = $derived.by(
+    () => !this.isEnabled() || this.revealed.has(this.key),
+  );
+
+  /** The chart without the points that have not been visited. */
+  readonly series: TryChart['series'] = $derived.by(() =>
+    (this.chart?.series ?? []).map(({ option, points }) => ({
+      option,
+      points: points.map((point, at) =>
+        this.isRevealed || this.visited.has(placeOf(this.key, option, at)) ? point : null,
+      ),
+    })),
+  );
+
+  /** Whether "Show all" has nothing to add. */
+  readonly isWhole: boolean = $derived(
+    this.isRevealed ||
+      (this.chart !== null && this.series.every(({ points }) => !points.includes(null))),
+  );
+
+  /** For each point in a region that has not been entered, the option of the switch under which it lies. */
+  private readonly unfound: readonly (string | null)[] = $derived.by(() => {
+    const found = this.series.flatMap(({ points }) => points.map((point) => point?.region));
+    return (this.chart?.series ?? []).flatMap(({ option, points }) =>
+      points.filter((point) => point === null || !found.includes(point.region)).map(() => option),
+    );
+  });
+
+  /** A chart with one region still takes one move. */
+  readonly hasRule: boolean = $derived(
+    this.isRevealed ||
+      (this.unfound.length === 0 &&
+        this.series.flatMap(({ points }) => points.filter(Boolean)).length > 1),
+  );
+
+  /** What to try next; null once the rule is found. */
+  readonly hint: string | null = $derived.by(() => {
+    const tryIt = this.session.run?.tryIt ?? null;
+    if (tryIt === null || this.hasRule) return null;
+    const isElsewhere = this.unfound.length > 0 && !this.unfound.includes(tryIt.option);
+    return isElsewhere ? t().useSwitch : t().drag;
+  });
+
+  constructor(
+    private readonly session: Session,
+    private readonly isEnabled: () => boolean,
+  ) {}
+
+  /** The caption of the result, with the hint in place of the rule; null once the rule is found. */
+  get caption(): string | null {
+    const headline = this.session.run?.tryIt?.result.headline ?? '';
+    return this.hint === null ? null : paragraph([headline, this.hint]);
+  }
+
+  /** Notes the position on screen, and those that the slider has passed on its way there. */
+  visit(): void {
+    const { last } = this;
+    const tryIt = this.session.run?.tryIt ?? null;
+    this.last = tryIt;
+    if (tryIt === null) return;
+    const { key, option, value, slider } = tryIt;
+    const from = last?.key === key && last.option === option ? last.value : value;
+    for (const [at, each] of slider.values.entries())
+      if (each >= Math.min(from, value) && each <= Math.max(from, value))
+        this.visited.add(placeOf(key, option, at));
+  }
+
+  readonly showAll = (): void => {
+    this.revealed.add(this.key);
+  };
+}
+
+function placeOf(key: string, option: string | null, index: number): string {
+  return [key, option, index].join();
+}

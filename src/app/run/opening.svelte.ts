@@ -1,0 +1,86 @@
+import { untrack } from 'svelte';
+import type { RunInfo } from '../../worker/protocol';
+import { dependOn } from '../ui/depend-on';
+import type { Moment } from './moment';
+import { nextPaint } from './pacing';
+import type { Session } from './session.svelte';
+
+const REWIND_MS = 1_400;
+
+/**
+ * A lesson opens on the moment that shows its problem, and then rewinds. Only the picture does: the session stays at
+ * frame 0, so links, steps and stored positions know nothing of it.
+ */
+export class Opening {
+  isRewinding = $state(false);
+  private isEnabled = $state(false);
+  private endedIn = $state.raw<RunInfo | null>(null);
+  private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
+
+  /** Whether the playhead is at the start of a lesson that opens in this way. */
+  readonly isAtStart: boolean = $derived.by(() => {
+    const { run, restsAt } = this.session;
+    return this.isEnabled && restsAt === 0 && (run?.symptomAt ?? null) !== null;
+  });
+
+  readonly isShown: boolean = $derived.by(
+    () => this.isAtStart && this.endedIn !== this.session.run,
+  );
+
+  constructor(
+    private readonly session: Session,
+    private readonly reducedMotion: () => boolean,
+  ) {}
+
+  /** What the stage, the clock and the playhead show: the opening, or else the session. */
+  get picture(): Pick<Session, 'position' | 'moment'> {
+    return this.isShown && this.drawn?.run === this.session.run ? this.drawn : this.session;
+  }
+
+  /** Attach this to a view that shows openings. */
+  readonly show = (): (() => void) => {
+    const { run, restsAt, moment } = this.session;
+    // Frames are fetched anew when the stage changes its size.
+    dependOn(moment);
+    untrack(() => {
+      this.isEnabled = true;
+      if (restsAt !== 0) this.end();
+      else if (this.isShown && !this.isRewinding) void this.draw(run?.symptomAt ?? 0);
+    });
+    return () => (this.isEnabled = false);
+  };
+
+  readonly end = (): void => {
+    this.endedIn = this.session.run;
+  };
+
+  reopen(): void {
+    this.endedIn = null;
+    void this.draw(this.session.run?.symptomAt ?? 0);
+  }
+
+  /** Called again on the way, it ends at once. */
+  async rewind(): Promise<void> {
+    const { run } = this.session;
+    if (!this.isRewinding && !this.reducedMotion()) {
+      this.isRewinding = true;
+      const endsAt = performance.now() + REWIND_MS;
+      for (let left = 1; left > 0 && this.isShown && run === this.session.run;) {
+        await this.draw((run?.symptomAt ?? 0) * left);
+        left = Math.min(1, (endsAt - (await nextPaint())) / REWIND_MS);
+      }
+      this.isRewinding = false;
+    }
+    this.endedIn = run;
+  }
+
+  private async draw(position: number): Promise<void> {
+    const { session } = this;
+    const { run } = session;
+    const index = Math.ceil(position);
+    const frame = await session.frameAt(index);
+    const before = position === index ? null : await session.frameAt(index - 1);
+    if (run === null || run !== session.run || frame === null) return;
+    this.drawn = { run, position, moment: { before, frame, progress: 1 - (index - position) } };
+  }
+}

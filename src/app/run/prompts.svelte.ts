@@ -1,0 +1,117 @@
+import type { ProbeValue } from '../../lessons/scenario';
+import type { QuestionInfo } from '../../worker/protocol';
+import type { Opening } from './opening.svelte';
+import type { Player } from './player.svelte';
+import type { Predictions } from './predictions.svelte';
+import type { Session } from './session.svelte';
+
+type Prompt = 'problem' | 'question' | 'guess' | 'verdict';
+
+/**
+ * What takes the place of a step's caption. One frame can have several things to say, and Next goes through them before it plays on:
+ *
+ *     frame 0          a later frame      on the way   the answer's frame
+ *     problem, step    step, question     guess        verdict, step, question
+ */
+export class Prompts {
+  private hasProblems = $state(false);
+  private hasQuestions = $state(false);
+  /** The commands whose question has replaced the step before it, and whose verdict has not been left yet. */
+  private posed = $state<number | null>(null);
+  private unread = $state<number | null>(null);
+
+  readonly current: Prompt | null = $derived.by(() => {
+    const { question, played } = this.predictions;
+    if (this.hasProblems && this.opening.isShown) return 'problem';
+    if (!this.hasQuestions) return null;
+    if (played?.question.step === this.unread)
+      return this.session.restsAt === played.question.answeredAt ? 'verdict' : 'guess';
+    return question !== null && (this.posed === question.step || !this.isNarrated)
+      ? 'question'
+      : null;
+  });
+
+  private readonly isNarrated: boolean = $derived.by(() => {
+    const { run, restsAt } = this.session;
+    return run?.beats.some(({ frame, text }) => frame === restsAt && text !== null) === true;
+  });
+
+  constructor(
+    private readonly session: Session,
+    private readonly player: () => Player,
+    private readonly predictions: Predictions,
+    private readonly opening: Opening,
+  ) {}
+
+  /** Whether the problem is a prompt of its own, before the first step. */
+  get separatesProblem(): boolean {
+    return this.hasProblems && (this.session.run?.symptomAt ?? null) !== null;
+  }
+
+  /** Attach these to a view that shows such prompts. */
+  readonly showProblems = (): (() => void) => {
+    this.hasProblems = true;
+    return () => (this.hasProblems = false);
+  };
+
+  readonly showQuestions = (): (() => void) => {
+    this.hasQuestions = true;
+    return () => (this.hasQuestions = false);
+  };
+
+  /** Answers the question at the playhead, and plays what happens. */
+  readonly guess = (answer: ProbeValue): void => {
+    const { question } = this.predictions;
+    if (question === null) return;
+    this.predictions.guess(answer);
+    this.unread = question.step;
+    this.player().playToFrame(question.answeredAt);
+  };
+
+  /** Shows the question at the playhead. Returns whether that changed anything. */
+  readonly pose = (): boolean => {
+    const { question } = this.predictions;
+    if (!this.hasQuestions || question === null || this.current === 'question') return false;
+    this.unread = null;
+    this.posed = question.step;
+    return true;
+  };
+
+  /** Goes to the next or the previous thing to read. Returns false if the playhead has to move for that. */
+  turn(direction: -1 | 1): boolean {
+    // A key can be pressed again before the frame of the last press has arrived.
+    if (this.session.wanted !== this.session.restsAt) return false;
+    return direction === 1 ? this.forward() : this.back();
+  }
+
+  /** Call this when the playhead has moved, so that a frame begins with its step again. */
+  onFrameChanged(): void {
+    const { question, played } = this.predictions;
+    if (question?.step !== this.posed) this.posed = null;
+    if (played?.question.step !== this.unread) this.unread = null;
+  }
+
+  private forward(): boolean {
+    if (this.current === 'problem') {
+      void this.opening.rewind();
+      return true;
+    }
+    if (this.current !== 'verdict' || !this.isNarrated) return this.pose();
+    this.unread = null;
+    return true;
+  }
+
+  private back(): boolean {
+    const { played } = this.predictions;
+    if (this.current === 'question' && this.isNarrated) this.posed = null;
+    else if (this.current === 'verdict' && played !== null) this.askAgain(played.question);
+    else if (this.hasProblems && this.opening.isAtStart) this.opening.reopen();
+    else return false;
+    return true;
+  }
+
+  private askAgain({ step, askedAt }: QuestionInfo): void {
+    this.posed = step;
+    this.player().seek(askedAt);
+  }
+}

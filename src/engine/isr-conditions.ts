@@ -1,0 +1,36 @@
+import type { SimulationEvent } from '../core/event';
+import type { BrokerId } from '../core/ids';
+import type { ClusterView } from '../core/view';
+import { compare, type Comparison } from '../core/why';
+
+export const ISR_CONDITIONS = ['close', 'recent', 'committed'] as const;
+
+/** What a refresh of MiniKafka's ISR would compare for a follower now. Null for the leader, and in a model that counts lag only in time. */
+export function isrConditionsOf(
+  { settings, brokers, partition, nowMs }: ClusterView<{ readonly endOffset: number }>,
+  brokerId: BrokerId,
+): Record<(typeof ISR_CONDITIONS)[number], Comparison> | null {
+  const { replicaLagMaxOffsets, replicaLagTimeMaxMs } = settings;
+  const [leader, follower] = [partition.leader, brokerId].map((id) =>
+    brokers.find((each) => each.brokerId === id),
+  );
+  if (replicaLagMaxOffsets === null || !leader || !follower || follower === leader) return null;
+  const end = follower.log.endOffset;
+  return {
+    close: compare('lag', leader.log.endOffset - end, '<=', 'cap', replicaLagMaxOffsets),
+    recent: compare(
+      'age',
+      nowMs - (follower.lastFetchMs ?? -Infinity),
+      '<=',
+      'limit',
+      replicaLagTimeMaxMs,
+    ),
+    committed: compare('LEO', end, '>=', 'HW', partition.highWatermark),
+  };
+}
+
+/** Whether an event is the result of comparing them. */
+export function isRefresh(event: SimulationEvent): boolean {
+  const isOfIsr = event.type === 'IsrChanged' || event.type === 'IsrUnchanged';
+  return isOfIsr && (event.cause === 'refresh' || event.cause === 'fetch');
+}
