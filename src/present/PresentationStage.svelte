@@ -71,7 +71,7 @@
   class="stage"
   data-testid="stage"
   {@attach observeSize(resized)}
-  {@attach opening.show}
+  {@attach opening.showEachTime}
   onmousedown={(event) => {
     // Pointing must not move the focus: the next key press would show the audience a focus ring on a broker.
     event.preventDefault();

@@ -13,7 +13,8 @@ const REWIND_MS = 1_400;
  */
 export class Opening {
   isRewinding = $state(false);
-  private isEnabled = $state(false);
+  /** Whether the view shows openings. */
+  isEnabled = $state(false);
   private endedIn = $state.raw<RunInfo | null>(null);
   private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
 
@@ -38,17 +39,22 @@ export class Opening {
   }
 
   /** Attach this to a view that shows openings. */
-  readonly show = (): (() => void) => {
+  readonly show = (): (() => void) => this.follow({ returns: false });
+
+  /** The same for a talk, which shows the problem again whenever it comes back to the start. */
+  readonly showEachTime = (): (() => void) => this.follow({ returns: true });
+
+  private follow({ returns }: { returns: boolean }): () => void {
     const { run, restsAt, moment } = this.session;
     // Frames are fetched anew when the stage changes its size.
     dependOn(moment);
     untrack(() => {
       this.isEnabled = true;
-      if (restsAt !== 0) this.end();
+      if (restsAt !== 0) this.endedIn = returns ? null : run;
       else if (this.isShown && !this.isRewinding) void this.draw(run?.symptomAt ?? 0);
     });
     return () => (this.isEnabled = false);
-  };
+  }
 
   readonly end = (): void => {
     this.endedIn = this.session.run;

@@ -78,7 +78,8 @@ export class RunCaption {
     const { text, step } = this.words;
     const { opening, prompts, discovery } = this.lesson;
     if (step === null) return text;
-    if (step.frame > 0 || this.session.run?.symptomAt === null) return discovery.caption ?? text;
+    if (step.frame > 0 || !opening.isEnabled || this.session.run?.symptomAt === null)
+      return discovery.caption ?? text;
     const problem = firstSentence(text);
     // The problem stands only over the picture that shows it.
     if (!opening.isShown) return text.slice(problem.length).trim();
