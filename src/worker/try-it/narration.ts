@@ -103,9 +103,14 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const { nowMs } = track.rows;
   const firstFrame = nowMs.findIndex((ms) => ms >= (nowMs[point.frame] ?? 0) - NEWS_MS);
   const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;
+  const step = named && { firstFrame, topics: named.topics ?? [], withheld: staging.withheld };
   return {
     ...NO_SCRIPT,
-    plan: { ...NO_SCRIPT.plan, showsEpochs: staging.coloursEpochs },
+    plan: {
+      ...NO_SCRIPT.plan,
+      showsEpochs: staging.coloursEpochs,
+      stepAt: (frame) => (frame >= firstFrame && frame <= point.frame ? step : undefined),
+    },
     stagingAt: () => staging,
     stepEndingAt: (frame) =>
       frame === point.frame && named !== undefined ? { firstFrame, named } : undefined,
