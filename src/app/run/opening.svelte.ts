@@ -15,18 +15,22 @@ export class Opening {
   isRewinding = $state(false);
   /** Whether the view shows openings. */
   isEnabled = $state(false);
-  private endedIn = $state.raw<RunInfo | null>(null);
+  private endedIn = $state<number | null>(null);
   private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
 
-  /** Whether the playhead is at the start of a lesson that opens in this way. */
-  readonly isAtStart: boolean = $derived.by(() => {
-    const { run, restsAt } = this.session;
-    return this.isEnabled && restsAt === 0 && (run?.symptomAt ?? null) !== null;
+  /** Differs each time that a run with an opening is opened, but not when its language changes. Null in other runs. */
+  private readonly visit: number | null = $derived.by(() => {
+    const { run } = this.session;
+    return run === null || run.symptomAt === null ? null : untrack(() => this.session.departures);
   });
+  private readonly isAtFirstFrame: boolean = $derived.by(() => this.session.restsAt === 0);
 
-  readonly isShown: boolean = $derived.by(
-    () => this.isAtStart && this.endedIn !== this.session.run,
+  /** Whether the playhead is at the start of a lesson that opens in this way. */
+  readonly isAtStart: boolean = $derived(
+    this.isEnabled && this.isAtFirstFrame && this.visit !== null,
   );
+
+  readonly isShown: boolean = $derived(this.isAtStart && this.endedIn !== this.visit);
 
   constructor(
     private readonly session: Session,
@@ -45,19 +49,19 @@ export class Opening {
   readonly showEachTime = (): (() => void) => this.follow({ returns: true });
 
   private follow({ returns }: { returns: boolean }): () => void {
-    const { run, restsAt, moment } = this.session;
+    const { visit, isAtFirstFrame } = this;
     // Frames are fetched anew when the stage changes its size.
-    dependOn(moment);
+    if (isAtFirstFrame) dependOn(this.session.moment);
     untrack(() => {
       this.isEnabled = true;
-      if (restsAt !== 0) this.endedIn = returns ? null : run;
-      else if (this.isShown && !this.isRewinding) void this.draw(run?.symptomAt ?? 0);
+      if (!isAtFirstFrame) this.endedIn = returns ? null : visit;
+      else if (this.isShown && !this.isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
     });
     return () => (this.isEnabled = false);
   }
 
   readonly end = (): void => {
-    this.endedIn = this.session.run;
+    this.endedIn = this.visit;
   };
 
   reopen(): void {
@@ -68,6 +72,7 @@ export class Opening {
   /** Called again on the way, it ends at once. */
   async rewind(): Promise<void> {
     const { run } = this.session;
+    const { visit } = this;
     if (!this.isRewinding && !this.reducedMotion()) {
       this.isRewinding = true;
       const endsAt = performance.now() + REWIND_MS;
@@ -77,7 +82,7 @@ export class Opening {
       }
       this.isRewinding = false;
     }
-    this.endedIn = run;
+    this.endedIn = visit;
   }
 
   private async draw(position: number): Promise<void> {

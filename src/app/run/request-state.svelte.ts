@@ -15,13 +15,15 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'experiment',
 ] as const);
 
-/** Sends one session's requests, and tracks how many are pending and which failure to show. */
+/** Sends one session's requests, and tracks whether any is pending and which failure to show. */
 export class RequestState {
   failure = $state.raw<Failure | null>(null);
-  /** Requests in flight. 0 means that the screen shows what was requested. */
-  pending = $state(0);
+  /** Whether a request is in flight. If none is, the screen shows what was requested. */
+  isBusy = $state(false);
   /** The name of the partition that requests are about unless they say otherwise; null for the whole run. */
   partition: string | null = null;
+  /** Not reactive, so that only the first request and the last response update the page. */
+  private pending = 0;
 
   constructor(private readonly simulator: Simulator) {}
 
@@ -32,6 +34,7 @@ export class RequestState {
     const { partition } = this;
     const isOfPartition = partition !== null && OF_PARTITION.has(request.type);
     this.pending += 1;
+    this.isBusy = true;
     try {
       return await sendRequest<Type>(
         this.simulator,
@@ -39,6 +42,7 @@ export class RequestState {
       );
     } finally {
       this.pending -= 1;
+      this.isBusy = this.pending > 0;
     }
   }
 

@@ -124,9 +124,9 @@ export class Session {
     this.requests.failure = failure;
   }
 
-  /** Requests in flight. */
-  get pending(): number {
-    return this.requests.pending;
+  /** Whether a request is in flight. */
+  get isBusy(): boolean {
+    return this.requests.isBusy;
   }
 
   get selection(): Selection {

@@ -50,7 +50,7 @@ const runIdOf = (session: Session): string => session.run?.runId ?? '';
 /** Resolves when the worker has handled all earlier requests and the session has shown their results. */
 async function settled(session: Session): Promise<void> {
   await session.refreshCatalogue();
-  await waitUntil(() => session.pending === 0);
+  await waitUntil(() => !session.isBusy);
 }
 
 describe('two sessions with runs of different models', () => {

@@ -46,7 +46,7 @@
       (app.run.view.current !== 'space-time' || spaceTimeView.settled),
   );
   const idle = $derived(
-    session.pending === 0 &&
+    !session.isBusy &&
       (!player.moving || player.isLive) &&
       (router.content === null
         ? session.moment !== null
@@ -99,7 +99,7 @@
     const { run, index, moment } = session;
     untrack(() => {
       if (moment !== null && router.content === null) progress.saw(run, index);
-      if (hash !== null) addressBar.write(hash);
+      if (hash !== null) addressBar.write(hash, { hasSlider: Boolean(run?.tryIt) });
     });
   });
 

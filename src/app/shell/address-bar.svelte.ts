@@ -4,6 +4,8 @@ import type { Router } from './router.svelte';
 const SAME_RUN_DELAY_MS = 120;
 /** Updating the history takes as long as drawing a run, so the hash of another run waits for one paint. */
 const OTHER_RUN_DELAY_MS = 20;
+/** Longer than the pause between two moves of a slider, the second of which would otherwise wait for the history. */
+const SLIDER_DELAY_MS = 400;
 
 /** Keeps the browser's address bar and the router in step. */
 export class AddressBar {
@@ -15,9 +17,10 @@ export class AddressBar {
 
   constructor(private readonly router: Pick<Router, 'hash' | 'follow'>) {}
 
-  write(hash: string): void {
+  write(hash: string, { hasSlider = false } = {}): void {
     clearTimeout(this.timer);
     const isSameRun = withoutFrame(hash) === withoutFrame(this.written);
+    const sameRunDelayMs = hasSlider ? SLIDER_DELAY_MS : SAME_RUN_DELAY_MS;
     const before = location.hash;
     this.timer = window.setTimeout(
       () => {
@@ -26,7 +29,7 @@ export class AddressBar {
         if (orHome(location.hash) !== hash) history.replaceState(history.state, '', hash);
         this.written = hash;
       },
-      isSameRun ? SAME_RUN_DELAY_MS : OTHER_RUN_DELAY_MS,
+      isSameRun ? sameRunDelayMs : OTHER_RUN_DELAY_MS,
     );
   }
 

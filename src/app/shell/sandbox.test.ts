@@ -258,7 +258,7 @@ test('a command is given up when another run is opened on its way to the end', a
     });
   });
   app.run.commands.perform({ type: 'crash', node: 1 });
-  await waitUntil(() => session.run?.title === 'Other' && session.pending === 0);
+  await waitUntil(() => session.run?.title === 'Other' && !session.isBusy);
   await vi.advanceTimersByTimeAsync(100);
   expect(perform).not.toHaveBeenCalled();
 });

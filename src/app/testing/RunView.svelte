@@ -12,7 +12,7 @@
 
 <section
   data-testid="run"
-  data-idle={session.pending === 0}
+  data-idle={!session.isBusy}
   data-run={run?.runId}
   data-selected={session.selection.kind}
 >

@@ -94,10 +94,12 @@
     return hadReason && !isGuessing;
   });
 
-  /** Each narration starts at its top. Frames between steps are left alone, since scrolling forces a layout. */
+  let isScrolled = false;
+
+  /** Each narration starts at its top. Text that is there already is left alone, since scrolling forces a layout. */
   function scrollToTop(narration: string | null): Attachment {
     return (node) => {
-      if (narration !== null) node.scrollTop = 0;
+      if (narration !== null && isScrolled) node.scrollTop = 0;
     };
   }
 </script>
@@ -118,7 +120,12 @@
 >
   <!-- The caption's height is fixed, so that the stage never moves. A text that is too long scrolls, also by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="text" tabindex="0" {@attach scrollToTop(caption.step?.text ?? null)}>
+  <div
+    class="text"
+    tabindex="0"
+    onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}
+    {@attach scrollToTop(caption.step?.text ?? null)}
+  >
     {@render notice?.()}
     {#if prompt !== undefined}
       {@render prompt(context)}

@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Selection } from '../../../core/model';
   import { grow, type Point } from '../../ui/layout/geometry';
+  import { reusedKeys } from '../../ui/layout/reused-keys';
   import { centerOf } from './layout/labels';
   import type { StageLayout } from './layout/layout';
   import { linePath, type Path } from './layout/paths';
@@ -25,6 +26,7 @@
   import Selectable from './marks/Selectable.svelte';
   import Texts from './marks/Texts.svelte';
   import Watermark from './marks/Watermark.svelte';
+  import { markHasFocus } from './marks/focus';
   import { descriptions as t } from './messages/descriptions';
 
   /** Draws a picture, from a run or from a real cluster's logs. */
@@ -80,6 +82,8 @@
     $derived(picture);
   const { pending, links, fetches, requests, gates, comparisons, labels, halos } =
     $derived(picture);
+  const keysOf = reusedKeys(markHasFocus);
+  const watermarkKeys = $derived(keysOf(watermarks.map(({ key }) => key)));
 </script>
 
 <svg
@@ -130,7 +134,7 @@
         {opacity}
       />
     {/each}
-    {#each links as link (link.key)}<LinkLine {link} />{/each}
+    {#each links as link, index (index)}<LinkLine {link} />{/each}
     {#each fetches as fetch, index (index)}<FetchLine {fetch} />{/each}
   </g>
   <Texts texts={ruler} />
@@ -148,7 +152,7 @@
     <rect class="pending" data-testid="pending-outline" {...box} rx="12" {opacity} />
   {/each}
   {#each progress as each, index (index)}<FollowerProgress progress={each} />{/each}
-  {#each watermarks as watermark (watermark.key)}<Watermark {watermark} />{/each}
+  {#each watermarks as watermark, place (watermarkKeys[place])}<Watermark {watermark} />{/each}
   {#each links as link (link.key)}<Link {link} />{/each}
   {#each labels as label, index (index)}
     {#if label.key === 'isr'}
@@ -165,9 +169,9 @@
       <Label {label} />
     {/if}
   {/each}
-  {#each gates as gate (gate.key)}<Gate {gate} />{/each}
+  {#each gates as gate, index (index)}<Gate {gate} />{/each}
   <Flights {fetches} {requests} />
-  {#each comparisons as comparison (comparison.key)}<Comparison {comparison} />{/each}
+  {#each comparisons as comparison, index (index)}<Comparison {comparison} />{/each}
   {@render above?.()}
 </svg>
 

@@ -7,7 +7,7 @@ import { OVERVIEW_COLUMNS } from '../../run/shown-run.svelte';
 import { eventToZoomTo, followedRange, zoomedRange } from './layout/zoom';
 
 /** A slider or a wheel passes many runs or ranges, of which only the last needs its details. */
-const DETAILS_DELAY_MS = { whole: 150, zoomed: 30 };
+const DETAILS_DELAY_MS = { whole: 400, zoomed: 30 };
 
 interface Details {
   readonly run: RunInfo;

@@ -61,7 +61,7 @@
 <div
   class="player"
   {@attach open}
-  aria-busy={run === null || session.pending > 0}
+  aria-busy={run === null || session.isBusy}
   {@attach (node) => on(node, 'keydown', keydown)}
 >
   <div class="stage" {@attach observeSize(({ width, height }) => (size = { width, height }))}>

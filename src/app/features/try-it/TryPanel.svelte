@@ -106,7 +106,7 @@
   </p>
   <div
     class="chart"
-    class:outdated={controls.wanted !== null}
+    class:outdated={controls.isLate}
     {@attach observeSize((next) => {
       // A hidden chart has no room for its margins.
       if (next.height > 0) size = next;
@@ -137,7 +137,8 @@
     aria-valuetext={valueText(value, slider.unit)}
     style:--first="{layout.xOf(0)}px"
     style:--span="{layout.xOf(last) - layout.xOf(0)}px"
-    style:--share="{(100 * index) / last}%"
+    style:background-image="linear-gradient(to right, var(--accent) {(100 * index) / last}%,
+    var(--ink3) 0)"
     oninput={({ currentTarget }) => {
       moveTo(Number(currentTarget.value));
     }}
@@ -229,10 +230,9 @@
     flex: 1 0 140px;
     contain: strict;
   }
-  /* Only a result that lags noticeably behind the slider is dimmed. */
+
   .outdated {
     opacity: 0.4;
-    transition: opacity 0s 400ms;
   }
   svg {
     display: block;
@@ -248,8 +248,7 @@
     margin: 0 0 0 calc(var(--first) - var(--thumb) / 2);
     padding: 0;
     border: 0;
-    background: linear-gradient(to right, var(--accent) var(--share), var(--ink3) 0) center /
-      var(--span) 6px no-repeat;
+    background: center / var(--span) 6px no-repeat;
     outline: none;
     cursor: grab;
     touch-action: pan-y;

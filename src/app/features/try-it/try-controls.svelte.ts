@@ -4,6 +4,9 @@ import { tryLabel } from '../../../input/try-position';
 import type { TryChart } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 
+/** A result that takes longer than this is noticeably behind the slider. */
+const LATE_MS = 400;
+
 interface Position {
   readonly value: number;
   readonly option: string | null;
@@ -13,6 +16,7 @@ interface Position {
 export class TryControls {
   /** Where the user has put the controls, until that run is on screen. */
   wanted = $state.raw<Position | null>(null);
+  isLate = $state(false);
   private readonly key: string | undefined = $derived.by(
     () => this.context.session.run?.tryIt?.key,
   );
@@ -26,6 +30,7 @@ export class TryControls {
     this.wanted = position;
     if (isOpening) return;
     player.stop();
+    const timer = setTimeout(() => (this.isLate = true), LATE_MS);
     const scenarioId = session.run?.scenarioId ?? '';
     for (let opened: Position | null = null; opened !== this.wanted;) {
       opened = this.wanted;
@@ -33,6 +38,8 @@ export class TryControls {
       const { departures } = session;
       if (!(await opening) || departures !== session.departures) break;
     }
+    clearTimeout(timer);
+    this.isLate = false;
     this.wanted = null;
   }
 

@@ -75,7 +75,7 @@
   );
   const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
   const idle = $derived(
-    session.pending === 0 &&
+    !session.isBusy &&
       !embedding.isLoading &&
       !player.moving &&
       (moment === null ? embedding.problems.length > 0 : isViewLoaded),

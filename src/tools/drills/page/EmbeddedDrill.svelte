@@ -62,7 +62,7 @@
 
 <main
   data-testid="embed"
-  data-idle={session.pending === 0 ? 'true' : undefined}
+  data-idle={session.isBusy ? undefined : 'true'}
   bind:offsetHeight={height}
   {@attach reportHeight}
 >

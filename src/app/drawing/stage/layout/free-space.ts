@@ -1,4 +1,4 @@
-import { bottomOf, clamp, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { intersects } from './labels';
 
 export type Size = Pick<Box, 'width' | 'height'>;
@@ -47,22 +47,24 @@ export class FreeSpace {
     const xs = { min: within.x, max: rightOf(within) - width };
     const ys = { min: within.y, max: bottomOf(within) - height };
     if (xs.max < xs.min || ys.max < ys.min) return null;
-    const boxes = [...this.taken, ...avoids].filter((box) => intersects(box, within));
     let distance = limits.reach ?? Infinity;
+    const reached = distance === Infinity ? within : grow(wanted, distance + CLEARANCE);
+    const boxes = [...this.taken, ...avoids].filter(
+      (box) => intersects(box, within) && intersects(box, reached),
+    );
     let best: Box | null = null;
     // The nearest place is level with the wanted one or touches an obstacle, on each axis.
-    for (const top of [
-      wanted.y,
-      ...boxes.flatMap((box) => [bottomOf(box) + 1, box.y - height - 1]),
-    ]) {
-      const y = clamp(top, ys);
+    const tops = new Set([clamp(wanted.y, ys)]);
+    for (const box of boxes)
+      tops.add(clamp(bottomOf(box) + 1, ys)).add(clamp(box.y - height - 1, ys));
+    for (const y of tops) {
       if (Math.abs(y - wanted.y) >= distance) continue;
-      const level = boxes.filter((box) => box.y < y + height && bottomOf(box) > y);
-      for (const left of [
-        wanted.x,
-        ...level.flatMap((box) => [rightOf(box) + CLEARANCE, box.x - width - CLEARANCE]),
-      ]) {
+      const level = boxes.filter((box) => box.y < y + height && box.y + box.height > y);
+      const lefts = [wanted.x];
+      for (const box of level) lefts.push(box.x + box.width + CLEARANCE, box.x - width - CLEARANCE);
+      for (const left of lefts) {
         const x = clamp(left, xs);
+        if (Math.abs(x - wanted.x) >= distance) continue;
         const own = Math.hypot(x - wanted.x, y - wanted.y);
         if (own >= distance || level.some((box) => box.x < x + width && rightOf(box) > x)) continue;
         [best, distance] = [{ x, y, width, height }, own];
