@@ -5,14 +5,17 @@ import type { LessonFrame } from './lesson-frame';
 import type { Expectation, Milestone, PartitionCount } from './scenario';
 
 /** A function to call with each frame in order. It returns how many of the goal's milestones have been reached. */
-export function trackGoal(goal: readonly Milestone[]): (frame: LessonFrame) => number {
+export function trackGoal(
+  goal: readonly Milestone[],
+  { acceptsEarlyWrite }: { acceptsEarlyWrite: boolean },
+): (frame: LessonFrame) => number {
   let reached = 0;
   return (frame) => {
     const [last, next] = [goal[reached - 1], goal[reached]];
     if (next === undefined) return reached;
     if (last?.of === 'isrSize' && !holdsAfter(last, frame)) reached -= 1;
     else if (isReached(next, frame)) reached += 1;
-    else if (happensWhileDeposed(next, goal[reached + 1], frame)) reached += 2;
+    else if (acceptsEarlyWrite && happensWhileDeposed(next, goal[reached + 1], frame)) reached += 2;
     return reached;
   };
 }

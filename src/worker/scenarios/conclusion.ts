@@ -9,7 +9,7 @@ import type { Milestone, Scenario } from '../../lessons/scenario';
 import { solvedFrames } from './exercises';
 import { sharedSteps } from './lesson';
 import { labelOf } from './milestone-label';
-import { releasedGoalOf } from './released-goals';
+import { acceptsEarlyWrite, releasedGoalOf } from './released-goals';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { ConclusionInfo } from '../protocol';
 
@@ -45,13 +45,14 @@ export function startStepOf(scenario: Scenario): StepNumber | undefined {
 export function progressOf(scenario: Scenario | null, track: TrackHandle): Progress | null {
   if (scenario?.conclusion?.challenge === undefined) return null;
   const { id, modelId } = scenario;
-  const { goal, avoid = [] } = scenario.conclusion.challenge;
+  const { goal, avoid = [], waitMs } = scenario.conclusion.challenge;
   const startStep = startStepOf(scenario);
   const shared = sharedSteps(scenario, track);
   if (startStep === undefined || shared < startStep) return null;
   const startsAt = track.lastFrameOf(startStep);
+  const attempt = track.commands.slice(shared);
   const follow = (milestones: readonly Milestone[]) => {
-    const count = trackGoal(milestones);
+    const count = trackGoal(milestones, { acceptsEarlyWrite: acceptsEarlyWrite(attempt, waitMs) });
     const reachedAt: FrameIndex[] = [];
     let failedAt: FrameIndex | null = null;
     const solvedBy = (frame: LessonFrame): boolean => {
@@ -65,7 +66,7 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
     const solvedAt = solvedFrames([{ id, modelId, solvedBy }], track, startsAt + 1).get(id) ?? null;
     return { startsAt, reachedAt, solvedAt, failedAt };
   };
-  const released = releasedGoalOf(id, track.commands.slice(shared));
+  const released = releasedGoalOf(id, attempt);
   const solvedAt = released === null ? null : follow(released).solvedAt;
   return solvedAt === null
     ? follow(goal)

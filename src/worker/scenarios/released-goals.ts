@@ -58,3 +58,13 @@ export function releasedGoalOf(
   const hasOtherClock = attempt.some((one) => one.type === 'runUntil' && !isItsClock(one));
   return attempt.some(isItsClock) && !hasOtherClock ? released.goal : null;
 }
+
+/**
+ * Whether a write may be sent before its leader is deposed. Work that was handed in under the stricter rule keeps its
+ * grade, so this takes an attempt whose clock ran as only today's challenge runs it, for up to `waitMs`.
+ */
+export function acceptsEarlyWrite(attempt: readonly Command[], waitMs: number): boolean {
+  return attempt.some(
+    (one) => one.type === 'runUntil' && one.limitMs === waitMs && !sameData(one, SETTLE_IN_0_3),
+  );
+}

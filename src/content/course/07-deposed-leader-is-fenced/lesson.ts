@@ -208,7 +208,7 @@ export const scenario = defineScenario({
       hint: 'Isolate broker 2 from the cluster, and produce with acks=all before you run the clock.',
       success:
         'Broker 2 appended the acks=all record, but never acknowledged it. The new leader does not fetch from it, and it cannot shrink the ISR with an old epoch.',
-      waitMs: 120_000,
+      waitMs: 150_000,
       goal: [
         { of: 'deposed', broker: 2 },
         { of: 'event', event: { type: 'ProduceFailed', broker: 2 } },

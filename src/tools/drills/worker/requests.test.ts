@@ -73,6 +73,27 @@ describe('a challenge', () => {
     expect(tasks.map(({ solved }) => solved)).toEqual(['damaged', 'damaged', 'no', 'no', 'yes']);
   });
 
+  test('keeps its grade if it was handed in before lesson 7 accepted a write ahead of the election', async () => {
+    const moves = [
+      ...[1, 3, 'controller'].map((peer) => ({ type: 'disconnect', node: 2, peer })),
+      { type: 'produce', acks: 'all', values: ['x'] },
+    ];
+    const settle = { type: 'runUntil', until: { kind: 'settled' } };
+    const clocks = [
+      { type: 'advanceClock', ms: 60_000 },
+      { ...settle, limitMs: 120_000 },
+      { ...settle, limitMs: 150_000 },
+    ];
+    const tasks = await graded(
+      'Ada',
+      ...clocks.map((clock) => ({
+        ...challengeWork([...moves, clock]),
+        id: 'deposed-leader-is-fenced',
+      })),
+    );
+    expect(tasks.map(({ solved }) => solved)).toEqual(['no', 'no', 'yes']);
+  });
+
   test('hands in the moves after its start, and none of the lesson’s own', async () => {
     const moves = async () => (await tab.ask<'challengeMoves'>({ type: 'challengeMoves' })).moves;
     const open = () => tab.ask<'openScenario'>({ type: 'openScenario', scenarioId: LESSON, at: 0 });
