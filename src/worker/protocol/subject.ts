@@ -32,6 +32,8 @@ export interface Staging {
   readonly lessonTopics: readonly Topic[];
   /** Whether leader epochs are drawn, each in its colour. A lesson leaves them out unless it is about them. */
   readonly coloursEpochs: boolean;
+  /** The run's only step is the outcome of a Try it. */
+  readonly isTryIt?: boolean;
 }
 
 /** A metric on the stage. */

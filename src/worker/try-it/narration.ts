@@ -99,7 +99,7 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   };
   const given = scriptOf(unvaried, original, original.commands.length).stagingAt(0);
   const longestLog = given.longestLog === null ? null : Math.max(RECORDS_MIN, given.longestLog);
-  const staging = { ...given, named: [], longestLog };
+  const staging = { ...given, named: [], longestLog, isTryIt: true };
   const { nowMs } = track.rows;
   const firstFrame = nowMs.findIndex((ms) => ms >= (nowMs[point.frame] ?? 0) - NEWS_MS);
   const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;

@@ -16,6 +16,8 @@ export interface Emphasis
   readonly isComplete: boolean;
   /** The picture points at its subject. While it plays it does not, or it would flicker. */
   readonly isFocused: boolean;
+  /** The outcome of a Try it, which leaves out the controller's traffic unless that is its subject. */
+  readonly isOutcome: boolean;
   /** The id of a selected message in flight. */
   readonly selected: number | null;
   /** The topics whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
@@ -51,6 +53,7 @@ export function emphasisOf(
     lessonTopics: use === 'lesson' ? lessonTopics : [],
     coloursEpochs: staging.coloursEpochs || internals.includes('epochCache'),
     isComplete: complete,
+    isOutcome: staging.isTryIt === true && isStop && isNamed && !complete,
     isFocused: isStop && !isOverview,
     added: [
       ...named,

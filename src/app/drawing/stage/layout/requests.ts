@@ -142,7 +142,11 @@ export function chosenRequests(flights: readonly Flight[], emphasis: Emphasis): 
   return flights
     .toSorted((one, other) => rankOf(one) - rankOf(other))
     .filter(({ message, state }) => {
-      if (message.id === emphasis.selected || state !== 'held') return true;
+      if (message.id === emphasis.selected) return true;
+      const isOfController = message.from === 'controller' || message.to === 'controller';
+      if (emphasis.isOutcome && isOfController && !isAbout(emphasis, topicOfMessage(message)))
+        return false;
+      if (state !== 'held') return true;
       const isAside =
         topicOfMessage(message) === 'heartbeats' ||
         (message.kind === 'Metadata' && !isAbout(emphasis, 'metadata', 'controller'));
