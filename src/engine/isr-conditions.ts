@@ -5,7 +5,7 @@ import { compare, type Comparison } from '../core/why';
 
 export const ISR_CONDITIONS = ['close', 'recent', 'committed'] as const;
 
-/** What a refresh of MiniKafka's ISR would compare for a follower now. Null for the leader, and in a model that counts lag only in time. */
+/** What a refresh of MiniKafka's ISR would compare for a follower now (MK-4.1). Null for the leader, and in a model that counts lag only in time. */
 export function isrConditionsOf(
   { settings, brokers, partition, nowMs }: ClusterView<{ readonly endOffset: number }>,
   brokerId: BrokerId,

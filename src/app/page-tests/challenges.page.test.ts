@@ -106,4 +106,6 @@ test('a checklist ticks in words too, and each move closes the hint', async () =
   await expectText('verdict', RIGHT);
   expect(await find('checklist')).toHaveAttribute('aria-live', 'polite');
   expect(textOf(await find('hint'))).toBe('');
+  await open('#/library');
+  await expect.poll(() => textOf(document.body)).toMatch(/Attempts at challenges\s*1/);
 });

@@ -38,6 +38,7 @@ test('a step, its frame’s question, the verdict and the next step come one at 
   expect(frame()).toBe(7);
   expect(await button(/^Next/, 'caption')).toHaveFocus();
   await back();
+  expect((await find('caption')).contains(document.activeElement)).toBe(true);
   await click(button('{1, 2}', 'caption'));
   await expectText('caption', '✓ Correct: {1, 2}.');
   await next();
@@ -50,7 +51,7 @@ test('an ISR that no choice offers is marked on the stage, stays as a ghost, and
   for (const broker of [3, 2, 1, 2]) await click(`guess-broker-${broker}`);
   await click(button('Guess {1, 3}'));
   await expectText('caption', 'Answer: {2, 3}.');
-  expect(all('ghost').map(textOf)).toEqual(['✗ Your guess', '✗ Your guess']);
+  expect(all('ghost').map(textOf)).toEqual(['✗ Your guess', '✗ Not in your guess', '✓ Your guess']);
   await open('#/recap');
   await expectText('wrong-predictions', '{1, 3}');
 });

@@ -197,6 +197,11 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
     'debrief',
     /“c” was acknowledged and then lost.*because acks=1.*Cause Broker 1 crashes/s,
   );
+  await expectText(
+    'debrief',
+    /^[^.]*lost[^.]*\.\s*Main causes?: .*Broker 1 crashes.*Step by step/s,
+  );
+  expect((await find('debrief')).querySelector('details')).not.toHaveAttribute('open');
 });
 
 test('only in Internals, a violated invariant leads to its frame, from the caption and from the timeline', async () => {

@@ -31,6 +31,14 @@ export class Prompts {
       : null;
   });
 
+  /** The questions whose answers the timeline hides. While one is played, it hides what the playhead has not passed. */
+  readonly unrevealed: Predictions['open'] = $derived.by(() => {
+    const { open, played } = this.predictions;
+    return this.current === 'guess' && played !== null
+      ? [{ ...played.question, askedAt: this.session.index - 1 }, ...open]
+      : open;
+  });
+
   private readonly isNarrated: boolean = $derived.by(() => {
     const { run, restsAt } = this.session;
     return run?.beats.some(({ frame, text }) => frame === restsAt && text !== null) === true;

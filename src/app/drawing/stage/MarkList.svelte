@@ -5,6 +5,7 @@
   import { epochText, type Label as LabelMark } from './layout/labels';
   import { ENVELOPE } from './layout/requests';
   import Cell from './marks/Cell.svelte';
+  import Condition from './marks/Condition.svelte';
   import Fetch from './marks/Fetch.svelte';
   import FetchLine from './marks/FetchLine.svelte';
   import FollowerProgress from './marks/FollowerProgress.svelte';
@@ -51,7 +52,9 @@
     (Object.keys(t()) as Name[]).filter((name) =>
       OF_CLUSTER.includes(name)
         ? hasCluster
-        : modelOf(modelId).capabilities.network || !NEED_A_NETWORK.includes(name),
+        : modelOf(modelId).capabilities.network
+          ? name !== 'conditions'
+          : !NEED_A_NETWORK.includes(name),
     ),
   );
 
@@ -181,6 +184,20 @@
               stroke-opacity="0.25"
               stroke-width="8"
             />
+          {:else if name === 'conditions'}
+            {#each ['met', 'unmet', 'met'] as const as state, at (at)}
+              <Condition
+                condition={{
+                  ...common,
+                  state,
+                  x: 12 + 20 * at,
+                  y: 21,
+                  isLit: false,
+                  box,
+                  texts: [],
+                }}
+              />
+            {/each}
           {:else if name === 'lag'}
             <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
           {:else if name === 'message'}

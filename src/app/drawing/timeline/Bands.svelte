@@ -162,7 +162,8 @@
   .hidden {
     justify-content: center;
   }
-  .hidden span {
+  .hidden span:not(:empty) {
+    padding: 3px 6px;
     background: var(--surface);
   }
 </style>

@@ -56,7 +56,7 @@
     touch,
     shown,
   }: Props = $props();
-  const { session, player, predictions, detail, narrative, caption, commands, opening } =
+  const { session, player, prompts, detail, narrative, caption, commands, opening } =
     getRunContext();
 
   // A challenge must not be solved by deleting its fault.
@@ -80,14 +80,14 @@
   const sampled = $derived((zoom.range && zoom.details?.overview) ?? whole);
   const upTo = (frame: number): Overview =>
     frame >= sampled.frames ? sampled : hideFuture(sampled, frame);
-  const until = $derived(Math.min(known, bandsHiddenFrom(predictions.open)));
+  const until = $derived(Math.min(known, bandsHiddenFrom(prompts.unrevealed)));
   // Offsets and violations bear on any question.
-  const offsetsUntil = $derived(Math.min(known, (predictions.nextUnansweredAt ?? Infinity) + 1));
+  const offsetsUntil = $derived(Math.min(known, (prompts.unrevealed[0]?.askedAt ?? Infinity) + 1));
   const overview = $derived({
     ...upTo(until),
     marks: marksWithoutAnswers(
       sampled.marks.filter(({ frame }) => frame < known),
-      predictions.open,
+      prompts.unrevealed,
     ),
   });
   const liveFrom = $derived(run.live.from);
@@ -145,7 +145,7 @@
     ),
   );
   const isUserLesson = $derived(isUserLessonId(run.scenarioId ?? ''));
-  const beats = $derived(stepsWithoutAnswers(run.beats, predictions.open));
+  const beats = $derived(stepsWithoutAnswers(run.beats, prompts.unrevealed));
   const markers = $derived(markersOf({ ...run, beats, isUserLesson }, overview, scale, known));
 
   const { index } = $derived(session);

@@ -2,6 +2,7 @@
 
 <script lang="ts">
   import { on } from 'svelte/events';
+  import { clamp } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import type { OffsetScale } from './layout/guess';
   import { lesson as t } from './messages/lesson';
@@ -31,7 +32,7 @@
     if (!area.hasPointerCapture(pointerId)) return;
     const at = new DOMPoint(clientX).matrixTransform(area.getScreenCTM()?.inverse()).x;
     drag = {
-      x: Math.min(right, Math.max(left, at)),
+      x: clamp(at, { min: left, max: right }),
       hasMoved: drag?.hasMoved === true || scale.offsetAt(at) !== scale.start,
     };
   }

@@ -26,11 +26,23 @@
   const isOffered = $derived(gesture === 'offset' ? scale !== null : replicas.length > 0);
   const chosen = $derived([answer ?? predictions.marked].flat());
 
-  /** Once the answer is in the picture, the ghost says how it compares. */
-  const sign = $derived.by(() => {
-    if (answer === null || session.restsAt !== question.answeredAt) return '';
-    return predictions.played?.choice === question.right ? '✓ ' : '✗ ';
-  });
+  const isShown = $derived(answer !== null && session.restsAt === question.answeredAt);
+  const actual = $derived([question.choices[question.right]?.answer].flat());
+
+  /** Once the answer is in the picture, each part of the ghost says how it compares. */
+  function signOf(value: number): string {
+    if (!isShown) return '';
+    return actual.includes(value) ? '✓ ' : '✗ ';
+  }
+
+  function tagOf(broker: number, width: number): string | null {
+    const hasWords = width >= WORDS_WIDTH;
+    if (chosen.includes(broker))
+      return hasWords ? signOf(broker) + t().yourGuess : signOf(broker).trim() || '●';
+    if (answer === null)
+      return hasWords ? t()[gesture === 'isr' ? 'isrOffer' : 'leaderOffer'] : '?';
+    return isShown && gesture === 'isr' && hasWords && actual.includes(broker) ? t().leftOut : null;
+  }
 
   function pick(broker: number): void {
     const { marked } = predictions;
@@ -49,15 +61,15 @@
   {#if scale !== null}
     <OffsetGuess
       {scale}
-      {sign}
+      sign={signOf(Number(answer))}
       guess={answer === null ? null : Number(answer)}
       onguess={prompts.guess}
     />
   {:else if gesture === 'leader' || gesture === 'isr'}
     {#each replicas as { brokerId, box } (brokerId)}
       {@const isChosen = chosen.includes(brokerId)}
-      {@const words = isChosen ? sign + t().yourGuess : t()[`${gesture}Offer`]}
-      {#if answer === null || isChosen}
+      {@const words = tagOf(brokerId, box.width)}
+      {#if words !== null}
         <g
           role="presentation"
           class:chosen={isChosen}
@@ -70,11 +82,11 @@
         >
           <rect x={box.x} y={box.y} width={box.width} height={box.height} rx="10" />
           <GuessTag
-            text={box.width >= WORDS_WIDTH ? words : isChosen ? '●' : '?'}
+            text={words}
             x={box.x + box.width + 12}
-            y={box.y + 1}
+            y={box.y - 3}
             align={1}
-            isFilled={!isChosen}
+            isFilled={answer === null && !isChosen}
           />
         </g>
       {/if}

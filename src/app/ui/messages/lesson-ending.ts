@@ -21,7 +21,7 @@ export const lessonEnding = messages('lesson-ending', {
   partDone: 'Done:',
   partOpen: 'To do:',
   rightLead: '✓ Right move.',
-  nearer: 'That brings you nearer to the goal.',
+  nearer: 'The goal takes another one.',
   stillOpen: (reason: string) => `The goal is still open, because ${reason}.`,
   setbackLead: 'That is a setback,',
   missedLead: 'This attempt has missed the goal,',

@@ -97,6 +97,17 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     kept.set(row, lines);
     room -= heightOf(lines);
   }
+  // Otherwise the failures that fit would read as all of them.
+  if (content.rows.some((row) => row.value?.tone === 'bad' && !kept.has(row))) {
+    const more: Text = {
+      text: t().moreRows(content.rows.length - kept.size),
+      tone: 'ink2',
+      x: inner.x + widthOf(title) + 10,
+      y: title.y + 1,
+    };
+    const taken = heading[1]?.anchor === 'end' ? widthOf(heading[1]) + 8 : 0;
+    if (more.x + widthOf(more) + taken <= inner.x + inner.width) heading.push(more);
+  }
   const spacing = isSmall ? 0 : Math.min(9, room / Math.max(1, kept.size));
   const rows = content.rows.flatMap((row): PlacedRow[] => {
     const lines = kept.get(row);

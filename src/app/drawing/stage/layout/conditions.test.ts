@@ -40,7 +40,19 @@ test('each waiting write shows the replicas that it captured', async () => {
     momentAt(await framesOf('captured-set'), ({ view }) => view.waiters.length === 2),
   );
   expect(lanes[0]?.details.map(({ text }) => text)).toEqual([
-    '“a” captured {1, 2, 3}',
-    '“b” captured {1, 2}',
+    'Captured for “a”: {1, 2, 3}',
+    'Captured for “b”: {1, 2}',
   ]);
+});
+
+test('a follower that has caught up awaits a refresh, until that adds it', async () => {
+  const frames = await framesOf('shrink-recover-fence');
+  const added = frames.findIndex(
+    ({ event }) => event.type === 'IsrChanged' && event.after.length > event.before.length,
+  );
+  const awaits = (at: number) =>
+    pictureOf(momentAt(frames, ({ index }) => index === at)).labels.some(
+      ({ testId }) => testId === 'awaits-refresh',
+    );
+  expect([added - 2, added - 1, added].map(awaits)).toEqual([false, true, false]);
 });

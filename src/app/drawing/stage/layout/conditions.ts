@@ -15,6 +15,7 @@ import { conditions as t } from '../messages/conditions';
 import type { Keyframe } from './keyframe';
 import { fitted, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
 import { CONDITIONS_WIDTH, type StageLayout } from './layout';
+import { note, type Note } from './note';
 import type { Tweened } from './tween';
 
 type Name = (typeof ISR_CONDITIONS)[number];
@@ -134,5 +135,17 @@ export function capturedLines({ view, produceRequests }: FrameData): readonly Li
         bold: true,
       },
     ];
+  });
+}
+
+/** Why a follower with three green lamps is still outside the ISR. */
+export function refreshNotes({ view, isIsrAsked }: FrameData): readonly Note[] {
+  if (!view.open || isIsrAsked === true) return [];
+  const kind = { testId: 'awaits-refresh', topic: 'isr', tone: 'ink2', lasts: 'always' } as const;
+  return view.brokers.flatMap(({ brokerId }) => {
+    const compared = view.partition.isr.includes(brokerId) ? null : isrConditionsOf(view, brokerId);
+    return compared !== null && Object.values(compared).every(({ holds }) => holds)
+      ? note(brokerId, kind, t().awaitsRefresh)
+      : [];
   });
 }

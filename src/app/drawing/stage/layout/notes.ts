@@ -8,6 +8,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { traffic } from '../messages/traffic';
+import { refreshNotes } from './conditions';
 import { faultWordings } from './links';
 import { logDirNotes } from './log-dirs';
 import { note, type Note } from './note';
@@ -31,6 +32,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
     ...subject.events.toReversed().flatMap((event) => eventNotes(event, view)),
     ...throttleNotes(frame),
     ...readReplicaNotes(frame),
+    ...refreshNotes(frame),
     ...isrNotes(view, subject.topics.includes('alterPartition')),
     ...disks.filter(({ lasts }) => lasts === 'always'),
     ...lagNotes(view),

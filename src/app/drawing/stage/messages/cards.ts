@@ -98,4 +98,5 @@ export const cards = messages('cards', {
   logDirOfflineRecord: (id: number) => `broker ${id} directory offline`,
   silent: 'no heartbeat',
   secondsOf: (seconds: string, limit: string) => `for ${seconds} of ${limit} s`,
+  moreRows: (count: Value) => `+${count} more`,
 });

@@ -91,4 +91,5 @@ export const cards: Translation<typeof english> = {
   logDirOfflineRecord: (id) => `broker ${id} 目录离线`,
   silent: '没有心跳',
   secondsOf: (seconds, limit) => `已 ${seconds} / ${limit} s`,
+  moreRows: (count) => `另有 ${count} 条`,
 };

@@ -14,6 +14,7 @@ export const conditions = messages('conditions', {
   met: 'yes',
   unmet: 'no',
   open: 'not evaluated yet',
-  captured: (record: Value, brokers: Value) => `${record} captured {${brokers}}`,
+  captured: (record: Value, brokers: Value) => `Captured for ${record}: {${brokers}}`,
   waitsFor: (brokers: Value) => `waiting for ${brokers}`,
+  awaitsRefresh: 'Awaits a refresh',
 });

@@ -13,6 +13,7 @@ export const conditions: Translation<typeof english> = {
   met: '是',
   unmet: '否',
   open: '尚未判断',
-  captured: (record, brokers) => `${record}捕获了 {${brokers}}`,
+  captured: (record, brokers) => `为${record}捕获了 {${brokers}}`,
   waitsFor: (brokers) => `等待 ${brokers}`,
+  awaitsRefresh: '等待刷新',
 };

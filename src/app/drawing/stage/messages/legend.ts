@@ -29,6 +29,8 @@ export const legend = messages('legend', {
     'How much of its log the leader knows this follower to have. The bar grows when the next fetch arrives, and is “?” before the first.',
   slowest: 'This follower holds the high watermark back',
   outside: 'The high watermark does not wait for this follower',
+  conditions:
+    'A follower’s three conditions for the ISR. The lamps are filled when a refresh acts on them.',
   lag: 'Lag. The ring is full at replica.lag.time.max.ms. Other rings show a session without heartbeats, a copy or a slow disk.',
   message: 'A request, which returns as its response',
   rejection:

@@ -49,7 +49,7 @@ it('goes to a step from its label, to an event from its mark, and between two fr
 it('says nothing about hidden frames', () => {
   for (let y = 0; y < layout.height; y += 4) {
     for (const x of [scale.center(5), scale.center(7), scale.center(9)]) {
-      expect(at(x, y, 5).tooltip).toMatch(/^(Hidden until you answer the question|Frame \d+)$/);
+      expect(at(x, y, 5).tooltip).toMatch(/^(Hidden until the answer is shown|Frame \d+)$/);
     }
   }
 });

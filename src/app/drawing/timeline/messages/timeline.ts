@@ -38,7 +38,7 @@ export const timeline = messages('timeline', {
   stillInIsr: (outage: string) => `${outage}, still in the ISR`,
   bandDescription: (broker: number, frame: number, state: string) =>
     `Broker ${broker}, from frame ${frame}: ${state}`,
-  hiddenFuture: 'Hidden until you answer the question',
+  hiddenFuture: 'Hidden until the answer is shown',
   hiddenFutureShort: 'Hidden',
   stepNumber: (step: number) => `Step ${step}`,
   fastForwarded: (duration: string) => `${duration} of cluster time pass in fast-forward`,

@@ -38,7 +38,7 @@ export const timeline: Translation<typeof english> = {
   stillLeader: (outage) => `${outage}，仍是 leader`,
   stillInIsr: (outage) => `${outage}，仍在 ISR 中`,
   bandDescription: (broker, frame, state) => `broker ${broker} 从第 ${frame} 帧起：${state}`,
-  hiddenFuture: '回答问题后显示',
+  hiddenFuture: '揭晓答案后显示',
   hiddenFutureShort: '已隐藏',
   stepNumber: (step) => `第 ${step} 步`,
   fastForwarded: (duration) => `快进了 ${duration} 的集群时间`,

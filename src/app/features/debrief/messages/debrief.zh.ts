@@ -10,7 +10,7 @@ export const debrief: Translation<typeof english> = {
   compareWith: (setting) => `与 ${setting} 对比`,
   findingCauses: '正在逐个去掉故障并重放…',
   checking: '正在尝试其他设置…',
-  caseOf: (number, count) => `这个计数共包含 ${count} 次，这是第 ${number} 次`,
+  caseOf: (number, count) => `共发生 ${count} 次，这是第 ${number} 次`,
   mainCause: () => '主要原因：',
   details: '详细经过',
 };

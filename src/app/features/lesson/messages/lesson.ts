@@ -33,4 +33,5 @@ export const lesson = messages('lesson', {
   answer: (answer: Value) => `Answer: ${answer}.`,
   assumes: (assumption: Value) => `You assumed that ${assumption}.`,
   broker: (id: Value) => `broker ${id}`,
+  leftOut: '✗ Not in your guess',
 });

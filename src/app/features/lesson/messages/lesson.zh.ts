@@ -32,4 +32,5 @@ export const lesson: Translation<typeof english> = {
   answer: (answer) => `答案：${answer}。`,
   assumes: (assumption) => `你误以为：${assumption}。`,
   broker: (id) => `broker ${id}`,
+  leftOut: '✗ 你漏选了',
 };
