@@ -39,7 +39,9 @@ export class Opening {
 
   /** What the stage, the clock and the playhead show: the opening, or else the session. */
   get picture(): Pick<Session, 'position' | 'moment'> {
-    return this.isShown && this.drawn?.run === this.session.run ? this.drawn : this.session;
+    // Read first, so that a stage without an opening depends on nothing else here.
+    const { drawn, session } = this;
+    return drawn !== null && this.isShown && drawn.run === session.run ? drawn : session;
   }
 
   /** Attach this to a view that shows openings. */
@@ -54,6 +56,7 @@ export class Opening {
     if (isAtFirstFrame) dependOn(this.session.moment);
     untrack(() => {
       this.isEnabled = true;
+      if (!this.isShown) this.drawn = null;
       if (!isAtFirstFrame) this.endedIn = returns ? null : visit;
       else if (this.isShown && !this.isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
     });

@@ -82,8 +82,9 @@
   });
 
   const phase = $derived(phaseOf(moment));
-  const kind = $derived(frame.transition.phases[phase]?.kind);
+
   const { slide, travel } = $derived.by(() => {
+    const kind = frame.transition.phases[phase]?.kind;
     const from = kind === undefined ? null : sceneAt({ before, frame }, phase - 1, isStepping);
     const to = sceneAt({ before, frame }, phase, isStepping);
     return {

@@ -54,21 +54,23 @@
   });
 
   const phase = $derived(phaseOf(moment));
-  const kind = $derived(frame.transition.phases[phase]?.kind);
-  const { from, scene } = $derived({
-    from: kind === undefined ? null : sceneAt(moment, phase - 1, isStepping),
-    scene: sceneAt(moment, phase, isStepping),
-  });
   // Only this changes with every paint.
   const share = $derived(motionOf(moment).share);
-  const picture = $derived(
-    from === null
-      ? scene.picture
-      : pictureBetween({ from, to: scene, share: () => share, isLinear: kind === 'countdown' }),
-  );
-  const hasTrails = $derived(
-    prefersReducedMotion.current && from === null && onselect !== undefined,
-  );
+  // One computation, because Svelte visits every mark once for each path that leads to it from the moment.
+  const { picture, scene, isStill } = $derived.by(() => {
+    const kind = moment.frame.transition.phases[phase]?.kind;
+    const from = kind === undefined ? null : sceneAt(moment, phase - 1, isStepping);
+    const to = sceneAt(moment, phase, isStepping);
+    return {
+      scene: to,
+      isStill: from === null,
+      picture:
+        from === null
+          ? to.picture
+          : pictureBetween({ from, to, share: () => share, isLinear: kind === 'countdown' }),
+    };
+  });
+  const hasTrails = $derived(prefersReducedMotion.current && isStill && onselect !== undefined);
   const trails = $derived(hasTrails ? trailsTo(moment, layout) : []);
 </script>
 

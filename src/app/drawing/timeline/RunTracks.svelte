@@ -6,34 +6,23 @@
 
 <script lang="ts">
   import { reachedStep } from '../../../engine/reached-step';
-  import { isUserLessonId } from '../../../lessons/user-lesson';
   import type { Overview, RunInfo } from '../../../worker/protocol';
   import { getRunContext } from '../../run/context';
   import Branches from './Branches.svelte';
   import Details from './Details.svelte';
   import InvariantViolations from './InvariantViolations.svelte';
-  import { bandOf } from './layout/bands';
   import { clockText } from './layout/clock';
-  import { hideFuture } from './layout/hide-future';
-  import { idleMarks } from './layout/idle-time';
-  import { layoutOf } from './layout/layout';
-  import { drawnUntil, notableGaps, roomFor } from './layout/live';
-  import { placeMarks, violationMarks } from './layout/marks';
-  import { frameScale } from './layout/scale';
-  import { markersOf } from './layout/steps';
-  import { playingScale, showsTime, spanOf, timeScale } from './layout/time-axis';
-  import { underReplicatedName } from './layout/under-replicated';
+  import { drawnUntil } from './layout/live';
+  import { violationMarks } from './layout/marks';
+  import { showsTime, spanOf } from './layout/time-axis';
   import { timeline as t } from './messages/timeline';
   import Tracks from './Tracks.svelte';
   import UnderReplicated from './UnderReplicated.svelte';
   import { timeAt } from '../../../engine/frame-times';
-  import { fastForwardMarks } from './layout/fast-forwards';
-  import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './layout/hide-answers';
-  import { keyMarksOf } from './layout/key-marks';
   import { TimeZoom } from './time-zoom.svelte';
   import Zoom from './Zoom.svelte';
   import { motionOf } from '../../run/motion';
-  import { EVENT_SPAN_MS } from './layout/zoom';
+  import { drawnRun } from './layout/drawn-run';
 
   /** The tracks of the run in context. */
   interface Props {
@@ -77,65 +66,27 @@
       : null,
   );
   const zoom = new TimeZoom({ session, player }, () => wholeMs);
-  const sampled = $derived((zoom.range && zoom.details?.overview) ?? whole);
-  const upTo = (frame: number): Overview =>
-    frame >= sampled.frames ? sampled : hideFuture(sampled, frame);
-  const until = $derived(Math.min(known, bandsHiddenFrom(prompts.unrevealed)));
-  // Offsets and violations bear on any question.
-  const offsetsUntil = $derived(Math.min(known, (prompts.unrevealed[0]?.askedAt ?? Infinity) + 1));
-  const overview = $derived({
-    ...upTo(until),
-    marks: marksWithoutAnswers(
-      sampled.marks.filter(({ frame }) => frame < known),
-      prompts.unrevealed,
-    ),
-  });
-  const liveFrom = $derived(run.live.from);
-  // A lesson that was made from live play does not grow.
-  const room = $derived(liveFrom === null || !run.isOwn ? run.frames : roomFor(known));
-  const isWholeCluster = $derived(whole.underReplicated !== undefined);
-  const brokers = $derived(isWholeCluster ? [] : whole.brokers);
-  const names = $derived(brokers.map((broker) => t().brokerRow(broker)));
-  const layout = $derived(
-    layoutOf({
-      width,
-      names: isWholeCluster ? underReplicatedName() : names,
-      detailed,
-      touch,
-      isWholeCluster,
-      zooms: wholeMs !== null,
-    }),
-  );
-  const size = $derived({ left: layout.left, width: layout.width, frames: known });
-  const byTime = $derived.by(() => {
-    if (run.faults === null || wholeMs === null) return null;
-    const { fromMs, toMs } = zoom.range ?? { fromMs: 0, toMs: wholeMs };
-    const { times } = zoom.details ?? run.faults;
-    return timeScale({ ...size, times, fromMs, spanMs: heldSpanMs ?? toMs - fromMs });
-  });
-  const playing = $derived(byTime === null && room === whole.frames ? whole.playing : undefined);
-  const scale = $derived(
-    byTime ??
-      (playing
-        ? playingScale({ ...size, times: playing.times })
-        : frameScale({ ...size, frames: room })),
-  );
-  const bands = $derived(brokers.map((broker) => bandOf(overview, broker, scale, until)));
-  const idle = $derived(
-    byTime || playing ? [] : idleMarks(notableGaps(overview.gaps, liveFrom), scale),
-  );
-  const fastForwards = $derived(playing ? fastForwardMarks(playing, scale) : []);
   const hasWatermark = $derived(
     session.moment?.frame.staging.withheld.includes('highWatermark') !== true,
   );
-  const marks = $derived(
-    detailed || (zoom.range !== null && zoom.range.toMs - zoom.range.fromMs <= EVENT_SPAN_MS)
-      ? placeMarks(overview.marks, scale)
-      : keyMarksOf(
-          overview.marks.filter(({ mark }) => hasWatermark || mark !== 'highWatermark'),
-          scale,
-        ),
+  // One computation, because Svelte visits every mark once for each path that leads to it from the run.
+  const drawn = $derived(
+    drawnRun({
+      run,
+      whole,
+      known,
+      wholeMs,
+      heldSpanMs,
+      range: zoom.range,
+      details: zoom.details,
+      unrevealed: prompts.unrevealed,
+      hasWatermark,
+      width,
+      detailed,
+      touch,
+    }),
   );
+  const { overview, layout, scale, byTime, until, offsetsUntil, markers, names } = $derived(drawn);
   const violations = $derived(
     violationMarks(
       detail.level === 'internals' ? run.invariants : [],
@@ -144,10 +95,6 @@
       session.partition,
     ),
   );
-  const isUserLesson = $derived(isUserLessonId(run.scenarioId ?? ''));
-  const beats = $derived(stepsWithoutAnswers(run.beats, prompts.unrevealed));
-  const markers = $derived(markersOf({ ...run, beats, isUserLesson }, overview, scale, known));
-
   const { index } = $derived(session);
   // In motion, the slider's text changes only with its frame.
   const shownMs = $derived.by(() => {
@@ -180,18 +127,7 @@
 </script>
 
 <Tracks
-  drawn={{
-    overview,
-    layout,
-    scale,
-    until,
-    offsetsUntil,
-    bands,
-    idle,
-    fastForwards,
-    marks,
-    markers,
-  }}
+  {drawn}
   coloursEpochs={detail.coloursEpochs}
   hasLabels={!hasBars}
   {names}
@@ -207,10 +143,15 @@
   ondrag={player.drag}
 >
   {#snippet details()}
-    {#if isWholeCluster}
+    {#if whole.underReplicated !== undefined}
       <UnderReplicated {overview} {layout} {scale} {until} />
     {:else if layout.details !== null}
-      <Details overview={upTo(offsetsUntil)} rows={layout.details} {scale} until={offsetsUntil} />
+      <Details
+        overview={drawn.upTo(offsetsUntil)}
+        rows={layout.details}
+        {scale}
+        until={offsetsUntil}
+      />
     {/if}
   {/snippet}
   {#if shown !== null}

@@ -21,7 +21,7 @@
 <svg width="100%" height="5" style:top="{layout.ticksTop}px" aria-hidden="true">
   <path d={ticks} />
 </svg>
-{#each labels as { frame, name, kind, tone, hasQuestion, left, right, flipped } (frame)}
+{#each labels as { frame, name, kind, tone, hasQuestion, left, right, flipped }, place (place)}
   <div
     class="step {tone}"
     class:flipped

@@ -1,7 +1,6 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { grow } from '../../../ui/layout/geometry';
   import Cell from '../../stage/marks/Cell.svelte';
   import { getStage } from '../../stage/marks/context';
   import Icon from '../../stage/marks/Icon.svelte';
@@ -29,14 +28,26 @@
 
 <!-- A working member of the ISR needs no outline but the enclosure. -->
 <rect
-  {...grow(box, -1.5)}
+  x={box.x + 1.5}
+  y={box.y + 1.5}
+  width={box.width - 3}
+  height={box.height - 3}
   rx={Math.min(8, box.height / 4)}
   fill={replica.hatched ? `url(#${id}-e0)` : fill}
   stroke={inIsr && !down && trouble === null ? undefined : `var(--${trouble ?? edge})`}
   stroke-dasharray="4 3"
 />
 {#if slot !== null}
-  <rect {...grow(slot, -1)} rx="5" fill="none" stroke="var(--line2)" stroke-dasharray="3 3" />
+  <rect
+    x={slot.x + 1}
+    y={slot.y + 1}
+    width={slot.width - 2}
+    height={slot.height - 2}
+    rx="5"
+    fill="none"
+    stroke="var(--line2)"
+    stroke-dasharray="3 3"
+  />
 {/if}
 {#if sign !== null}
   {#if role === 'deposed'}

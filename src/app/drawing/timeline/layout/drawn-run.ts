@@ -1,0 +1,111 @@
+import type { FrameTimes, TimeRange } from '../../../../engine/frame-times';
+import { isUserLessonId } from '../../../../lessons/user-lesson';
+import type { Overview, QuestionInfo, RunInfo } from '../../../../worker/protocol';
+import { timeline as t } from '../messages/timeline';
+import { bandOf } from './bands';
+import { fastForwardMarks } from './fast-forwards';
+import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './hide-answers';
+import { hideFuture } from './hide-future';
+import { idleMarks } from './idle-time';
+import { keyMarksOf } from './key-marks';
+import { layoutOf } from './layout';
+import { notableGaps, roomFor } from './live';
+import { placeMarks } from './marks';
+import { frameScale } from './scale';
+import { markersOf } from './steps';
+import { playingScale, timeScale } from './time-axis';
+import { underReplicatedName } from './under-replicated';
+import { EVENT_SPAN_MS } from './zoom';
+
+interface Given {
+  readonly run: RunInfo;
+  readonly whole: Overview;
+  /** The frames that live play has shown, or else all. */
+  readonly known: number;
+  /** The length of the axis if that is in cluster time, and the length that a dragged fault holds it at. */
+  readonly wholeMs: number | null;
+  readonly heldSpanMs: number | null;
+  /** The zoomed part, and finer samples once they have arrived. */
+  readonly range: TimeRange | null;
+  readonly details: { readonly overview: Overview; readonly times: FrameTimes } | null;
+  readonly unrevealed: readonly QuestionInfo[];
+  readonly hasWatermark: boolean;
+  readonly width: number;
+  readonly detailed: boolean;
+  readonly touch: boolean;
+}
+
+/** Everything on a run's tracks that does not move with the playhead. */
+export function drawnRun(given: Given) {
+  const { run, whole, known, range, unrevealed, width, detailed, touch } = given;
+  const sampled = (range && given.details?.overview) ?? whole;
+  const upTo = (frame: number): Overview =>
+    frame >= sampled.frames ? sampled : hideFuture(sampled, frame);
+  const until = Math.min(known, bandsHiddenFrom(unrevealed));
+  const marks = marksWithoutAnswers(
+    sampled.marks.filter(({ frame }) => frame < known),
+    unrevealed,
+  );
+  const overview = { ...upTo(until), marks };
+
+  const isWholeCluster = whole.underReplicated !== undefined;
+  const brokers = isWholeCluster ? [] : whole.brokers;
+  const names = brokers.map((broker) => t().brokerRow(broker));
+  const layout = layoutOf({
+    width,
+    names: isWholeCluster ? underReplicatedName() : names,
+    detailed,
+    touch,
+    isWholeCluster,
+    zooms: given.wholeMs !== null,
+  });
+  const { scale, byTime, playing } = axisOf(given, {
+    left: layout.left,
+    width: layout.width,
+    frames: known,
+  });
+  const beats = stepsWithoutAnswers(run.beats, unrevealed);
+  const isUserLesson = isUserLessonId(run.scenarioId ?? '');
+  return {
+    overview,
+    upTo,
+    names,
+    layout,
+    scale,
+    byTime,
+    until,
+    // Offsets and violations bear on any question.
+    offsetsUntil: Math.min(known, (unrevealed[0]?.askedAt ?? Infinity) + 1),
+    bands: brokers.map((broker) => bandOf(overview, broker, scale, until)),
+    idle: byTime || playing ? [] : idleMarks(notableGaps(overview.gaps, run.live.from), scale),
+    fastForwards: playing ? fastForwardMarks(playing, scale) : [],
+    marks:
+      detailed || (range !== null && range.toMs - range.fromMs <= EVENT_SPAN_MS)
+        ? placeMarks(marks, scale)
+        : keyMarksOf(
+            marks.filter(({ mark }) => given.hasWatermark || mark !== 'highWatermark'),
+            scale,
+          ),
+    markers: markersOf({ ...run, beats, isUserLesson }, overview, scale, known),
+  };
+}
+
+/** The axis is in cluster time, in playing time or in frames. */
+function axisOf(
+  { run, whole, wholeMs, heldSpanMs, range, details }: Given,
+  size: { left: number; width: number; frames: number },
+) {
+  if (run.faults !== null && wholeMs !== null) {
+    const { fromMs, toMs } = range ?? { fromMs: 0, toMs: wholeMs };
+    const { times } = details ?? run.faults;
+    const scale = timeScale({ ...size, times, fromMs, spanMs: heldSpanMs ?? toMs - fromMs });
+    return { scale, byTime: scale, playing: undefined };
+  }
+  // A lesson that was made from live play does not grow.
+  const room = run.live.from === null || !run.isOwn ? run.frames : roomFor(size.frames);
+  const playing = room === whole.frames ? whole.playing : undefined;
+  const scale = playing
+    ? playingScale({ ...size, times: playing.times })
+    : frameScale({ ...size, frames: room });
+  return { scale, byTime: null, playing };
+}
