@@ -1,3 +1,4 @@
+import { COURSE } from '../src/content/course/order';
 import { violationsInBothThemes } from './axe';
 import { boxOf } from './box-of';
 import { expect, test } from './simulator-page';
@@ -37,3 +38,27 @@ test('an article answers a guess, hides its Try it’s rule, and prints everythi
   await page.getByRole('button', { name: 'Show all' }).click();
   await expect(rule).toBeVisible();
 });
+
+for (const [width, height] of [
+  [1280, 720],
+  [1024, 768],
+  [390, 844],
+] as const)
+  test(`no choice of the course is clipped at ${width}x${height}`, async ({ simulator, page }) => {
+    test.setTimeout(600_000);
+    await page.setViewportSize({ width, height });
+    const choices = simulator.caption.locator('.choices button');
+    const end = simulator.caption.getByRole('button', { name: /^Try it/ });
+    for (const id of COURSE) {
+      await simulator.open(`#/kafka/${id}/0`);
+      let questions = 0;
+      while (!(await end.isVisible())) {
+        const offered = await choices.all();
+        for (const choice of offered) await expect.soft(choice, id).toBeInViewport({ ratio: 0.99 });
+        if (offered.length > 0) questions += 1;
+        await (offered[0] ?? simulator.caption.getByRole('button', { name: /^Next/ })).click();
+        await simulator.idle();
+      }
+      expect(questions, id).toBeGreaterThan(0);
+    }
+  });
