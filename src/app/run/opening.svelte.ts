@@ -51,14 +51,14 @@ export class Opening {
   readonly showEachTime = (): (() => void) => this.follow({ returns: true });
 
   private follow({ returns }: { returns: boolean }): () => void {
-    const { visit, isAtFirstFrame } = this;
+    const { visit, isAtFirstFrame, isRewinding } = this;
     // Frames are fetched anew when the stage changes its size.
     if (isAtFirstFrame) dependOn(this.session.moment);
     untrack(() => {
       this.isEnabled = true;
       if (!this.isShown) this.drawn = null;
       if (!isAtFirstFrame) this.endedIn = returns ? null : visit;
-      else if (this.isShown && !this.isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
+      else if (this.isShown && !isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
     });
     return () => (this.isEnabled = false);
   }

@@ -104,7 +104,8 @@ export class Prompts {
       void this.opening.rewind();
       return true;
     }
-    if (this.current !== 'verdict' || !this.isNarrated) return this.pose();
+    const staysHere = this.isNarrated || this.session.restsAt === this.session.lastFrame;
+    if (this.current !== 'verdict' || !staysHere) return this.pose();
     this.unread = null;
     return true;
   }

@@ -55,7 +55,7 @@
   const FaultBars = $derived((hasFaults ? faultChunk.load() : faultChunk).module?.default);
   let faultBars = $state<{ heldSpanMs(): number | null }>();
 
-  // None of this is recomputed when the playhead moves, unless it passes a question.
+  // None of this is recomputed when the playhead moves, unless it passes a question or plays its answer.
   const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
   const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
   const hasBars = $derived(hasFaults || heldSpanMs !== null);

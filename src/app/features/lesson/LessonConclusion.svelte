@@ -18,7 +18,7 @@
     return conclusion?.related.flatMap((id) => scenarios.find((one) => one.id === id) ?? []) ?? [];
   });
 
-  function settleAfterActions(): () => void {
+  function markChallenge(): () => void {
     commands.isInChallenge = part === 'challenge';
     return () => {
       commands.isInChallenge = false;
@@ -27,7 +27,7 @@
 </script>
 
 {#if conclusion !== null}
-  <div data-testid="conclusion" {@attach settleAfterActions}>
+  <div data-testid="conclusion" {@attach markChallenge}>
     <div role="status">
       <h2>
         {#if part === 'takeaway'}

@@ -41,7 +41,8 @@
       return hasWords ? signOf(broker) + t().yourGuess : signOf(broker).trim() || '●';
     if (answer === null)
       return hasWords ? t()[gesture === 'isr' ? 'isrOffer' : 'leaderOffer'] : '?';
-    return isShown && gesture === 'isr' && hasWords && actual.includes(broker) ? t().leftOut : null;
+    if (!isShown || gesture !== 'isr' || !actual.includes(broker)) return null;
+    return hasWords ? t().leftOut : '✗';
   }
 
   function pick(broker: number): void {

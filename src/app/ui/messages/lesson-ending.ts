@@ -21,7 +21,7 @@ export const lessonEnding = messages('lesson-ending', {
   partDone: 'Done:',
   partOpen: 'To do:',
   rightLead: '✓ Right move.',
-  nearer: 'The goal takes another one.',
+  nearer: 'Now make the next one.',
   stillOpen: (reason: string) => `The goal is still open, because ${reason}.`,
   setbackLead: 'That is a setback,',
   missedLead: 'This attempt has missed the goal,',

@@ -22,7 +22,7 @@ export const lessonEnding: Translation<typeof english> = {
   partDone: '已完成：',
   partOpen: '待完成：',
   rightLead: '✓ 这一步对了。',
-  nearer: '达成目标还需要再走一步。',
+  nearer: '请继续下一步操作。',
   stillOpen: (reason) => joined('目标尚未达成，因为', reason, '。'),
   setbackLead: '这一步离目标更远了，',
   missedLead: '这次尝试错过了目标，',

@@ -198,7 +198,9 @@ function healthyLinks(faults: readonly Fault[], backdrop: Backdrop): readonly Li
       ? [{ key: 'producer', owner: leader, peer: 'client' } as const]
       : []),
     ...view.brokers.flatMap(({ brokerId: owner, internals }) =>
-      internals?.proposal ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const) : [],
+      internals?.proposal && !emphasis.isOutcome
+        ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const)
+        : [],
     ),
   ];
   return links

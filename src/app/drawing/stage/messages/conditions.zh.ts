@@ -3,10 +3,10 @@ import type { conditions as english } from './conditions';
 
 export const conditions: Translation<typeof english> = {
   close: '足够接近',
-  recent: '拉取够新',
+  recent: '最近拉取过',
   committed: '有已提交的记录',
   closeShort: '接近',
-  recentShort: '够新',
+  recentShort: '及时',
   committedShort: '已提交',
   lag: (records) => `滞后 ${records}`,
   described: (broker, name, numbers) => `Broker ${broker}。${name}：${numbers}`,

@@ -26,7 +26,7 @@ export const legend: Translation<typeof english> = {
     'Leader 所知的这个 follower 的进度。下一个拉取请求到达时，进度条变长；第一次拉取之前显示“?”。',
   slowest: '这个 follower 拖住了高水位',
   outside: '高水位不等待这个 follower',
-  conditions: 'Follower 留在 ISR 中的三个条件。刷新据此判断时，指示灯变为实心。',
+  conditions: 'Follower 加入或留在 ISR 中的三个条件。刷新据此判断时，指示灯变为实心。',
   lag: '落后时间。达到 replica.lag.time.max.ms 时圆环填满。其他圆环表示没有心跳的会话、复制或慢磁盘。',
   message: '请求，它作为响应返回',
   rejection: '接收方比较两个值，然后接受请求，或以错误拒绝它。',
