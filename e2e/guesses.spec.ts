@@ -44,12 +44,12 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ] as const)
-  test(`no choice of the course is clipped at ${width}x${height}`, async ({ simulator, page }) => {
-    test.setTimeout(600_000);
-    await page.setViewportSize({ width, height });
-    const choices = simulator.caption.locator('.choices button');
-    const end = simulator.caption.getByRole('button', { name: /^Try it/ });
-    for (const id of COURSE) {
+  for (const id of COURSE)
+    test(`no choice of ${id} is clipped at ${width}x${height}`, async ({ simulator, page }) => {
+      await page.setViewportSize({ width, height });
+      const choices = simulator.caption.locator('.choices button');
+      const end = simulator.caption.getByRole('button', { name: /^Try it/ });
+
       await simulator.open(`#/kafka/${id}/0`);
       let questions = 0;
       while (!(await end.isVisible())) {
@@ -60,5 +60,18 @@ for (const [width, height] of [
         await simulator.idle();
       }
       expect(questions, id).toBeGreaterThan(0);
-    }
-  });
+    });
+
+test('a phone shows the end of a caption with code or with the notice of a loss @rest', async ({
+  simulator,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const step of ['minikafka/shrink-recover-fence/fence', 'kafka/log-truncation/41']) {
+    await simulator.open(`#/${step}`);
+    const text = await boxOf(simulator.caption.locator('.text p').last());
+    expect(text.y + text.height).toBeLessThanOrEqual(
+      (await boxOf(simulator.caption.locator('.controls'))).y + 1,
+    );
+  }
+});

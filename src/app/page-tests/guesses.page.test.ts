@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   all,
   button,
+  byRole,
   click,
   expectAbsent,
   expectText,
@@ -113,4 +114,10 @@ test('the last objective leads to the experiment, which has no clock and leads t
   await click(button(/^Exercise 1/));
   await click(button('Open the scenario'));
   await expectText('task', 'Keep a follower out of the ISR');
+});
+
+test('the chapter’s first printed line leads to its step, and not to the problem', async () => {
+  await open('#/chapter');
+  await click(byRole('link', 'Both replicas are in sync'));
+  await expectText('step-code', 'initial ISR: [1, 2]');
 });

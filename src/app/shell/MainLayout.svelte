@@ -89,6 +89,11 @@
       timeline: timelineHeight,
       isLive,
       hasSlider: tryIt !== null,
+      hasLongCaption:
+        run?.isOwn === false &&
+        (run.beats[0]?.code !== undefined ||
+          session.overview?.marks.some(({ mark }) => mark === 'lost' || mark === 'truncated') ===
+            true),
     }),
   );
   /** A prompt, a slider or a debrief needs the timeline's room. */

@@ -8,6 +8,7 @@
 
 /** Five lines and the buttons, or a live caption with the scoreboard and the settings. */
 const CAPTION = { lesson: 176, live: 212 };
+const UNDER_TEXT = 96;
 /** Three lines and the buttons. */
 const MIN_CAPTION = 136;
 /** The question, the chart, its controls, the headline and the buttons. */
@@ -26,17 +27,30 @@ interface Parts {
   readonly isLive: boolean;
   /** A Try it needs all the room that the stage can spare. */
   readonly hasSlider?: boolean;
+  /** The run can have code, or the notice of a loss, under a caption's text. */
+  readonly hasLongCaption?: boolean;
 }
 
 /** The stage's scale, and how much of the timeline is pinned: all of it, or in a low window the play button's row. */
-export function stackedLayout({ height, stage, timeline, isLive, hasSlider = false }: Parts): {
+export function stackedLayout({
+  height,
+  stage,
+  timeline,
+  isLive,
+  hasSlider = false,
+  hasLongCaption = false,
+}: Parts): {
   readonly scale: number;
   readonly pinned: number;
 } {
   if (hasSlider)
     return { scale: Math.max(MIN_SCALE, Math.min(1, (height - TRY_IT) / stage)), pinned: 0 };
-  const scale = (height - timeline - (isLive ? CAPTION.live : CAPTION.lesson)) / stage;
+  const caption = isLive ? CAPTION.live : CAPTION.lesson + (hasLongCaption ? UNDER_TEXT : 0);
+  const scale = (height - timeline - caption) / stage;
   return stage * MIN_SCALE + MIN_CAPTION + timeline > height || height < MIN_HEIGHT
     ? { scale: 1, pinned: PLAY_BUTTON_ROW }
-    : { scale: Math.max(MIN_SCALE, Math.min(1, scale)), pinned: timeline };
+    : {
+        scale: Math.max(MIN_SCALE, Math.min(1, scale)),
+        pinned: timeline,
+      };
 }

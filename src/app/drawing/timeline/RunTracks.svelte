@@ -23,6 +23,7 @@
   import Zoom from './Zoom.svelte';
   import { motionOf } from '../../run/motion';
   import { drawnRun } from './layout/drawn-run';
+  import { isUserLessonId } from '../../../lessons/user-lesson';
 
   /** The tracks of the run in context. */
   interface Props {
@@ -80,6 +81,7 @@
       range: zoom.range,
       details: zoom.details,
       unrevealed: prompts.unrevealed,
+      isUserLesson: isUserLessonId(run.scenarioId ?? ''),
       hasWatermark,
       width,
       detailed,

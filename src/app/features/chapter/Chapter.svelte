@@ -12,7 +12,7 @@
 
   /** The companion to chapter 6 of the MiniKafka book. */
   const { progress }: { progress: LessonProgress } = $props();
-  const { session } = getRunContext();
+  const { session, opening } = getRunContext();
   const { dialogs } = getUiContext();
 
   const entries = libraryEntries(session, null);
@@ -44,9 +44,14 @@
   <ol class="steps">
     {#each experiment.value?.steps ?? [] as { label, name, code } (label)}
       <li>
-        <a href="#/minikafka/{EXPERIMENT.id}/{label}">{name}</a>{#if code !== undefined}<StepCode
-            {...code}
-          />{/if}
+        <a
+          href="#/minikafka/{EXPERIMENT.id}/{label}"
+          onclick={() => {
+            opening.skip(EXPERIMENT.id);
+          }}
+        >
+          {name}
+        </a>{#if code !== undefined}<StepCode {...code} />{/if}
       </li>
     {/each}
   </ol>

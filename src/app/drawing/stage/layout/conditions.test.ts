@@ -56,3 +56,14 @@ test('a follower that has caught up awaits a refresh, until that adds it', async
     );
   expect([added - 2, added - 1, added].map(awaits)).toEqual([false, true, false]);
 });
+
+test.each([
+  ['refresh', 'Removed: too far behind'],
+  ['promotion', 'Removed by the promotion'],
+])('a removal by a %s names its cause', async (cause, words) => {
+  const frames = await framesOf('shrink-recover-fence');
+  const { labels } = pictureOf(
+    momentAt(frames, ({ event }) => event.type === 'IsrChanged' && event.cause === cause),
+  );
+  expect(labels.map(({ lines }) => lines.map(({ text }) => text).join(' '))).toContain(words);
+});

@@ -6,6 +6,7 @@
  *     ✓ Recent enough             0 s ≤ 10 s    or    2 > 1     0 ≤ 10 s     0 ≥ 0
  *     ✓ Has committed records   LEO 0 ≥ HW 0
  */
+import type { SimulationEvent } from '../../../../core/event';
 import { ISR_CONDITIONS, isRefresh, isrConditionsOf } from '../../../../engine/isr-conditions';
 import type { Comparison } from '../../../../core/why';
 import { quoted, series } from '../../../../i18n/words';
@@ -148,4 +149,21 @@ export function refreshNotes({ view, isIsrAsked }: FrameData): readonly Note[] {
       ? note(brokerId, kind, t().awaitsRefresh)
       : [];
   });
+}
+
+/** Why MiniKafka has removed a follower. The lamps cannot tell, since a removal can move the high watermark. */
+export function removalWordings(
+  event: SimulationEvent,
+  { brokers, partition }: FrameData['view'],
+  removed: number,
+): readonly string[] {
+  if (event.type === 'IsrChanged' && event.cause === 'promotion') return [t().promoted];
+  if (!isRefresh(event)) return [];
+  const place = brokers
+    .filter(({ brokerId }) => brokerId !== partition.leader)
+    .findIndex(({ brokerId }) => brokerId === removed);
+  const failed = ISR_CONDITIONS.find(
+    (_, at) => event.why.compared[place * ISR_CONDITIONS.length + at]?.holds === false,
+  );
+  return failed === undefined ? [] : [t()[`${failed}Failed`]];
 }

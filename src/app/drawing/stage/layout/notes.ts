@@ -8,7 +8,7 @@ import type { FrameData } from '../../../../worker/protocol';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { traffic } from '../messages/traffic';
-import { refreshNotes } from './conditions';
+import { refreshNotes, removalWordings } from './conditions';
 import { faultWordings } from './links';
 import { logDirNotes } from './log-dirs';
 import { note, type Note } from './note';
@@ -82,7 +82,15 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     const kind = { testId: 'isr-change', topic: 'isr' } as const;
     const isPending = pending.some(({ brokerId }) => brokerId === id);
     if (before.includes(id) && !after.includes(id) && !isr.includes(id) && !isPending)
-      notes.push(note(id, { ...kind, tone: 'warn' }, t().removedShort, t().removedWord));
+      notes.push(
+        note(
+          id,
+          { ...kind, tone: 'warn' },
+          ...removalWordings(event, view, id),
+          t().removedShort,
+          t().removedWord,
+        ),
+      );
     if (after.includes(id) && !before.includes(id) && isr.includes(id))
       notes.push(note(id, { ...kind, tone: 'accent' }, t().addedShort, t().addedWord));
   }

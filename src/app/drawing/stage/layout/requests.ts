@@ -234,7 +234,7 @@ function requestOf(
   );
 
   const placeOf = (size: Size): Point => {
-    const first = record === null ? beside(start, size) : { x: rightOf(record), y: record.y };
+    const first = record === null ? beside(start, size) : { x: centerOf(record).x, y: record.y };
     const last = beside(end, size);
     if (isBounced) {
       const distance =

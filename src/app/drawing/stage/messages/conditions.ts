@@ -17,4 +17,8 @@ export const conditions = messages('conditions', {
   captured: (record: Value, brokers: Value) => `Captured for ${record}: {${brokers}}`,
   waitsFor: (brokers: Value) => `waiting for ${brokers}`,
   awaitsRefresh: 'Awaits a refresh',
+  closeFailed: 'Removed: too far behind',
+  recentFailed: 'Removed: no recent fetch',
+  committedFailed: 'Removed: LEO below HW',
+  promoted: 'Removed by the promotion',
 });

@@ -16,4 +16,8 @@ export const conditions: Translation<typeof english> = {
   captured: (record, brokers) => `为${record}捕获了 {${brokers}}`,
   waitsFor: (brokers) => `等待 ${brokers}`,
   awaitsRefresh: '等待刷新',
+  closeFailed: '已移除：落后太多',
+  recentFailed: '已移除：最近未拉取',
+  committedFailed: '已移除：LEO 低于 HW',
+  promoted: '因提升 leader 而移除',
 };

@@ -1,5 +1,4 @@
 import type { FrameTimes, TimeRange } from '../../../../engine/frame-times';
-import { isUserLessonId } from '../../../../lessons/user-lesson';
 import type { Overview, QuestionInfo, RunInfo } from '../../../../worker/protocol';
 import { timeline as t } from '../messages/timeline';
 import { bandOf } from './bands';
@@ -29,6 +28,7 @@ interface Given {
   readonly range: TimeRange | null;
   readonly details: { readonly overview: Overview; readonly times: FrameTimes } | null;
   readonly unrevealed: readonly QuestionInfo[];
+  readonly isUserLesson: boolean;
   readonly hasWatermark: boolean;
   readonly width: number;
   readonly detailed: boolean;
@@ -65,7 +65,7 @@ export function drawnRun(given: Given) {
     frames: known,
   });
   const beats = stepsWithoutAnswers(run.beats, unrevealed);
-  const isUserLesson = isUserLessonId(run.scenarioId ?? '');
+  const { isUserLesson } = given;
   return {
     overview,
     upTo,
