@@ -19,7 +19,9 @@ const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Pre
         await page.getByRole('menuitem', { name: item }).click();
         await idle(page);
       }
-      await page.getByText('the same faults lose nothing').waitFor({ timeout: 60_000 });
+      await page
+        .getByText('the same faults lose nothing')
+        .waitFor({ state: 'attached', timeout: 60_000 });
     },
   ],
   embed: ['?embed=1&beat=before#/kafka/slow-follower'],
