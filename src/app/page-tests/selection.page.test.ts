@@ -66,7 +66,7 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 
 test.each([
   ['kafka/leader-crash', 30],
-  ['minikafka/shrink-recover-fence', 21],
+  ['minikafka/shrink-recover-fence', 22],
 ])('the legend of %s draws each of its marks', async (scenario, count) => {
   await open(`#/${scenario}/3`);
   await press('?');
