@@ -1,7 +1,8 @@
 import type { Command } from '../core/command';
 import type { SimulationEvent } from '../core/event';
 import type { Situation } from '../core/invariant';
-import { brokerOf, type BrokerView, type ClusterView } from '../core/view';
+import { isrConditionsOf } from '../core/isr-conditions';
+import type { BrokerView, ClusterView } from '../core/view';
 import type { Exercise } from '../lessons/exercise';
 
 const closeIsNotEnough: Exercise = {
@@ -43,12 +44,8 @@ function followersOf(view: ClusterView): readonly BrokerView[] {
 }
 
 function onlyUncovered(view: ClusterView, follower: BrokerView): boolean {
-  const { replicaLagMaxOffsets, replicaLagTimeMaxMs } = view.settings;
-  const leaderEnd = brokerOf(view, view.partition.leader)?.log.endOffset ?? 0;
-  const end = follower.log.endOffset;
-  const isNear = leaderEnd - end <= (replicaLagMaxOffsets ?? Infinity);
-  const isTimely = view.nowMs - (follower.lastFetchMs ?? -Infinity) <= replicaLagTimeMaxMs;
-  return isNear && isTimely && end < view.partition.highWatermark;
+  const met = isrConditionsOf(view, follower.brokerId);
+  return met !== null && met.close.holds && met.recent.holds && !met.committed.holds;
 }
 
 const minimumOfOne: Exercise = {

@@ -1,6 +1,6 @@
 import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
 import type { FrameIndex } from '../../core/ids';
-import { isRefresh } from '../isr-conditions';
+import { isRefresh } from '../../core/isr-conditions';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';

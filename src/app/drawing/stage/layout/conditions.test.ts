@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRefresh } from '../../../../engine/isr-conditions';
+import { isRefresh } from '../../../../core/isr-conditions';
 import { framesOf, momentAt, pictureOf, picturesIn } from './testing/pictures';
 
 test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(

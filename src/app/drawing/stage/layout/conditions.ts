@@ -7,7 +7,7 @@
  *     ✓ Has committed records   LEO 0 ≥ HW 0
  */
 import type { SimulationEvent } from '../../../../core/event';
-import { ISR_CONDITIONS, isRefresh, isrConditionsOf } from '../../../../engine/isr-conditions';
+import { ISR_CONDITIONS, isRefresh, isrConditionsOf } from '../../../../core/isr-conditions';
 import type { Comparison } from '../../../../core/why';
 import { quoted, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';

@@ -1,7 +1,7 @@
-import type { SimulationEvent } from '../core/event';
-import type { BrokerId } from '../core/ids';
-import type { ClusterView } from '../core/view';
-import { compare, type Comparison } from '../core/why';
+import type { SimulationEvent } from './event';
+import type { BrokerId } from './ids';
+import type { ClusterView } from './view';
+import { compare, type Comparison } from './why';
 
 export const ISR_CONDITIONS = ['close', 'recent', 'committed'] as const;
 
