@@ -34,6 +34,7 @@ test('an article answers a guess, hides its Try it’s rule, and prints everythi
   await page.getByRole('button', { name: 'no leader' }).click();
   await expect(page.getByText('You assumed').filter({ visible: true })).toHaveCount(1);
   await expect(step).toBeVisible();
+  await expect(page.getByText('Common misconception:').first()).toBeAttached();
   await page.locator('figure[data-try]').scrollIntoViewIfNeeded();
   await page.getByRole('button', { name: 'Show all' }).click();
   await expect(rule).toBeVisible();
@@ -74,4 +75,26 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
       (await boxOf(simulator.caption.locator('.controls'))).y + 1,
     );
   }
+});
+
+test('a lesson that is left while it rewinds does not end the next one’s opening @rest', async ({
+  simulator,
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await simulator.open('#/kafka/leader-failover/0');
+  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
+  await page.evaluate(() => (location.hash = '#/kafka/how-a-record-is-committed/0'));
+  await expect(simulator.caption).toContainText('Your record has reached the leader');
+  await simulator.idle();
+  await expect(page.getByTestId('record')).toHaveCount(4);
+});
+
+test('a change of language does not bring the problem back @rest', async ({ simulator, page }) => {
+  await simulator.open('#/kafka/how-a-record-is-committed/0');
+  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
+  await simulator.more('中文');
+  await simulator.more('English');
+  await expect(simulator.captionText).toContainText('The leader and the followers');
+  await expect(page.getByTestId('record')).toHaveCount(0);
 });

@@ -121,3 +121,10 @@ test('the chapter’s first printed line leads to its step, and not to the probl
   await click(byRole('link', 'Both replicas are in sync'));
   await expectText('step-code', 'initial ISR: [1, 2]');
 });
+
+test('a link to the first step’s label shows that step, and Back shows the problem', async () => {
+  await open(`${EXPERIMENT}/start`);
+  await expectText('step-code', 'initial ISR: [1, 2]');
+  await back();
+  await expectAbsent('step-code');
+});

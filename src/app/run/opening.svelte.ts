@@ -16,7 +16,6 @@ export class Opening {
   /** Whether the view shows openings. */
   isEnabled = $state(false);
   private endedIn = $state<number | null>(null);
-  private skipped: { scenarioId: string; lastVisit: number } | null = null;
   private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
 
   /** Differs each time that a run with an opening is opened, but not when its language changes. Null in other runs. */
@@ -57,9 +56,6 @@ export class Opening {
     if (isAtFirstFrame) dependOn(this.session.moment);
     untrack(() => {
       this.isEnabled = true;
-      const { scenarioId, lastVisit = -1 } = this.skipped ?? {};
-      if (!returns && scenarioId === this.session.run?.scenarioId && (visit ?? 0) <= lastVisit)
-        this.end();
       if (!this.isShown) this.drawn = null;
       if (!isAtFirstFrame) this.endedIn = returns ? null : visit;
       else if (this.isShown && !isRewinding) void this.draw(this.session.run?.symptomAt ?? 0);
@@ -71,13 +67,7 @@ export class Opening {
     this.endedIn = this.visit;
   };
 
-  /** The link that is being followed means a scenario's first step, and not its problem. */
-  skip(scenarioId: string): void {
-    this.skipped = { scenarioId, lastVisit: this.session.departures + 1 };
-  }
-
   reopen(): void {
-    this.skipped = null;
     this.endedIn = null;
     void this.draw(this.session.run?.symptomAt ?? 0);
   }

@@ -128,6 +128,13 @@ export class Router {
     const request = requestOf(route);
     if (request !== null || session.run === null)
       await session.start(request ?? { type: 'openLast' });
+    // A label names a step, whereas frame 0 is the start of a lesson, with its problem.
+    if (
+      route.kind === 'scenario' &&
+      typeof route.at === 'string' &&
+      route.scenarioId === session.run?.scenarioId
+    )
+      this.run.opening.end();
   }
 
   private explainError(route: Route): void {

@@ -12,7 +12,7 @@
 
   /** The companion to chapter 6 of the MiniKafka book. */
   const { progress }: { progress: LessonProgress } = $props();
-  const { session, opening } = getRunContext();
+  const { session } = getRunContext();
   const { dialogs } = getUiContext();
 
   const entries = libraryEntries(session, null);
@@ -44,12 +44,7 @@
   <ol class="steps">
     {#each experiment.value?.steps ?? [] as { label, name, code } (label)}
       <li>
-        <a
-          href="#/minikafka/{EXPERIMENT.id}/{label}"
-          onclick={() => {
-            opening.skip(EXPERIMENT.id);
-          }}
-        >
+        <a href="#/minikafka/{EXPERIMENT.id}/{label}">
           {name}
         </a>{#if code !== undefined}<StepCode {...code} />{/if}
       </li>
