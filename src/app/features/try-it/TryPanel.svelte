@@ -152,7 +152,9 @@
       <span aria-hidden="true">
         {second.label}
         <span class="others" class:unseen={layout.others === ''}>
-          {t().otherOptions(second.options.length - 1)}
+          {second.options
+            .flatMap((other) => (other.value === option ? [] : [other.name]))
+            .join(', ')}
         </span>
       </span>
       <SegmentedSwitch

@@ -207,7 +207,8 @@ export const scenario = defineScenario({
       task: 'Replace broker 2 as the leader without letting it find out. Then test whether it can still commit an acks=all record.',
       hint: 'Isolate broker 2 from the cluster, and produce with acks=all before you run the clock.',
       success:
-        'Broker 2 appended the acks=all record, but never acknowledged it. The new leader does not fetch from it, and it cannot shrink the ISR with an old epoch.',
+        'Broker 2 appended the acks=all record, but never acknowledged it. The new leader does not fetch from it, and broker 2 cannot shrink the ISR with an old epoch.',
+      // Differs from the limit of release 0.3, so that released-goals.ts can grade older attempts as before.
       waitMs: 150_000,
       goal: [
         { of: 'deposed', broker: 2 },

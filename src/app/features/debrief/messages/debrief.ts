@@ -10,8 +10,7 @@ export const debrief = messages('debrief', {
   compareWith: (setting: Value) => `Compare with ${setting}`,
   findingCauses: 'Replaying the run without each fault…',
   checking: 'Trying other settings…',
-  caseOf: (number: Value, count: Value) =>
-    `This happened ${count} times. Showing ${number} of ${count}.`,
+  caseOf: (number: Value, count: Value) => `Case ${number} of ${count} in this run`,
   mainCause: (count: number): string => (count === 1 ? 'Main cause:' : 'Main causes:'),
   details: 'Step by step',
 });

@@ -4,7 +4,6 @@ import { messages } from '../../../../i18n/messages';
 export const tryPanel = messages('try-panel', {
   chart: (outcome: string) => `Chart for every value of the slider: ${outcome}.`,
   region: (from: string, to: string, name: string) => `From ${from} to ${to}: ${name}.`,
-  otherOptions: (count: number): string => (count === 1 ? 'the other value' : 'the other values'),
   computing: 'Computing…',
   showAllButton: 'Show all',
 });

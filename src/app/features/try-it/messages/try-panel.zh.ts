@@ -4,7 +4,6 @@ import type { tryPanel as english } from './try-panel';
 export const tryPanel: Translation<typeof english> = {
   chart: (outcome) => `滑块各个取值的图表：${outcome}。`,
   region: (from, to, name) => `从 ${from} 到 ${to}：${name}。`,
-  otherOptions: (count) => (count === 1 ? '另一个取值' : '其他取值'),
   computing: '正在计算…',
   showAllButton: '全部显示',
 };
