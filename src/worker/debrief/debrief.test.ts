@@ -11,6 +11,7 @@ import { newRunSettings } from '../../models/kafka/defaults';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import { openTrack } from '../../models/load';
 import { sampled } from '../../testing/sweep';
+import { choose } from './choose';
 import { DebriefCase } from './debrief-case';
 import { read } from './testing/read';
 
@@ -524,3 +525,21 @@ test.each([
     expect(track.end.history.harms.behind).toBeNull();
   },
 );
+
+test('a debrief says which of several pauses it is about', async () => {
+  const track = await sandbox(
+    crash(1),
+    wait(30_000),
+    start(1),
+    wait(30_000),
+    crash(2),
+    wait(30_000),
+  );
+  const query = { of: PAUSE, upTo: track.frameCount - 1 };
+  const newest = choose(track, query);
+  const earlier = choose(track, { ...query, beforeMs: defined(newest.earlierMs) });
+  expect([newest.among, earlier.among]).toEqual([
+    { number: 2, count: 2 },
+    { number: 1, count: 2 },
+  ]);
+});
