@@ -96,8 +96,8 @@
             true),
     }),
   );
-  /** A prompt, a slider or a debrief needs the timeline's room. */
-  const pinsTimeline = $derived(!hasPrompt && tryIt === null && debriefing.shown === null);
+  /** The timeline may cover the sandbox's controls, but it makes way for any text that is there to be read. */
+  const pinsTimeline = $derived(run?.isOwn === true && !hasPrompt && debriefing.shown === null);
 
   /** A timeline that the inspector hides keeps its share, so that the stage keeps its size. */
   function timelineResized(size: { readonly height: number }): void {
