@@ -32,7 +32,7 @@ test('an article answers a guess, hides its Try it’s rule, and prints everythi
   for (const text of [step, rule]) await expect(text).toBeVisible();
   await page.emulateMedia({ media: 'screen' });
   await page.getByRole('button', { name: 'no leader' }).click();
-  await expect(page.getByText('You assumed').filter({ visible: true })).toHaveCount(1);
+  await expect(page.getByText('Your guess assumes').filter({ visible: true })).toHaveCount(1);
   await expect(step).toBeVisible();
   await expect(page.getByText('Common misconception:').first()).toBeAttached();
   await page.locator('figure[data-try]').scrollIntoViewIfNeeded();
@@ -68,7 +68,11 @@ test('a phone shows the end of a caption with code or with the notice of a loss 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const step of ['minikafka/shrink-recover-fence/fence', 'kafka/log-truncation/41']) {
+  for (const step of [
+    'minikafka/shrink-recover-fence/fence',
+    'kafka/log-truncation/41',
+    'minikafka/fence-a-stale-leader/late',
+  ]) {
     await simulator.open(`#/${step}`);
     const text = await boxOf(simulator.caption.locator('.text p').last());
     expect(text.y + text.height).toBeLessThanOrEqual(
@@ -97,4 +101,16 @@ test('a change of language does not bring the problem back @rest', async ({ simu
   await simulator.more('English');
   await expect(simulator.captionText).toContainText('The leader and the followers');
   await expect(page.getByTestId('record')).toHaveCount(0);
+});
+
+test('a guess makes way for the error that answers it @rest', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await simulator.open('#/minikafka/two-ways-acks-all-fails/4');
+  await simulator.caption.getByRole('button', { name: /^Next/ }).click();
+  await simulator.caption.getByRole('button', { name: '2', exact: true }).click();
+  await expect(page.getByTestId('ghost')).toContainText('✗');
+  await expect(page.getByTestId('isr-label')).toContainText('ISR: {1}');
+  const guess = await boxOf(page.getByTestId('ghost').locator('rect'));
+  const error = await boxOf(simulator.stage.locator('text', { hasText: 'NOT_ENOUGH_REPLICAS' }));
+  expect(guess.y > error.y + error.height || guess.right < error.x).toBe(true);
 });

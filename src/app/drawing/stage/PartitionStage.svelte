@@ -8,6 +8,7 @@
   import { describeStage } from './layout/describe';
   import { remembering } from './layout/keyframe';
   import { stageLayout } from './layout/layout';
+  import { freePlaceIn } from './layout/places';
   import { contentsOf, pictureBetween, sceneOf } from './layout/scene';
   import { trailsTo } from './layout/trails';
   import type { PartitionSwitch, StageProps } from './stage-props';
@@ -105,6 +106,7 @@
       view: frame.view,
       columns: scene.columns,
       replicasOf: (name) => (name === frame.partition ? picture.lanes : []),
+      freePlace: (wanted) => freePlaceIn(picture, scene.layout, wanted),
     })}
   {/snippet}
 </StageDrawing>

@@ -2,6 +2,7 @@
 
 <script lang="ts">
   import { on } from 'svelte/events';
+  import type { StagePlaces } from '../../drawing/layout';
   import { clamp } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import type { OffsetScale } from './layout/guess';
@@ -12,9 +13,10 @@
     readonly scale: OffsetScale;
     readonly guess: number | null;
     readonly sign: string;
+    readonly place: StagePlaces['freePlace'];
     readonly onguess: (offset: number) => void;
   }
-  const { scale, guess, sign, onguess }: Props = $props();
+  const { scale, guess, sign, place, onguess }: Props = $props();
 
   /** The watermark's flag above the row, and the handle below it, can be grabbed too. */
   const REACH = 24;
@@ -64,6 +66,7 @@
     {x}
     y={bottom + 7}
     align={0.5}
+    {place}
     isFilled={guess === null}
   />
 </g>

@@ -27,6 +27,8 @@
   const chosen = $derived([answer ?? predictions.marked].flat());
 
   const isShown = $derived(answer !== null && session.restsAt === question.answeredAt);
+  /** A label makes way only in a still picture, or it would jitter. */
+  const place = $derived(isShown ? places.freePlace : undefined);
   const actual = $derived([question.choices[question.right]?.answer].flat());
 
   /** Once the answer is in the picture, each part of the ghost says how it compares. */
@@ -62,6 +64,7 @@
   {#if scale !== null}
     <OffsetGuess
       {scale}
+      {place}
       sign={signOf(Number(answer))}
       guess={answer === null ? null : Number(answer)}
       onguess={prompts.guess}
@@ -87,6 +90,7 @@
             x={box.x + box.width + 12}
             y={box.y - 3}
             align={1}
+            {place}
             isFilled={answer === null && !isChosen}
           />
         </g>

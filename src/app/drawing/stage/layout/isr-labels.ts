@@ -1,6 +1,6 @@
 /** The name of the ISR's enclosure, and the minimum that it is compared with. */
 import { effectiveMinIsrOf } from '../../../../core/view';
-import { series } from '../../../../i18n/words';
+import { braces, series } from '../../../../i18n/words';
 import { rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
@@ -29,7 +29,9 @@ function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelReq
   const isSpelledOut = emphasis.withheld.includes('highWatermark');
   const { isr } = view.partition;
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
-  const members = view.open ? series(isr) || stage().none : t().notSaved;
+  // A single number would read as a count.
+  const listed = isr.length === 1 ? braces(isr) : series(isr);
+  const members = view.open ? listed || stage().none : t().notSaved;
   const counted = isr.length > 3 ? [t().isr(t().brokerCount(isr.length))] : [];
   const tone = isTooSmall(view) ? 'bad' : 'accent';
   return {
@@ -42,7 +44,9 @@ function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelReq
       ...(isSpelledOut ? [t().inSyncReplicas(members)] : []),
       ...(isr.length > 4 ? [] : [t().isr(members)]),
       ...counted,
-      ...(isr.length > 4 || isr.length === 0 ? [] : [`ISR ${isr.join(', ')}`]),
+      ...(isr.length > 4 || isr.length === 0
+        ? []
+        : [`ISR ${isr.length === 1 ? listed : isr.join(', ')}`]),
       'ISR',
     ].map((text) => [{ text, tone, bold: true }]),
     x: layout.cluster.x + (layout.head === 'badge' ? 58 : 12),
