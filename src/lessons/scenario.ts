@@ -209,7 +209,7 @@ export interface Question<Label extends string = string> {
   readonly corrects?: MisconceptionId;
   /** The value that the model computes after the command. The choice with that `answer` is right. */
   readonly about: Probe<Label>;
-  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “You assumed that”. */
+  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “Your guess assumes that”. */
   readonly choices: readonly Choice[];
 }
 

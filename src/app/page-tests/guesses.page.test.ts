@@ -35,7 +35,7 @@ test('a step, its frame’s question, the verdict and the next step come one at 
   await expectAbsent('caption-text');
   expect(frame()).toBe(5);
   await click(button('{1}', 'caption'));
-  await expectText('caption', /Answer: \{1, 2\}\.\s*You assumed that broker 2 is still/);
+  await expectText('caption', /Answer: \{1, 2\}\.\s*Your guess assumes that broker 2 is still/);
   expect(frame()).toBe(7);
   expect(await button(/^Next/, 'caption')).toHaveFocus();
   await back();

@@ -535,7 +535,7 @@ test('a debrief says which of several pauses it is about', async () => {
     crash(2),
     wait(30_000),
   );
-  const query = { of: PAUSE, upTo: track.frameCount - 1 };
+  const query = { of: PAUSE, upTo: track.frameCount - 1, partition: null };
   const newest = choose(track, query);
   const earlier = choose(track, { ...query, beforeMs: defined(newest.earlierMs) });
   expect([newest.among, earlier.among]).toEqual([

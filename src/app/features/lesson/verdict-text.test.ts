@@ -21,6 +21,6 @@ test('no guess at a built-in question gets more than 30 words', () => {
   const texts = verdicts.map(
     ({ headline, correction, reason }) => `${headline} ${correction} ${reason}`,
   );
-  expect(texts.filter((text) => text.includes('assumed')).length).toBeGreaterThan(200);
+  expect(texts.filter((text) => text.includes('assumes')).length).toBeGreaterThan(200);
   expect(texts.filter((text) => text.split(/ +/).length > 30)).toEqual([]);
 });

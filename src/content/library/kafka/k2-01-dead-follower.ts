@@ -137,7 +137,7 @@ export const scenario = defineScenario({
           {
             answer: 1,
             ifOnly:
-              'the leader has crashed, or this is an older release in which the controller bumps the leader epoch on a shrink',
+              'the leader has crashed, or this is an older release in which a shrink bumps the leader epoch',
           },
         ],
       },

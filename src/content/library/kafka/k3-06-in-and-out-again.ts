@@ -91,7 +91,7 @@ export const scenario = defineScenario({
           {
             answer: [1],
             ifOnly:
-              'a follower also has to be caught up to join an ISR that is below the minimum, as KAFKA-19996 proposes',
+              'a follower must also be caught up to join an ISR that is below the minimum, as KAFKA-19996 proposes',
           },
         ],
       },

@@ -75,7 +75,7 @@ export const scenario = defineScenario({
           {
             answer: [1, 2],
             ifOnly:
-              'the leader and the controller keep fenced brokers out of the ISR, as they have since Kafka 3.3',
+              'the leader and controller keep fenced brokers out of the ISR, as they have since Kafka 3.3',
           },
         ],
       },

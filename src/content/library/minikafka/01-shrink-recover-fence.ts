@@ -121,11 +121,11 @@ export const scenario = defineScenario({
         ask: 'The producer sends “stale” with acks=1 and leader epoch 0. What happens to the request?',
         about: { of: 'outcome' },
         choices: [
-          { answer: 'acknowledged', ifOnly: 'the request carries epoch 1, or no epoch at all' },
+          { answer: 'acknowledged', ifOnly: 'the leader ignores the epoch in a request' },
           { answer: 'FENCED_LEADER_EPOCH' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the request uses acks=all and carries epoch 1',
+            ifOnly: 'the leader checks min.insync.replicas first, even for acks=1',
           },
         ],
       },

@@ -54,8 +54,8 @@ export const scenario = defineScenario({
         about: { of: 'outcome' },
         choices: [
           { answer: 'acknowledged' },
-          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'the request uses acks=all' },
-          { answer: 'waiting', ifOnly: 'the request uses acks=all and the ISR has two members' },
+          { answer: 'NOT_ENOUGH_REPLICAS', ifOnly: 'min.insync.replicas also applies to acks=1' },
+          { answer: 'waiting', ifOnly: 'acks=1 waits until the ISR has two members' },
         ],
       },
     },

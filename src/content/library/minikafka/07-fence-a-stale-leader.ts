@@ -71,12 +71,12 @@ export const scenario = defineScenario({
         choices: [
           {
             answer: 'acknowledged',
-            ifOnly: 'the request carries no epoch',
+            ifOnly: 'the leader ignores the epoch in a request',
           },
           { answer: 'FENCED_LEADER_EPOCH' },
           {
             answer: 'NOT_ENOUGH_REPLICAS',
-            ifOnly: 'the request carries epoch 1 and uses acks=all',
+            ifOnly: 'the leader checks min.insync.replicas first, even for acks=1',
           },
         ],
       },

@@ -39,7 +39,7 @@ export const editor = messages('editor', {
   questionLabel: 'Question before this step',
   rightChoice: 'Right, according to the model',
   feedbackLabel: (choice: Value) => `What “${choice}” wrongly assumes (optional)`,
-  feedbackPlaceholder: 'Complete: “You assumed that…”',
+  feedbackPlaceholder: 'Complete: “Your guess assumes that…”',
   removeChoice: (choice: Value) => `Remove the choice “${choice}”`,
   addChoice: 'Add a choice',
   newChoiceLabel: 'New choice',

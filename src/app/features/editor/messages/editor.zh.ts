@@ -37,7 +37,7 @@ export const editor: Translation<typeof english> = {
   questionLabel: '此步骤之前的问题',
   rightChoice: '模型给出的正确答案',
   feedbackLabel: (choice) => `“${choice}”误以为什么（可选）`,
-  feedbackPlaceholder: '补全：“你的回答误以为……”',
+  feedbackPlaceholder: '补全：“你的猜测假定……”',
   removeChoice: (choice) => `删除选项“${choice}”`,
   addChoice: '添加选项',
   newChoiceLabel: '新选项',

@@ -28,7 +28,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'leader 以 FENCED_LEADER_EPOCH 拒绝了仍带着 epoch 0 的写入。leader 最先检查 epoch。Kafka 则是在拉取请求和 AlterPartition 请求中检查它。',
       question: {
         ask: '客户端以 acks=1 和 leader epoch 0 发送“late”。这个请求会怎样？',
-        ifOnly: ['请求不带 epoch', null, '请求带着 epoch 1 并使用 acks=all'],
+        ifOnly: [
+          'leader 不理会请求中的 epoch',
+          null,
+          '即使是 acks=1，leader 也先检查 min.insync.replicas',
+        ],
       },
     },
     early: {

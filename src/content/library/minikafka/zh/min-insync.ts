@@ -20,7 +20,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'leader 照常接受并确认 acks=1 写入。在 MiniKafka 中，“b”只有一份副本就立即可读。Kafka 4 在 ISR 小于 min.insync.replicas 时不会推进高水位。',
       question: {
         ask: 'ISR 是 {1}，min.insync.replicas 是 2。生产者以 acks=1 发送“b”会怎样？',
-        ifOnly: [null, '请求使用 acks=all', '请求使用 acks=all，而 ISR 有两个成员'],
+        ifOnly: [null, 'min.insync.replicas 也适用于 acks=1', 'acks=1 会一直等到 ISR 有两个成员'],
       },
     },
     'acks=0': {

@@ -57,7 +57,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       text: 'leader 以 FENCED_LEADER_EPOCH 拒绝了来自 epoch 0 的迟到请求。这叫作隔离，即使旧 leader 仍在运行也有效。在 Kafka 中，拉取和 ISR 变更带有 epoch，生产请求则不带。',
       question: {
         ask: '生产者以 acks=1 和 leader epoch 0 发送“stale”。这个请求会怎样？',
-        ifOnly: ['请求带着 epoch 1，或者根本不带 epoch', null, '请求使用 acks=all 并带着 epoch 1'],
+        ifOnly: [
+          'leader 不理会请求中的 epoch',
+          null,
+          '即使是 acks=1，leader 也先检查 min.insync.replicas',
+        ],
       },
     },
   },
