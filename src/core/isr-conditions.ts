@@ -1,4 +1,3 @@
-import type { SimulationEvent } from './event';
 import type { BrokerId } from './ids';
 import type { ClusterView } from './view';
 import { compare, type Comparison } from './why';
@@ -27,10 +26,4 @@ export function isrConditionsOf(
     ),
     committed: compare('LEO', end, '>=', 'HW', partition.highWatermark),
   };
-}
-
-/** Whether an event is the result of comparing them. */
-export function isRefresh(event: SimulationEvent): boolean {
-  const isOfIsr = event.type === 'IsrChanged' || event.type === 'IsrUnchanged';
-  return isOfIsr && (event.cause === 'refresh' || event.cause === 'fetch');
 }

@@ -1,6 +1,6 @@
+import type { SimulationEvent } from '../../core/event';
 import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
 import type { FrameIndex } from '../../core/ids';
-import { isRefresh } from '../../core/isr-conditions';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';
@@ -55,4 +55,10 @@ function flightsAt(track: TrackHandle, index: FrameIndex): readonly Flight[] {
     return landsAt > index ? flightOf(message, 'moving') : [];
   });
   return [...new Map(flights.map((flight) => [flight.key, flight])).values()];
+}
+
+/** Whether an event is the result of comparing MiniKafka's conditions for the ISR. */
+export function isRefresh(event: SimulationEvent): boolean {
+  const isOfIsr = event.type === 'IsrChanged' || event.type === 'IsrUnchanged';
+  return isOfIsr && (event.cause === 'refresh' || event.cause === 'fetch');
 }

@@ -7,8 +7,9 @@
  *     ✓ Has committed records   LEO 0 ≥ HW 0
  */
 import type { SimulationEvent } from '../../../../core/event';
-import { ISR_CONDITIONS, isRefresh, isrConditionsOf } from '../../../../core/isr-conditions';
+import { ISR_CONDITIONS, isrConditionsOf } from '../../../../core/isr-conditions';
 import type { Comparison } from '../../../../core/why';
+import { isRefresh } from '../../../../engine/playback/implied-transition';
 import { quoted, series } from '../../../../i18n/words';
 import type { FrameData } from '../../../../worker/protocol';
 import type { Box, Point } from '../../../ui/layout/geometry';
