@@ -66,7 +66,7 @@
     {x}
     y={bottom + 7}
     align={0.5}
-    {place}
+    place={drag === null ? place : undefined}
     isFilled={guess === null}
   />
 </g>

@@ -28,7 +28,7 @@
 
   const isShown = $derived(answer !== null && session.restsAt === question.answeredAt);
   /** A label makes way only in a still picture, or it would jitter. */
-  const place = $derived(isShown ? places.freePlace : undefined);
+  const place = $derived(answer === null || isShown ? places.freePlace : undefined);
   const actual = $derived([question.choices[question.right]?.answer].flat());
 
   /** Once the answer is in the picture, each part of the ghost says how it compares. */

@@ -22,7 +22,7 @@ export function droppedBox(slot: Box, lane: Lane, layout: StageLayout): Box | nu
   const next = layout.lanes[lane.index + 1];
   const flagHeight = next?.progress === null ? 0 : layout.spacious ? 24 : 19;
   const floor =
-    layout.stacked && lane.details !== null
+    layout.hasDetailsBelow && lane.details !== null
       ? lane.details.y
       : next === undefined
         ? Math.min(bottomOf(lane.box) + 26, bottomOf(layout.cluster) + 16)
