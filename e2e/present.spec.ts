@@ -39,14 +39,14 @@ test('either window drives both, and one goes on without the other', async ({ si
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
   const number = presenter.page.getByTestId('beat-number');
-  await expect(number).toHaveText('Step 2 of 7');
+  await expect(number).toHaveText('Step 2 of 8');
   await expect(presenter.page.getByText('The next press asks it')).toBeVisible();
   await expect(presenter.page.getByText('✓ correct')).toBeVisible();
   await presenter.page.keyboard.press('PageDown');
   await expect(page.getByTestId('room-question')).toBeVisible();
   await expect(presenter.page.getByText('on screen now')).toBeVisible();
   await page.keyboard.press('PageDown');
-  await expect(number).toHaveText('Step 3 of 7');
+  await expect(number).toHaveText('Step 3 of 8');
   await presenter.page.getByRole('button', { name: 'Menu' }).click();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   await expect(page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
@@ -56,7 +56,7 @@ test('either window drives both, and one goes on without the other', async ({ si
   await expect(audienceCaption(page)).toContainText('What if broker 2 recovers?');
   await presenter.page.keyboard.press('PageUp');
   await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
-  await expect(number).toHaveText('Step 3 of 7');
+  await expect(number).toHaveText('Step 3 of 8');
   await presenter.page.close();
   await page.keyboard.press('PageUp');
   await expect(page.getByTestId('room-question')).toBeVisible();
@@ -194,7 +194,7 @@ test('an animated presentation follows the clicker and the pointer', async ({
 test('the presenter window is accessible, and works alone', async ({ simulator, page }) => {
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
+  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
   await presenter.idle();
 
   await test.step('axe finds nothing in either window', async () => {
@@ -227,13 +227,13 @@ test('the presenter window is accessible, and works alone', async ({ simulator, 
   });
 
   await test.step('the presenter window continues after the audience view closes', async () => {
-    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
+    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
     // Wait until the presenter window has reached the end of the step.
     await presenter.idle();
     await simulator.page.close();
     await expect(presenter.page.getByTestId('room-state')).toContainText('No audience view');
     await presenter.press('PageDown', 2);
-    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 7');
+    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 8');
   });
 
   await test.step('at 200 % the presenter’s window is one column that scrolls', async () => {

@@ -15,7 +15,7 @@ test('two presentations in two tabs are independent, each with its own presenter
   expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
   await present(other, '#/kafka/slow-follower/cut');
   const two = await openPresenterWindow(other);
-  await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 7');
+  await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
   await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
   await two.press('PageDown');
   await expect(currentStep(other.page)).toHaveText('Producer sends “b”');

@@ -54,6 +54,15 @@ export async function walkStage(
           const baseline = top + scale * (node.y.baseVal[0]?.value ?? 0);
           return new DOMRect(x, baseline - 0.93 * size * scale, width, 1.165 * size * scale);
         };
+        // On a tilted card, upright boxes overlap although the words do not.
+        const tiltOf = (node: SVGTextElement): number => node.getScreenCTM()?.b ?? 0;
+        const boxIn = (frame: SVGTextElement, node: SVGTextElement): DOMRect => {
+          const { x, y, width, height } = node.getBBox();
+          const corner = new DOMPoint(x, y)
+            .matrixTransform(node.getScreenCTM() ?? undefined)
+            .matrixTransform(frame.getScreenCTM()?.inverse());
+          return new DOMRect(corner.x, corner.y, width, height);
+        };
         const texts = [...stage.querySelectorAll('text')]
           .map((node) => ({
             text: node.textContent.trim(),
@@ -94,11 +103,14 @@ export async function walkStage(
           )
             problems.push(`an arrow crosses: ${text}`);
           for (const other of texts.slice(index + 1)) {
-            const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
-            const height =
-              Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
+            const [one, two] =
+              tiltOf(node) !== 0 && tiltOf(node) === tiltOf(other.node)
+                ? [boxIn(node, node), boxIn(node, other.node)]
+                : [box, other.box];
+            const width = Math.min(one.right, two.right) - Math.max(one.left, two.left);
+            const height = Math.min(one.bottom, two.bottom) - Math.max(one.top, two.top);
             // A text's box includes the space above and below its letters.
-            if (width > 1.5 && height > 0.3 * box.height)
+            if (width > 1.5 && height > 0.3 * one.height)
               problems.push(`overlap: ${text} / ${other.text}`);
           }
         });
