@@ -205,7 +205,7 @@ test('the presenter window is accessible, and works alone', async ({ simulator, 
   await test.step('a step with longer notes gets more of the time', async () => {
     await presenter.page.getByRole('button', { name: 'Menu' }).click();
     const cells = presenter.page.getByTestId('playlist').locator('span:last-child');
-    await expect(cells).toHaveCount(7);
+    await expect(cells).toHaveCount(8);
     const times = await cells.allTextContents();
     await presenter.page.keyboard.press('Escape');
     await expect(cells).toHaveCount(0);

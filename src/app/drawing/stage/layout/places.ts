@@ -24,6 +24,7 @@ export function freePlaceIn(picture: Picture, stage: Size, wanted: Box): Box {
     ...[...comparisons, ...labels, ...watermarks.flatMap(({ flag }) => flag ?? [])].map(
       ({ box }) => box,
     ),
+    ...lanes.flatMap(({ cells }) => cells.map(({ box }) => box)),
     ...requests.map((request) => boxAt(request, request)),
     ...lanes.flatMap(({ head, details }) => [...head, ...details]).map(textBox),
     ...[...progress, ...conditions].flatMap(({ texts }) => texts).map(textBox),
