@@ -90,7 +90,6 @@
             x={box.x + box.width + 12}
             y={box.y - 3}
             align={1}
-            {place}
             isFilled={answer === null && !isChosen}
           />
         </g>
