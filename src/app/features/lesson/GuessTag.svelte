@@ -11,7 +11,7 @@
     readonly y: number;
     readonly align: number;
     readonly isFilled: boolean;
-    readonly place?: StagePlaces['freePlace'];
+    readonly place: StagePlaces['freePlace'];
   }
   const { text, x, y, align, isFilled, place }: Props = $props();
   const width = $derived(Math.max(24, widthOf({ text, bold: true }) + 16));

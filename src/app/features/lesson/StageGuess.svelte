@@ -90,6 +90,7 @@
             x={box.x + box.width + 12}
             y={box.y - 3}
             align={1}
+            {place}
             isFilled={answer === null && !isChosen}
           />
         </g>

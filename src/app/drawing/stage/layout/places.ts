@@ -25,6 +25,8 @@ export function freePlaceIn(picture: Picture, stage: Size, wanted: Box): Box {
       ({ box }) => box,
     ),
     ...lanes.flatMap(({ cells }) => cells.map(({ box }) => box)),
+    ...picture.cards.map(({ box }) => box),
+    ...picture.ruler.map(textBox),
     ...requests.map((request) => boxAt(request, request)),
     ...lanes.flatMap(({ head, details }) => [...head, ...details]).map(textBox),
     ...[...progress, ...conditions].flatMap(({ texts }) => texts).map(textBox),
