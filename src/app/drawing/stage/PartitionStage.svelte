@@ -8,7 +8,6 @@
   import { describeStage } from './layout/describe';
   import { remembering } from './layout/keyframe';
   import { stageLayout } from './layout/layout';
-  import { freePlaceIn } from './layout/places';
   import { contentsOf, pictureBetween, sceneOf } from './layout/scene';
   import { trailsTo } from './layout/trails';
   import type { PartitionSwitch, StageProps } from './stage-props';
@@ -106,7 +105,7 @@
       view: frame.view,
       columns: scene.columns,
       replicasOf: (name) => (name === frame.partition ? picture.lanes : []),
-      freePlace: (wanted) => freePlaceIn(picture, scene.layout, wanted),
+      freePlace: scene.freePlace,
     })}
   {/snippet}
 </StageDrawing>

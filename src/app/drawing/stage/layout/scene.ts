@@ -76,6 +76,8 @@ export interface Scene extends Pick<Backdrop, 'layout' | 'columns' | 'cards'> {
   readonly isr: readonly BrokerId[];
   /** Null unless this is one of several partitions. */
   readonly bar: PartitionBar | null;
+  /** The nearest place at which a further label covers nothing. */
+  readonly freePlace: (wanted: Box) => Box;
 }
 
 export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: Attention): Scene {
@@ -201,7 +203,8 @@ export function sceneOf(keyframe: Keyframe, regions: StageLayout, attention?: At
     gates: gatesOf(all, backdrop),
     halos: halosOf({ requests: all, comparisons, labels, watermarks }, backdrop),
   };
-  return { layout, columns, cards, picture, isr, bar };
+  const freePlace = (wanted: Box): Box => space.nearest(wanted) ?? wanted;
+  return { layout, columns, cards, picture, isr, bar, freePlace };
 }
 
 /** The parts of a lane that are not empty. */
