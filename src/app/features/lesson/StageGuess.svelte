@@ -5,6 +5,7 @@
   import { getRunContext } from '../../run/context';
   import type { ProbeValue } from '../../../lessons/scenario';
   import type { QuestionInfo } from '../../../worker/protocol';
+  import type { Box } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import { gestureOf, offsetScale, replicasOf } from './layout/guess';
   import { lesson as t } from './messages/lesson';
@@ -37,8 +38,15 @@
     return actual.includes(value) ? '✓ ' : '✗ ';
   }
 
-  function tagOf(broker: number, width: number): string | null {
-    const hasWords = width >= WORDS_WIDTH;
+  /** Whether words would stay with their own row. */
+  function hasRoom({ x, y, width, height }: Box): boolean {
+    const wanted = { x: x + width - 90, y: y - 14, width: 102, height: 22 };
+    const top = (place?.(wanted) ?? wanted).y;
+    return width >= WORDS_WIDTH && top > y - 22 && top < y + height - 22;
+  }
+  const hasWords = $derived(replicas.every(({ box }) => hasRoom(box)));
+
+  function tagOf(broker: number): string | null {
     if (chosen.includes(broker))
       return hasWords ? signOf(broker) + t().yourGuess : signOf(broker).trim() || '●';
     if (answer === null)
@@ -72,7 +80,7 @@
   {:else if gesture === 'leader' || gesture === 'isr'}
     {#each replicas as { brokerId, box } (brokerId)}
       {@const isChosen = chosen.includes(brokerId)}
-      {@const words = tagOf(brokerId, box.width)}
+      {@const words = tagOf(brokerId)}
       {#if words !== null}
         <g
           role="presentation"
