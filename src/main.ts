@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import { registerPageTools } from './app/run/page-tool';
-import './app/shell/app.css';
+import './app/ui/kit/kit.css';
 import './app/shell/fonts.css';
 import { failWantedFigures } from './app/features/article/figure-state';
 import App from './app/shell/App.svelte';

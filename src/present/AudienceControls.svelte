@@ -119,7 +119,7 @@
     height: var(--size);
     min-height: 0;
     padding: 0;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   .column {
     position: fixed;
@@ -131,7 +131,7 @@
   }
   .column button {
     --size: max(24px, 24.5 * var(--u));
-    border-radius: 7px;
+    border-radius: var(--radius-m);
   }
   svg {
     display: block;

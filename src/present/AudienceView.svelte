@@ -191,7 +191,7 @@
   .small {
     --u: 0.6px;
     --least: 16px;
-    --progress-min-font: 14px;
+    --progress-min-font: var(--text-s);
     --target: 44px;
     --choices: column;
     --choice-basis: auto;

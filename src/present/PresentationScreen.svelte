@@ -47,7 +47,7 @@
     grid-template-columns: 100%;
     width: calc(100% / var(--scale));
     height: calc(100% / var(--scale));
-    padding: 8px 14px;
+    padding: var(--space-2) 14px;
     overflow-y: auto;
     scale: var(--scale);
     transform-origin: 0 0;

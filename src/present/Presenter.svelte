@@ -141,8 +141,8 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px 12px;
-    padding: 8px 12px;
+    gap: var(--space-2) var(--space-3);
+    padding: var(--space-2) var(--space-3);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
   }
@@ -151,17 +151,17 @@
   }
   h1 {
     margin: 0;
-    font-size: 22px;
+    font-size: var(--heading-m);
     line-height: 1.15;
   }
   small {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   button {
     min-height: 44px;
     padding-inline: 14px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .panes,
   .panes > div {
@@ -171,7 +171,7 @@
   }
   .panes {
     grid-template: minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 4fr);
-    padding: 10px 12px;
+    padding: 10px var(--space-3);
   }
   .words {
     grid: minmax(50%, 1fr) / minmax(0, 1fr);

@@ -48,18 +48,18 @@
   ol {
     list-style: none;
     margin: 0;
-    padding: 4px 0;
+    padding: var(--space-1) 0;
     overflow: auto;
   }
   .begins {
-    padding: 4px 14px 0;
-    font-size: 13px;
+    padding: var(--space-1) 14px 0;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   button {
     display: grid;
     grid-template-columns: 24px 1fr auto;
-    gap: 4px;
+    gap: var(--space-1);
     width: 100%;
     min-height: 24px;
     padding: 2px 14px;
@@ -67,14 +67,14 @@
     border-radius: 0;
     background: none;
     text-align: left;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   button:focus-visible {
     outline-offset: -2px;
   }
   span {
     font-family: var(--mono);
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   .name {

@@ -68,7 +68,7 @@
     max-height: calc(100vh - 76px);
     padding: 10px;
     border: 1px solid var(--ink3);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
   }
@@ -83,7 +83,7 @@
     justify-content: space-between;
     min-height: 44px;
     padding-inline: 14px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   span {
     font-family: var(--mono);

@@ -26,7 +26,7 @@
 <style>
   div {
     flex: auto;
-    padding: 12px 18px;
+    padding: var(--space-3) 18px;
     overflow: auto;
     overflow-wrap: anywhere;
     font-size: max(16px, 28 * var(--u) * var(--fit, 1));

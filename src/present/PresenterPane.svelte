@@ -24,7 +24,7 @@
     flex-direction: column;
     min-height: 0;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow: hidden;
   }
@@ -32,21 +32,21 @@
     display: flex;
     align-items: baseline;
     justify-content: space-between;
-    gap: 8px;
+    gap: var(--space-2);
     padding: 6px 14px;
     border-bottom: 1px solid var(--line);
   }
   h2 {
     margin: 0;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   h2 :global(b) {
     padding: 1px 6px;
     border: 2px solid var(--accent);
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     background: var(--accent);
     color: var(--on-accent);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   h2 :global(.to-come) {
     background: none;
@@ -56,20 +56,20 @@
     flex: none;
     max-width: 50%;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   section > :global(.caption) {
     margin: 0;
     padding: 6px 14px;
     border-top: 1px solid var(--line);
-    font-size: 14px;
+    font-size: var(--text-s);
     line-height: 1.3;
   }
   section > :global(.body) {
     margin: 0;
-    padding: 8px 14px;
+    padding: var(--space-2) 14px;
     overflow: auto;
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.45;
   }
 </style>

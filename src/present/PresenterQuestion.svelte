@@ -37,7 +37,7 @@
 <style>
   .ask {
     margin: 0 0 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 700;
   }
   ol {
@@ -49,10 +49,10 @@
   }
   li {
     display: flex;
-    gap: 12px;
+    gap: var(--space-3);
     padding: 3px 10px;
     border: 1px solid var(--line2);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     overflow-wrap: anywhere;
   }
   li span {
@@ -71,6 +71,6 @@
   .note {
     margin: 6px 0 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

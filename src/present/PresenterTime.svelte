@@ -55,7 +55,7 @@
   .time {
     display: flex;
     align-items: center;
-    gap: 12px;
+    gap: var(--space-3);
   }
   b {
     font: 700 32px/1 var(--mono);
@@ -65,17 +65,17 @@
   }
   input {
     width: 58px;
-    padding: 1px 4px;
+    padding: 1px var(--space-1);
     min-height: 24px;
   }
   button {
     min-height: 24px;
-    padding: 1px 8px;
+    padding: 1px var(--space-2);
   }
   small {
     display: block;
     margin-top: 3px;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
 </style>

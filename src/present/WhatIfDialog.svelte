@@ -53,17 +53,17 @@
   .targets {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
-    margin-bottom: 16px;
+    gap: var(--space-2);
+    margin-bottom: var(--space-4);
   }
   .faults {
     display: grid;
-    gap: 8px;
+    gap: var(--space-2);
   }
   button {
     min-height: 44px;
     padding-inline: 14px;
-    font-size: 16px;
+    font-size: var(--text-l);
     text-align: start;
   }
   @media (width >= 1024px) {
@@ -72,7 +72,7 @@
       grid-auto-flow: column;
     }
     button {
-      font-size: 20px;
+      font-size: var(--heading-s);
     }
   }
 </style>

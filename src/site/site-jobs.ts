@@ -1,6 +1,6 @@
 /** Every page of the site, from the scenarios and the application's own components. */
 import { isArticleTranslated } from '../app/features/share/article-link';
-import '../app/shell/app.css';
+import '../app/ui/kit/kit.css';
 import '../app/shell/fonts.css';
 import { glossaryParts, termFinder, type TermPart } from '../app/ui/glossary/glossary';
 import { glossaryText } from '../app/ui/glossary/glossary-text';

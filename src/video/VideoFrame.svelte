@@ -153,7 +153,7 @@
     overflow: hidden;
     background: var(--bg);
     color: var(--ink);
-    font: 14px/1.42 var(--sans);
+    font: var(--text-s)/1.42 var(--sans);
   }
   .upper {
     position: relative;

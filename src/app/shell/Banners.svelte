@@ -117,10 +117,10 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    padding: 6px 16px;
+    padding: 6px var(--space-4);
     background: var(--isr);
     border-bottom: 1px solid var(--line2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .bad {
     background: var(--bad-bg);
@@ -146,6 +146,6 @@
     }
   }
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
   }
 </style>

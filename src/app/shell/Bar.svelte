@@ -23,14 +23,14 @@
     align-items: center;
     gap: 10px;
     height: 52px;
-    padding: 0 20px 0 24px;
+    padding: 0 20px 0 var(--space-5);
     background: var(--surface);
     border-bottom: 1px solid var(--line);
     white-space: nowrap;
   }
   .name {
     color: var(--ink);
-    font-size: 18px;
+    font-size: var(--text-xl);
     font-weight: 700;
     text-decoration: none;
     letter-spacing: -0.01em;
@@ -48,7 +48,7 @@
     border-radius: 0;
     background: none;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     text-decoration: none;
     forced-color-adjust: none;
     outline-offset: -3px;
@@ -65,7 +65,7 @@
   @media (width < 1440px) {
     header {
       gap: 6px;
-      padding-inline: 16px;
+      padding-inline: var(--space-4);
     }
     nav > :global(:is(a, button)) {
       padding-inline: 7px;
@@ -73,11 +73,11 @@
   }
   @media (width < 1200px) {
     header {
-      gap: 4px;
+      gap: var(--space-1);
       padding: 0 6px 0 2px;
     }
     .name {
-      padding: 0 8px 0 12px;
+      padding: 0 var(--space-2) 0 var(--space-3);
     }
   }
   @media (width < 700px) {
@@ -88,13 +88,13 @@
     nav > :global(:is(a, button)) {
       min-width: 44px;
       padding-inline: 5px;
-      font-size: 14px;
+      font-size: var(--text-s);
     }
   }
   @media (width < 360px) {
     .name {
-      padding-inline: 8px 2px;
-      font-size: 16px;
+      padding-inline: var(--space-2) 2px;
+      font-size: var(--text-l);
     }
   }
 </style>

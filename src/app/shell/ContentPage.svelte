@@ -76,14 +76,14 @@
 
 <style>
   h1 {
-    margin-block: 0 12px;
-    font-size: 24px;
+    margin-block: 0 var(--space-3);
+    font-size: var(--heading-m);
     line-height: 1.25;
     letter-spacing: -0.01em;
   }
   @media (width < 900px) {
     h1 {
-      font-size: 20px;
+      font-size: var(--heading-s);
     }
   }
 </style>

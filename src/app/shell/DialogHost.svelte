@@ -138,6 +138,6 @@
 <style>
   .buttons {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
   }
 </style>

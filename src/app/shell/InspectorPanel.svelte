@@ -121,7 +121,7 @@
   .close {
     padding: 0;
     min-width: var(--row-height);
-    font-size: 20px;
+    font-size: var(--heading-s);
     line-height: 1;
   }
   .content {
@@ -129,7 +129,7 @@
     flex: 1;
     min-height: 0;
     overflow: auto;
-    padding: 14px 16px 16px;
+    padding: 14px var(--space-4) var(--space-4);
     outline-offset: -2px;
   }
   @media (width < 1024px) {

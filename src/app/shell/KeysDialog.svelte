@@ -49,22 +49,22 @@
 
 <style>
   h3 {
-    font-size: 14px;
-    margin: 16px 0 6px;
+    font-size: var(--text-s);
+    margin: var(--space-4) 0 6px;
   }
   kbd + kbd {
-    margin-left: 4px;
+    margin-left: var(--space-1);
   }
   dl {
     display: grid;
     grid-template-columns: auto 1fr;
-    gap: 6px 16px;
+    gap: 6px var(--space-4);
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   p {
     margin: 14px 0 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 1.8;
   }
   a {

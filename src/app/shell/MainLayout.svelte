@@ -364,28 +364,28 @@
   .invitation {
     margin: 0;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
   .notice .invitation {
-    padding: 4px 14px;
+    padding: var(--space-1) 14px;
   }
   .loading {
-    padding: 40px;
+    padding: var(--space-6);
     color: var(--ink2);
   }
   .sandbox {
-    padding: 6px 24px;
+    padding: 6px var(--space-5);
     background: var(--surface);
     border-bottom: 1px solid var(--line);
   }
   .switch {
-    --legend-font-size: 14px;
+    --legend-font-size: var(--text-s);
     display: flex;
     gap: 6px;
   }
   .internals {
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .internals[aria-pressed='true'] {
     background: var(--ink);
@@ -450,11 +450,11 @@
     .try {
       grid-area: try;
       width: clamp(400px, 35vw, 720px);
-      margin: 12px 16px 12px 4px;
+      margin: var(--space-3) var(--space-4) var(--space-3) var(--space-1);
       padding: 14px 18px;
       overflow-y: auto;
       border: 1px solid var(--line2);
-      border-radius: 14px;
+      border-radius: var(--radius-l);
       contain: strict;
       will-change: transform;
     }
@@ -559,7 +559,7 @@
     .inspector {
       grid-row: 3;
       border-top: 1px solid var(--line2);
-      border-radius: 14px 14px 0 0;
+      border-radius: var(--radius-l) var(--radius-l) 0 0;
       box-shadow: 0 -4px 14px rgb(10 16 24 / 14%);
     }
     .inspecting .below {

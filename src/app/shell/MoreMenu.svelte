@@ -176,7 +176,7 @@
     max-height: calc(100dvh - 60px);
     overflow-y: auto;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     box-shadow: 0 6px 24px rgb(10 16 24 / 22%);
   }
@@ -192,11 +192,11 @@
     justify-content: space-between;
     width: 100%;
     min-height: var(--row-height);
-    padding: 4px 10px;
+    padding: var(--space-1) 10px;
     border: 0;
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     color: var(--ink);
-    font-size: 14px;
+    font-size: var(--text-s);
     text-align: left;
     text-decoration: none;
     white-space: normal;

@@ -70,14 +70,14 @@
     inset: 2px 0 auto;
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
     box-sizing: border-box;
     width: min(480px, calc(100vw - 24px));
     margin: 0 auto;
     height: 48px;
-    padding: 0 4px 0 12px;
+    padding: 0 var(--space-1) 0 var(--space-3);
     border: 1px solid var(--accent);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
   }

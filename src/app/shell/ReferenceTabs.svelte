@@ -18,7 +18,7 @@
     flex: none;
     display: flex;
     justify-content: center;
-    gap: 4px;
+    gap: var(--space-1);
     background: var(--surface);
     border-bottom: 1px solid var(--line);
   }
@@ -27,7 +27,7 @@
     forced-color-adjust: none;
     border-bottom: 3px solid transparent;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     text-decoration: none;
     outline-offset: -3px;
   }
@@ -49,7 +49,7 @@
       display: grid;
       place-items: center;
       min-height: 44px;
-      padding: 4px 4px 3px;
+      padding: var(--space-1) var(--space-1) 3px;
       line-height: 1.25;
       text-align: center;
     }

@@ -27,11 +27,11 @@
     overflow-y: auto;
   }
   .wide {
-    padding: 28px 24px 40px;
-    font-size: 15px;
+    padding: 28px var(--space-5) var(--space-6);
+    font-size: var(--text-m);
   }
   .text {
-    padding: 14px 24px 40px;
+    padding: 14px var(--space-5) var(--space-6);
   }
   .full {
     /* Keeps a focused element clear of a comparison's sticky controls. */
@@ -56,7 +56,7 @@
   @media (width < 700px) {
     .wide,
     .text {
-      padding: 18px 14px 40px;
+      padding: 18px 14px var(--space-6);
     }
   }
   /* Prints the whole page without the bars above it, in black on white in any theme. */

@@ -38,11 +38,11 @@
     gap: 10px;
     width: max-content;
     max-width: min(420px, calc(100vw - 116px));
-    padding: 2px 4px 2px 10px;
+    padding: 2px var(--space-1) 2px 10px;
     border: 1px solid var(--accent);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   @media (width >= 1024px) {

@@ -138,7 +138,7 @@
     padding: 2px 0 2px 18px;
     border-left: 1px solid var(--line2);
     overflow: hidden;
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
     text-overflow: ellipsis;
   }
@@ -148,24 +148,24 @@
   }
   .model {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .teaching {
     flex: none;
     padding: 1px 6px;
     border: 1px solid var(--line2);
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     color: var(--ink);
     font-weight: 600;
   }
   .actions {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
     margin-left: auto;
   }
   .run-action {
     padding: 6px 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .icon svg {
     display: block;
@@ -181,7 +181,7 @@
       display: none;
     }
     a.title {
-      padding-block: 12px;
+      padding-block: var(--space-3);
     }
   }
   /* The menu offers the tools where the bar has no room for them. */
@@ -202,8 +202,8 @@
     }
     h1.title {
       display: -webkit-box;
-      padding: 0 0 0 8px;
-      font-size: 13px;
+      padding: 0 0 0 var(--space-2);
+      font-size: var(--text-xs);
       line-height: 1.2;
       white-space: normal;
       -webkit-box-orient: vertical;

@@ -36,7 +36,7 @@
     if (event.target === event.currentTarget) onclose();
   }}
 >
-  <div class="body">
+  <div class="body flow">
     <header>
       <h2 id="dialog-title">{title}</h2>
       <button type="button" aria-label={t().close} onclick={onclose}>×</button>
@@ -50,7 +50,7 @@
     width: min(560px, calc(100vw - 24px));
     max-height: calc(100vh - 24px);
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
     padding: 0;
@@ -72,12 +72,12 @@
     margin-bottom: 10px;
   }
   h2 {
-    font-size: 16px;
+    font-size: var(--text-l);
     margin: 0;
   }
   header button {
     min-width: 32px;
-    font-size: 18px;
+    font-size: var(--text-xl);
     line-height: 1;
   }
 </style>

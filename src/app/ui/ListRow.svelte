@@ -47,7 +47,7 @@
   .row {
     display: grid;
     grid-template-columns: 14px 52px minmax(0, 1fr);
-    gap: 2px 4px;
+    gap: 2px var(--space-1);
     align-items: center;
     width: 100%;
     min-height: var(--row-height);
@@ -56,7 +56,7 @@
     border-radius: 0;
     background: none;
     text-align: left;
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 500;
     outline-offset: -2px;
     /* Error names are longer than the list is wide. */

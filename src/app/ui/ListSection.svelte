@@ -20,16 +20,16 @@
     border-top: 1px solid var(--line);
   }
   summary {
-    padding: 12px 14px 8px;
+    padding: var(--space-3) 14px var(--space-2);
     cursor: pointer;
-    font-size: 16px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   .count {
     float: right;
-    padding-left: 8px;
+    padding-left: var(--space-2);
     white-space: nowrap;
-    font: 13px/1.7 var(--mono);
+    font: var(--text-xs)/1.7 var(--mono);
     font-weight: 400;
   }
 </style>

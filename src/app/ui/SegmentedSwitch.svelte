@@ -27,8 +27,8 @@
   }
   button {
     min-height: 32px;
-    padding: 2px 16px;
-    font-size: 14px;
+    padding: 2px var(--space-4);
+    font-size: var(--text-s);
     white-space: nowrap;
   }
   button:not(:first-child) {

@@ -103,10 +103,10 @@
 
 <style>
   fieldset {
-    margin: 16px auto;
+    margin: var(--space-4) auto;
     padding: 10px 14px;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     min-width: 0;
   }
   legend {
@@ -115,7 +115,7 @@
   }
   .scenario {
     display: block;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   select {
     display: block;
@@ -125,7 +125,7 @@
   .beats {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px 18px;
+    gap: var(--space-1) 18px;
     margin: 10px 0;
   }
   .beats label {
@@ -133,7 +133,7 @@
     align-items: center;
     gap: 6px;
     min-height: 28px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   input {
     min-height: 0;
@@ -142,12 +142,12 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
     margin: 0;
   }
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   @media (width < 1024px) {
     .beats label {

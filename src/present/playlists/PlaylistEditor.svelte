@@ -169,19 +169,19 @@
   }
   .title {
     display: block;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .title input {
     display: block;
     width: 100%;
     margin-top: 2px;
-    font-size: 17px;
+    font-size: var(--text-l);
     font-weight: 700;
   }
   .actions {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .slides {
     align-items: center;
@@ -192,16 +192,16 @@
   .count {
     margin-block: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   /* The change that failed may be far down the list. */
   .bad {
     position: sticky;
     top: 0;
     z-index: 1;
-    padding: 8px 14px;
+    padding: var(--space-2) 14px;
     border: 1px solid;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--bad);
   }

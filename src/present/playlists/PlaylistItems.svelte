@@ -185,18 +185,18 @@
 <style>
   ol {
     list-style: none;
-    margin: 16px auto;
+    margin: var(--space-4) auto;
     padding: 0;
   }
   li {
     display: grid;
     grid-template-columns: 28px minmax(0, 1fr) auto;
-    gap: 4px 10px;
+    gap: var(--space-1) 10px;
     align-items: center;
-    padding: 8px 14px;
+    padding: var(--space-2) 14px;
     margin-bottom: 6px;
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   .slide {
@@ -207,7 +207,7 @@
     grid-column: 2 / -1;
     margin-bottom: -3px;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .text {
     font-weight: 600;
@@ -217,7 +217,7 @@
     color: var(--ink2);
   }
   .number {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--ink2);
   }
   .what {
@@ -229,14 +229,14 @@
   }
   .what > span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .what > .bad {
     color: var(--bad);
   }
   .tools {
     display: flex;
-    gap: 4px;
+    gap: var(--space-1);
   }
   .tools button {
     min-width: 32px;
@@ -253,12 +253,12 @@
   li :global(:where(input, textarea)) {
     width: 100%;
     font: inherit;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink);
     background: var(--bg);
     border: 1px solid var(--ink3);
-    border-radius: 7px;
-    padding: 4px 8px;
+    border-radius: var(--radius-m);
+    padding: var(--space-1) var(--space-2);
     resize: vertical;
   }
   li :global(::placeholder) {
@@ -268,7 +268,7 @@
   p {
     white-space: pre-wrap;
     overflow-wrap: anywhere;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   @media (width < 1024px) {
     .tools button {

@@ -129,31 +129,31 @@
 <style>
   h2 {
     margin-block: 28px 0;
-    font-size: 16px;
+    font-size: var(--text-l);
   }
   p {
     margin-block: 6px;
   }
   ul {
     list-style: none;
-    margin: 16px auto;
+    margin: var(--space-4) auto;
     padding: 0;
   }
   li {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 12px;
+    gap: var(--space-1) var(--space-3);
     min-height: 44px;
     padding: 6px 14px;
     margin-bottom: 6px;
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   a {
     flex: 1 1 auto;
-    padding-block: 8px;
+    padding-block: var(--space-2);
     color: var(--accent);
     font-weight: 700;
   }
@@ -168,10 +168,10 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 10px 24px;
+    gap: 10px var(--space-5);
   }
   label {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   input {

@@ -40,6 +40,6 @@
   span {
     align-self: center;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

@@ -42,7 +42,7 @@
 <style>
   h2 {
     margin-block: 0;
-    font-size: 18px;
+    font-size: var(--text-xl);
     outline: none;
   }
   p {
@@ -56,7 +56,7 @@
   .actions {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .hint {
     color: var(--ink2);

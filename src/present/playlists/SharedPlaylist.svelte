@@ -50,12 +50,12 @@
 <style>
   h2 {
     margin: 0 auto;
-    font-size: 18px;
+    font-size: var(--text-xl);
   }
   .actions {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .bad {
     color: var(--bad);

@@ -171,17 +171,17 @@
   .slide-fields {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(280px, 100%), 1fr));
-    gap: 4px 14px;
-    font-size: 13px;
+    gap: var(--space-1) 14px;
+    font-size: var(--text-xs);
   }
   small {
     display: block;
-    margin-block: 4px 1px;
+    margin-block: var(--space-1) 1px;
     color: var(--ink2);
     font-size: inherit;
   }
   summary {
-    padding-block: 8px;
+    padding-block: var(--space-2);
     color: var(--accent);
     cursor: pointer;
   }
@@ -189,7 +189,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 8px;
+    gap: var(--space-1) var(--space-2);
   }
   .code {
     font-family: var(--mono);

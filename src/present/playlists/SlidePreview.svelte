@@ -17,6 +17,6 @@
     max-width: 420px;
     overflow: hidden;
     border: 1px solid var(--line2);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
   }
 </style>

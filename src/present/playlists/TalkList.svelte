@@ -39,13 +39,13 @@
 
 <style>
   h2 {
-    margin: 0 0 8px;
-    font-size: 16px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-l);
   }
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(360px, 100%), 1fr));
-    gap: 8px;
+    gap: var(--space-2);
     margin: 0;
     padding: 0;
     list-style: none;
@@ -54,10 +54,10 @@
     display: grid;
     grid-template: 1fr auto / 1fr auto;
     align-items: center;
-    gap: 2px 8px;
+    gap: 2px var(--space-2);
     padding: 10px 14px;
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   a {
@@ -75,6 +75,6 @@
   }
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

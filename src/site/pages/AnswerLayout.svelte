@@ -20,23 +20,23 @@
 <style>
   .place {
     margin: 0 0 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .place a {
     color: var(--ink2);
   }
   div :global(h2) {
-    margin: 40px 0 6px;
-    font-size: 22px;
+    margin: var(--space-6) 0 6px;
+    font-size: var(--heading-m);
     line-height: 1.25;
   }
   div :global(:where(p)) {
-    margin: 0 0 12px;
+    margin: 0 0 var(--space-3);
   }
   div :global(ul) {
     margin: 0;
     padding: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     list-style: none;
   }
   div :global(li) {

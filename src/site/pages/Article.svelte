@@ -153,11 +153,11 @@
 
 <style>
   p {
-    margin: 0 0 12px;
+    margin: 0 0 var(--space-3);
   }
   h2 {
-    margin: 40px 0 6px;
-    font-size: 22px;
+    margin: var(--space-6) 0 6px;
+    font-size: var(--heading-m);
     line-height: 1.25;
     break-after: avoid;
   }
@@ -171,7 +171,7 @@
   .place,
   .aside {
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .place a,
   .term {
@@ -185,11 +185,11 @@
     position: absolute;
     top: 62px;
     left: calc(100% + 64px);
-    padding: 8px 20px;
+    padding: var(--space-2) 20px;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     color: var(--ink);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
     text-decoration: none;
     white-space: nowrap;
@@ -198,12 +198,12 @@
     border-color: var(--accent);
   }
   .today {
-    padding-left: 16px;
+    padding-left: var(--space-4);
     border-left: 4px solid var(--line2);
     overflow-wrap: anywhere;
   }
   .caption {
-    margin-top: 24px;
+    margin-top: var(--space-5);
     font-weight: 600;
   }
   .after {
@@ -215,14 +215,14 @@
     }
   }
   .takeaway {
-    padding-left: 16px;
+    padding-left: var(--space-4);
     border-left: 4px solid var(--accent);
     font-weight: 600;
   }
   ul {
     margin: 0;
     padding: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     list-style: none;
   }
   li {

@@ -31,21 +31,21 @@
 
 <style>
   .prediction {
-    margin-top: 40px;
+    margin-top: var(--space-6);
     padding: 14px 18px 6px;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--isr);
     font-size: 0.94em;
     break-inside: avoid;
   }
   p,
   ul {
-    margin: 0 0 8px;
+    margin: 0 0 var(--space-2);
   }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
     margin-bottom: 0;
     padding: 0;
     list-style: none;
@@ -55,13 +55,13 @@
     padding: 6px 14px;
     border-color: var(--accent);
     color: var(--ink);
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
   }
   li > span {
     display: block;
-    padding: 2px 12px;
-    border-radius: 6px;
+    padding: 2px var(--space-3);
+    border-radius: var(--radius-m);
     background: var(--surface);
   }
   :global(html:not([data-script])) button,

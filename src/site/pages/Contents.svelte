@@ -70,16 +70,16 @@
 
 <style>
   p {
-    margin: 0 0 12px;
+    margin: 0 0 var(--space-3);
   }
   h2 {
-    margin: 40px 0 8px;
-    font-size: 22px;
+    margin: var(--space-6) 0 var(--space-2);
+    font-size: var(--heading-m);
     line-height: 1.25;
   }
   h3 {
-    margin: 20px 0 4px;
-    font-size: 17px;
+    margin: 20px 0 var(--space-1);
+    font-size: var(--text-l);
   }
   ol,
   ul {
@@ -87,13 +87,13 @@
     padding-left: 34px;
   }
   ol li {
-    margin-bottom: 12px;
+    margin-bottom: var(--space-3);
   }
   ol a {
     font-weight: 600;
   }
   ul {
-    font-size: 16px;
+    font-size: var(--text-l);
   }
   ul li {
     margin-bottom: 6px;
@@ -101,7 +101,7 @@
   span {
     display: block;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.45;
   }
 </style>

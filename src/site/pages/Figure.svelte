@@ -52,7 +52,7 @@
     margin: 16px calc(-1 * var(--overhang)) 0;
     padding: 10px;
     border: 1px solid var(--line);
-    border-radius: 14px;
+    border-radius: var(--radius-l);
     background: var(--bg);
     break-inside: avoid;
   }
@@ -85,10 +85,10 @@
     display: flex;
     align-items: center;
     line-height: 1.2;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   a {
-    padding: 12px 6px;
+    padding: var(--space-3) 6px;
     color: var(--ink2);
   }
   .legend {
@@ -105,14 +105,14 @@
   }
   .controls button {
     min-width: 132px;
-    padding: 7px 8px;
-    font-size: 14px;
+    padding: 7px var(--space-2);
+    font-size: var(--text-s);
     line-height: 1.4;
   }
   .failure {
-    margin: 4px 6px;
+    margin: var(--space-1) 6px;
     color: var(--bad);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media (width < 760px) {
     figure {
@@ -123,7 +123,7 @@
     }
     .controls {
       flex-wrap: wrap;
-      padding: 4px 6px 0;
+      padding: var(--space-1) 6px 0;
     }
     input {
       flex-basis: 100%;

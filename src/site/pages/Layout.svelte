@@ -28,13 +28,13 @@
     max-width: calc(var(--column) + 2 * var(--margin));
     margin-inline: auto;
     padding: 32px var(--margin) 64px;
-    font-size: 18px;
+    font-size: var(--text-xl);
     line-height: 1.6;
     overflow-wrap: break-word;
   }
   main :global(h1) {
-    margin: 0 0 12px;
-    font-size: 38px;
+    margin: 0 0 var(--space-3);
+    font-size: var(--heading-xl);
     line-height: 1.15;
     letter-spacing: -0.02em;
   }
@@ -44,11 +44,11 @@
   @media (width < 760px) {
     main {
       padding-top: 18px;
-      font-size: 17px;
+      font-size: var(--text-l);
       line-height: 1.5;
     }
     main :global(h1) {
-      font-size: 28px;
+      font-size: var(--heading-l);
     }
   }
   @media print {

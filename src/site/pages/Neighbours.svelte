@@ -28,14 +28,14 @@
   nav {
     display: grid;
     grid-template-columns: 1fr 1fr;
-    gap: 12px;
+    gap: var(--space-3);
     margin-top: 20px;
   }
   a {
-    padding: 12px 16px;
+    padding: var(--space-3) var(--space-4);
     border: 1px solid var(--line2);
-    border-radius: 10px;
-    font-size: 16px;
+    border-radius: var(--radius-l);
+    font-size: var(--text-l);
     line-height: 1.35;
     text-decoration: none;
   }
@@ -49,7 +49,7 @@
   span {
     display: block;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media print {
     nav {

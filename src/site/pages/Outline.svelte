@@ -22,9 +22,9 @@
     top: 24px;
     max-height: calc(100dvh - 48px);
     margin: 0;
-    padding: 4px;
+    padding: var(--space-1);
     overflow-y: auto;
-    font-size: 14px;
+    font-size: var(--text-s);
     line-height: 1.3;
     list-style: none;
   }

@@ -54,7 +54,7 @@
 
 <style>
   .answer {
-    padding-left: 16px;
+    padding-left: var(--space-4);
     border-left: 4px solid var(--accent);
     font-weight: 600;
   }

@@ -30,7 +30,7 @@
 
 <style>
   div {
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.45;
   }
 </style>

@@ -30,7 +30,7 @@
 <style>
   .language {
     margin-left: auto;
-    padding: 12px 6px;
+    padding: var(--space-3) 6px;
     color: var(--ink2);
   }
 </style>

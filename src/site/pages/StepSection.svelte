@@ -58,7 +58,7 @@
     font-weight: 600;
   }
   .verdicts {
-    margin-top: 16px;
+    margin-top: var(--space-4);
     scroll-margin-bottom: 80px;
   }
   @media screen {

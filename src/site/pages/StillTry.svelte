@@ -57,7 +57,7 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   noscript p {
     margin-inline: 6px;
@@ -65,7 +65,7 @@
   .value {
     margin-bottom: 6px;
     color: var(--ink);
-    font-size: 15px;
+    font-size: var(--text-m);
     text-align: center;
   }
 </style>

@@ -111,12 +111,12 @@
 <style>
   p {
     margin: 0 0 10px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .failed {
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     border: 1px solid var(--bad);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--bad-bg);
   }
 </style>

@@ -225,7 +225,7 @@
 
 <style>
   form {
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   fieldset {
     margin: 0 0 10px;
@@ -236,13 +236,13 @@
   .selects span {
     padding: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   .choice {
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
     min-height: 28px;
   }
   .choice input[type='radio'] {
@@ -255,9 +255,9 @@
     cursor: not-allowed;
   }
   small {
-    margin-left: 4px;
+    margin-left: var(--space-1);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .number {
     width: 76px;
@@ -266,7 +266,7 @@
   .selects {
     display: grid;
     grid-template-columns: repeat(4, 1fr);
-    gap: 8px;
+    gap: var(--space-2);
     margin-bottom: 10px;
   }
   .selects label {

@@ -33,8 +33,8 @@
 
 <style>
   p {
-    margin: 0 0 8px;
-    font-size: 13px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-xs);
     font-variant-numeric: tabular-nums;
   }
   .note {
@@ -43,7 +43,7 @@
   progress {
     width: 100%;
     height: 12px;
-    margin-bottom: 8px;
+    margin-bottom: var(--space-2);
     accent-color: var(--accent);
   }
 </style>

@@ -66,16 +66,16 @@
     aspect-ratio: 16 / 9;
     margin-bottom: 10px;
     border: 1px solid var(--line2);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--bg);
   }
   ul {
     list-style: none;
-    margin: 0 0 12px;
+    margin: 0 0 var(--space-3);
     padding: 0;
     display: grid;
     gap: 6px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   li {
     display: flex;
@@ -96,7 +96,7 @@
     min-height: 30px;
     padding: 0 10px;
     border: 1px solid var(--line2);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     color: var(--ink);
     text-decoration: none;
   }
@@ -108,7 +108,7 @@
   }
   .buttons {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
   }
   @media (width < 1024px) {
     a {

@@ -235,8 +235,8 @@
     display: grid;
     /* Unlike plain centring, this never pushes the first line out of reach. */
     align-content: safe center;
-    gap: 4px;
-    padding: 6px 20px 6px 24px;
+    gap: var(--space-1);
+    padding: 6px 20px 6px var(--space-5);
     overflow: auto;
     overflow-wrap: anywhere;
   }
@@ -245,23 +245,23 @@
     margin: 0;
   }
   h2 {
-    font-size: 20px;
+    font-size: var(--heading-s);
     font-weight: 600;
     line-height: 1.3;
   }
   h2.long {
-    font-size: 18px;
+    font-size: var(--text-xl);
   }
   .explanation {
     margin-top: 3px;
     color: var(--ink2);
-    font-size: 16px;
+    font-size: var(--text-l);
     line-height: 1.35;
   }
   .context,
   .violation {
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
   }
   .violation {
@@ -272,13 +272,13 @@
     display: flex;
     flex-direction: column;
     justify-content: flex-end;
-    padding: 0 24px 18px 0;
+    padding: 0 var(--space-5) 18px 0;
   }
   .buttons {
-    --legend-font-size: 15px;
+    --legend-font-size: var(--text-m);
     display: flex;
     justify-content: flex-end;
-    gap: 8px;
+    gap: var(--space-2);
   }
   /* Both of its labels fit, so the other buttons never move. */
   #why-button {
@@ -289,7 +289,7 @@
   .buttons button {
     flex: 1 1 auto;
     min-height: 42px;
-    font-size: 15px;
+    font-size: var(--text-m);
     white-space: nowrap;
   }
   [aria-disabled='true'] {
@@ -301,7 +301,7 @@
     display: block;
     width: 100%;
     min-height: 24px;
-    margin-bottom: 4px;
+    margin-bottom: var(--space-1);
     padding-block: 2px;
     border-color: var(--bad);
     background: var(--bad-bg);
@@ -336,10 +336,10 @@
     }
     h2,
     h2.long {
-      font-size: 17px;
+      font-size: var(--text-l);
     }
     .explanation {
-      font-size: 15px;
+      font-size: var(--text-m);
     }
     .controls {
       padding: 6px 14px;
@@ -363,7 +363,7 @@
     }
     .beside .text :is(h2, p) {
       margin: 0;
-      font-size: 15px;
+      font-size: var(--text-m);
       line-height: 19px;
     }
     .beside .buttons {
@@ -376,15 +376,15 @@
   }
   @media (width < 420px) {
     .buttons {
-      --legend-font-size: 14px;
+      --legend-font-size: var(--text-s);
       gap: 6px;
     }
     #why-button {
       flex-basis: 62px;
     }
     .buttons button {
-      padding-inline: 4px;
-      font-size: 14px;
+      padding-inline: var(--space-1);
+      font-size: var(--text-s);
       line-height: 1.2;
       white-space: normal;
     }

@@ -14,18 +14,18 @@
   p {
     display: flex;
     flex-wrap: wrap;
-    gap: 2px 16px;
+    gap: 2px var(--space-4);
     margin: 2px 0 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   code,
   samp {
     padding: 1px 5px;
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     background: var(--isr);
     color: var(--ink);
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
   }
 </style>

@@ -280,11 +280,11 @@
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(290px, 100%), 1fr));
-    gap: 4px 14px;
+    gap: var(--space-1) 14px;
     list-style: none;
     margin: 0;
     padding: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   li {
     display: flex;
@@ -295,9 +295,9 @@
   }
   mark {
     flex: 1;
-    padding: 4px 8px;
+    padding: var(--space-1) var(--space-2);
     border: 2px solid var(--accent);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: none;
     color: inherit;
     font-weight: 600;

@@ -89,7 +89,7 @@
   .segment {
     height: 100%;
     border: 1px solid var(--ink3);
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     background: var(--fill, var(--surface));
     font-weight: 500;
   }
@@ -137,7 +137,7 @@
   /* An outage stays one bar when the broker loses its role in the middle of it. */
   .continued {
     border-right: 0;
-    border-radius: 4px 0 0 4px;
+    border-radius: var(--radius-s) 0 0 var(--radius-s);
   }
   .continued + .segment {
     border-left-style: dotted;
@@ -148,13 +148,13 @@
   .idle {
     height: 12px;
     margin-left: -3px;
-    gap: 4px;
+    gap: var(--space-1);
   }
   .idle::before {
     content: '';
     width: 3px;
     height: 6px;
-    margin-top: 4px;
+    margin-top: var(--space-1);
     border-inline: 1px solid var(--ink3);
     box-sizing: content-box;
     rotate: 15deg;

@@ -76,7 +76,7 @@
     grid-area: 1 / 1;
   }
   .list:has(:focus-visible) {
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     outline: 2px solid var(--accent);
   }
   select {

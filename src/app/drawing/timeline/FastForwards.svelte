@@ -26,7 +26,7 @@
     justify-content: center;
     gap: 3px;
     height: 14px;
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     background: var(--line);
     color: var(--ink);
     white-space: nowrap;

@@ -195,12 +195,12 @@
     position: absolute;
     height: 100%;
     border: 1.5px solid;
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--bad-bg);
   }
   .open {
     border-right-style: dotted;
-    border-radius: 12px 0 0 12px;
+    border-radius: var(--radius-l) 0 0 var(--radius-l);
   }
   .label {
     position: absolute;
@@ -221,7 +221,7 @@
   .grip {
     position: relative;
     flex: 0 0 24px;
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     outline-offset: -2px;
     cursor: col-resize;
     pointer-events: auto;

@@ -52,14 +52,14 @@
 <style>
   form {
     display: grid;
-    gap: 12px;
+    gap: var(--space-3);
     forced-color-adjust: auto;
     user-select: text;
     -webkit-user-select: text;
   }
   label {
     display: grid;
-    gap: 4px;
+    gap: var(--space-1);
   }
   div {
     display: flex;

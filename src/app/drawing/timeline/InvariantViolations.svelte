@@ -63,7 +63,7 @@
     min-height: 0;
     padding: 0;
     border: 0;
-    border-radius: 5px;
+    border-radius: var(--radius-s);
     background: none;
     cursor: pointer;
   }
@@ -89,12 +89,12 @@
     z-index: 1;
     top: 25px;
     left: 0;
-    padding: 3px 8px;
+    padding: 3px var(--space-2);
     border: 1px solid var(--bad);
-    border-radius: 5px;
+    border-radius: var(--radius-s);
     background: var(--bad-bg);
     color: var(--ink);
-    font: 13px/1.3 var(--sans);
+    font: var(--text-xs)/1.3 var(--sans);
     white-space: nowrap;
   }
   .gap {

@@ -62,6 +62,6 @@
   .ahead {
     grid-column: 1 / -1;
     min-height: 32px;
-    padding: 0 24px 4px;
+    padding: 0 var(--space-5) var(--space-1);
   }
 </style>

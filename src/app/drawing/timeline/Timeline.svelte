@@ -40,7 +40,7 @@
     min-height: 104px;
     background: var(--surface);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     user-select: none;
     -webkit-user-select: none;
   }

@@ -27,16 +27,16 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: center;
-    gap: 0 16px;
+    gap: 0 var(--space-4);
     margin: 0;
-    padding: 2px 8px 8px;
+    padding: 2px var(--space-2) var(--space-2);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     list-style: none;
   }
   li {
     display: flex;
     align-items: center;
-    gap: 4px;
+    gap: var(--space-1);
   }
 </style>

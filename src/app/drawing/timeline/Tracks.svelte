@@ -194,13 +194,13 @@
     inset: 0 -12px auto;
     height: calc(var(--ring-height) + 4px);
     border: 2px solid var(--accent);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
   }
   .tooltip {
     z-index: 3;
     margin: 0;
-    padding: 3px 8px;
-    border-radius: 6px;
+    padding: 3px var(--space-2);
+    border-radius: var(--radius-m);
     background: var(--ink);
     color: var(--surface);
     pointer-events: none;

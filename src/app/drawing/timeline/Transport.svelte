@@ -126,12 +126,12 @@
     align-content: start;
     align-items: center;
     gap: 6px 10px;
-    padding: 19px 0 0 24px;
+    padding: 19px 0 0 var(--space-5);
     contain: layout paint;
   }
   .stacked {
     gap: 0 10px;
-    padding: 6px 12px 0;
+    padding: 6px var(--space-3) 0;
   }
   svg {
     width: 24px;
@@ -165,16 +165,16 @@
     width: 108px;
     height: 40px;
     margin: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
     contain: strict;
   }
   .time {
     color: var(--ink);
-    font: 600 15px/21px var(--mono);
+    font: 600 var(--text-m)/21px var(--mono);
   }
   label {
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
   }
   .stacked label {
@@ -196,9 +196,9 @@
     min-height: 24px;
     padding: 0 7px;
     border-color: var(--accent);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     color: var(--accent);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
     white-space: nowrap;
   }
@@ -235,7 +235,7 @@
   @media (width < 1024px) {
     .transport:not(.stacked) {
       row-gap: 0;
-      padding-top: 12px;
+      padding-top: var(--space-3);
     }
   }
 </style>

@@ -57,6 +57,6 @@
     position: absolute;
     right: 12px;
     bottom: 4px;
-    font: 600 13px/1.4 var(--mono);
+    font: 600 var(--text-xs)/1.4 var(--mono);
   }
 </style>

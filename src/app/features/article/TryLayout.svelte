@@ -26,8 +26,8 @@
   .layout {
     display: grid;
     grid-template: 'picture' auto 'headline' 5.4em 'panel' 290px / minmax(0, 1fr);
-    gap: 0 16px;
-    font-size: 16px;
+    gap: 0 var(--space-4);
+    font-size: var(--text-l);
     line-height: 1.3;
   }
   .picture {
@@ -37,7 +37,7 @@
   p {
     grid-area: headline;
     align-self: center;
-    margin: 0 8px;
+    margin: 0 var(--space-2);
   }
   b {
     font-weight: 600;
@@ -46,8 +46,8 @@
     grid-area: panel;
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    padding: 10px 12px;
-    border-radius: 10px;
+    padding: 10px var(--space-3);
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   /* The article has asked the question already. */
@@ -63,7 +63,7 @@
   @media (width >= 760px) {
     .layout {
       grid-template: 'picture panel' auto 'headline headline' 3.4em / minmax(0, 5fr) minmax(0, 6fr);
-      font-size: 18px;
+      font-size: var(--text-xl);
     }
     .panel {
       contain: size;

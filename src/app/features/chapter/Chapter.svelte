@@ -89,39 +89,39 @@
   }
   h1 {
     margin: 0;
-    font-size: 28px;
+    font-size: var(--heading-l);
     line-height: 1.25;
     letter-spacing: -0.01em;
   }
   h2 {
     margin: 32px 0 0;
-    font-size: 19px;
+    font-size: var(--heading-s);
   }
   p {
-    margin: 8px 0;
+    margin: var(--space-2) 0;
     line-height: 1.5;
   }
   .lead {
     color: var(--ink2);
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   a {
     color: var(--accent);
   }
   .steps {
     margin: 0 0 14px;
-    padding-left: 24px;
+    padding-left: var(--space-5);
     overflow-wrap: anywhere;
   }
   .steps a {
     display: block;
-    padding-top: 8px;
+    padding-top: var(--space-2);
   }
   .primary {
     display: inline-block;
     padding: 11px 22px;
     border: 1px solid var(--accent);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--accent);
     color: var(--on-accent);
     font-weight: 600;
@@ -143,15 +143,15 @@
     gap: 3px;
     width: 100%;
     height: 100%;
-    padding: 12px 14px;
-    border-radius: 10px;
-    font-size: 15px;
+    padding: var(--space-3) 14px;
+    border-radius: var(--radius-l);
+    font-size: var(--text-m);
     text-align: left;
     overflow-wrap: anywhere;
   }
   button span {
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   button .solved {
     color: var(--ok);
@@ -160,7 +160,7 @@
   .card {
     margin-top: 10px;
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow: clip;
   }

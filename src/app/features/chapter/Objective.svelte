@@ -38,10 +38,10 @@
     display: grid;
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     align-items: center;
-    gap: 8px 20px;
+    gap: var(--space-2) 20px;
     padding: 10px 10px 10px 18px;
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
     text-decoration: none;
@@ -53,7 +53,7 @@
   h3 {
     margin: 0;
     color: var(--accent);
-    font-size: 17px;
+    font-size: var(--text-l);
     line-height: 1.3;
   }
   p {
@@ -62,7 +62,7 @@
   }
   .picture {
     aspect-ratio: 860 / 320;
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--bg);
     contain: strict;
   }

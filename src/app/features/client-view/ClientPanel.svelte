@@ -147,38 +147,38 @@
   .client {
     display: flex;
     flex-direction: column;
-    gap: 12px;
+    gap: var(--space-3);
   }
   .choose {
     display: flex;
     align-items: center;
-    gap: 8px;
-    font-size: 13px;
+    gap: var(--space-2);
+    font-size: var(--text-xs);
   }
   .choose select {
     flex: 1;
   }
   h2 {
-    margin: 0 0 4px;
-    font-size: 13px;
+    margin: 0 0 var(--space-1);
+    font-size: var(--text-xs);
   }
   p {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .quiet {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   pre {
-    margin: 0 0 4px;
-    padding: 8px;
-    font: 13px/1.5 var(--mono);
+    margin: 0 0 var(--space-1);
+    padding: var(--space-2);
+    font: var(--text-xs)/1.5 var(--mono);
     overflow-x: auto;
     tab-size: 4;
     background: var(--bg);
     border: 1px solid var(--line);
-    border-radius: 4px;
+    border-radius: var(--radius-s);
   }
   .wraps {
     white-space: pre-wrap;
@@ -191,8 +191,8 @@
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 13px;
-    margin-top: 4px;
+    font-size: var(--text-xs);
+    margin-top: var(--space-1);
   }
   th,
   td {
@@ -204,14 +204,14 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   dl {
     margin: 0;
     display: flex;
     flex-direction: column;
     gap: 6px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   dt {
     font-weight: 600;

@@ -40,7 +40,7 @@
   li {
     padding: 6px 0;
     border-top: 1px solid var(--line);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   p {
     margin: 0 0 2px;
@@ -54,10 +54,10 @@
   }
   .quiet {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   code {
-    font: 600 13px var(--mono);
+    font: 600 var(--text-xs) var(--mono);
     color: var(--bad);
     overflow-wrap: anywhere;
   }

@@ -11,7 +11,7 @@
 
 <style>
   code {
-    font: 600 13px var(--mono);
+    font: 600 var(--text-xs) var(--mono);
     color: var(--bad);
   }
 </style>

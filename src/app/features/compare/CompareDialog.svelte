@@ -142,7 +142,7 @@
   form {
     display: flex;
     align-items: end;
-    gap: 8px;
+    gap: var(--space-2);
     margin-top: 14px;
   }
   label {

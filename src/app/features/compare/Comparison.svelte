@@ -161,21 +161,21 @@
     min-height: 100%;
   }
   .message {
-    padding: 14px 24px;
+    padding: 14px var(--space-5);
   }
   header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 2px 16px;
-    padding: 5px 16px;
+    gap: 2px var(--space-4);
+    padding: 5px var(--space-4);
   }
   .title {
     display: flex;
     flex: 1 1 340px;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 8px;
+    gap: 0 var(--space-2);
     min-width: 0;
   }
   .title a {
@@ -186,7 +186,7 @@
   }
   h1 {
     margin: 0;
-    font-size: 18px;
+    font-size: var(--text-xl);
     line-height: 1.25;
     overflow-wrap: anywhere;
   }
@@ -195,7 +195,7 @@
   }
   .actions {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
   }
   header p {
     flex: 1 0 100%;
@@ -208,7 +208,7 @@
   @media (width < 760px) {
     header {
       gap: 6px;
-      padding-inline: 12px;
+      padding-inline: var(--space-3);
     }
   }
 </style>

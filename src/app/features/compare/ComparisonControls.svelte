@@ -139,8 +139,8 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: center;
-    gap: 2px 16px;
-    padding: 4px 16px;
+    gap: 2px var(--space-4);
+    padding: var(--space-1) var(--space-4);
     border-top: 1px solid var(--line2);
     background: var(--surface);
   }
@@ -150,7 +150,7 @@
     min-height: 2.5em;
     margin: 0;
     color: var(--ink2);
-    font-size: 17px;
+    font-size: var(--text-l);
     line-height: 1.25;
     overflow-wrap: anywhere;
   }
@@ -161,23 +161,23 @@
   small:not(:empty) {
     margin-right: 0.4em;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   .differences,
   .timeline {
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .differences {
     align-items: stretch;
-    --legend-font-size: 14px;
+    --legend-font-size: var(--text-s);
   }
   .differences button {
     min-height: max(38px, var(--row-height));
     padding-inline: 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
   }
   .timeline {
@@ -207,7 +207,7 @@
   .time {
     flex: none;
     width: 6em;
-    font: 700 14px var(--mono);
+    font: 700 var(--text-s) var(--mono);
     text-align: center;
   }
   .time.step {
@@ -219,19 +219,19 @@
     flex: 1;
     align-items: center;
     height: max(32px, var(--row-height));
-    margin-inline: 8px;
+    margin-inline: var(--space-2);
     cursor: pointer;
     touch-action: none;
   }
   @media (width < 760px) {
     .controls {
       grid-template-columns: minmax(0, 1fr);
-      gap: 4px;
-      padding-inline: 12px;
+      gap: var(--space-1);
+      padding-inline: var(--space-3);
     }
     .caption {
       min-height: 56px;
-      font-size: 15px;
+      font-size: var(--text-m);
     }
     small {
       display: block;
@@ -243,7 +243,7 @@
       white-space: normal;
     }
     .timeline {
-      gap: 4px;
+      gap: var(--space-1);
     }
     .time.step {
       display: none;

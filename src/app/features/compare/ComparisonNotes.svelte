@@ -51,35 +51,35 @@
 
 <style>
   div {
-    padding: 10px 16px 24px;
+    padding: 10px var(--space-4) var(--space-5);
   }
   summary {
     align-content: center;
-    padding-block: 4px;
+    padding-block: var(--space-1);
     cursor: pointer;
     font-weight: 600;
   }
   ol {
-    margin: 4px 0;
+    margin: var(--space-1) 0;
   }
   button {
     border-color: transparent;
     background: none;
-    font-size: 14px;
+    font-size: var(--text-s);
     text-align: left;
     vertical-align: baseline;
     overflow-wrap: anywhere;
   }
   p {
-    margin: 8px 0 0;
+    margin: var(--space-2) 0 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   a {
     color: var(--accent);
   }
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

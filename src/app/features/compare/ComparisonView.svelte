@@ -78,8 +78,8 @@
     display: grid;
     flex: 1;
     grid-template: auto minmax(var(--stage-height), 1fr) auto / repeat(2, minmax(0, 1fr));
-    column-gap: 12px;
-    padding: 0 16px 6px;
+    column-gap: var(--space-3);
+    padding: 0 var(--space-4) 6px;
   }
   section {
     display: grid;
@@ -87,7 +87,7 @@
     grid-template: subgrid / minmax(0, 1fr);
     overflow: hidden;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   header {
     padding: 3px 14px;
@@ -96,7 +96,7 @@
   }
   h2 {
     margin: 0;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   /* A fixed height, so that the stages keep their size while the runs play. */
   header p {

@@ -38,11 +38,11 @@
 <style>
   p {
     margin: 0;
-    padding: 4px 14px;
+    padding: var(--space-1) 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   b {
     color: var(--ink);

@@ -122,15 +122,15 @@
   label {
     display: grid;
     grid-template-columns: 1fr 120px;
-    gap: 2px 8px;
+    gap: 2px var(--space-2);
     align-items: center;
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   label small {
     grid-column: 1 / -1;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .check {
     grid-template-columns: auto 1fr;
@@ -141,13 +141,13 @@
   }
   h3 {
     margin: 6px 0 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
     color: var(--ink2);
   }
   .quiet {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   .bad,
@@ -156,6 +156,6 @@
   }
   p.bad {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

@@ -43,7 +43,7 @@
     padding: 2px 6px 2px 0;
     border: 0;
     background: none;
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 400;
     line-height: 20px;
     text-align: left;
@@ -64,10 +64,10 @@
   }
   .tag {
     padding: 1px 6px;
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     background: var(--ink);
     color: var(--surface);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   b {

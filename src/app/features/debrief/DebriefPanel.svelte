@@ -119,19 +119,19 @@
   section {
     display: grid;
     grid-template: 100% / minmax(0, 1fr) min(30%, 400px);
-    gap: 0 24px;
-    padding: 0 24px;
+    gap: 0 var(--space-5);
+    padding: 0 var(--space-5);
     background: var(--surface);
     border-top: 1px solid var(--line);
     outline: none;
   }
   .story {
-    padding-block: 8px 4px;
+    padding-block: var(--space-2) var(--space-1);
     overflow: auto;
   }
   h2 {
     margin: 0 0 3px;
-    font-size: 20px;
+    font-size: var(--heading-s);
     font-weight: 600;
     line-height: 1.3;
     scroll-margin-top: 24px;
@@ -152,7 +152,7 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
@@ -160,12 +160,12 @@
     width: fit-content;
     padding-block: 6px;
     color: var(--accent);
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
     cursor: pointer;
   }
   .note {
-    margin-top: 4px;
+    margin-top: var(--space-1);
   }
   b {
     color: var(--ink);
@@ -175,13 +175,13 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: flex-end;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .buttons button {
     min-height: 42px;
     overflow-wrap: anywhere;
     padding-inline: 14px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   @media (width < 1024px) {
     section {
@@ -190,7 +190,7 @@
       padding: 0 14px;
     }
     h2 {
-      font-size: 17px;
+      font-size: var(--text-l);
     }
     .buttons button {
       flex: 1 1 auto;

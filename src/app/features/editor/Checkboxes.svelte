@@ -37,7 +37,7 @@
     margin: 0;
     padding: 0;
     border: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   legend {
     padding: 0;

@@ -117,6 +117,6 @@
   small {
     display: block;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

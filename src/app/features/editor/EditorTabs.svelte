@@ -142,7 +142,7 @@
     display: flex;
     align-items: center;
     gap: 6px;
-    padding: 6px 12px 6px 16px;
+    padding: 6px var(--space-3) 6px var(--space-4);
     border-bottom: 1px solid var(--line);
   }
   header div {
@@ -152,12 +152,12 @@
   }
   h2 {
     margin: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     outline: none;
   }
   header span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .content {
     position: relative;
@@ -167,7 +167,7 @@
     flex-direction: column;
     gap: 10px;
     overflow-y: auto;
-    padding: 4px 16px 0;
+    padding: var(--space-1) var(--space-4) 0;
     outline: none;
     /* Keeps a focused control clear of the footer. */
     scroll-padding-bottom: 70px;
@@ -178,14 +178,14 @@
     align-items: center;
     justify-content: space-between;
     gap: 0 6px;
-    padding: 6px 16px;
+    padding: 6px var(--space-4);
   }
   .tabs :global(button) {
-    padding-inline: 8px;
+    padding-inline: var(--space-2);
   }
   .count {
     color: var(--bad);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   button[aria-disabled='true'] {
@@ -204,7 +204,7 @@
     .input {
       display: grid;
       gap: 3px;
-      font-size: 13px;
+      font-size: var(--text-xs);
       font-weight: 600;
     }
     .input :is(input, select, textarea) {
@@ -214,7 +214,7 @@
     textarea {
       padding: 5px 10px;
       border: 1px solid var(--ink3);
-      border-radius: 7px;
+      border-radius: var(--radius-m);
       background: var(--surface);
       color: var(--ink);
       font: inherit;
@@ -229,13 +229,13 @@
     .hint {
       margin: 0;
       color: var(--ink2);
-      font-size: 13px;
+      font-size: var(--text-xs);
     }
     .row {
       display: grid;
       grid-auto-flow: column;
       grid-auto-columns: 1fr;
-      gap: 8px;
+      gap: var(--space-2);
     }
     .actions {
       display: flex;
@@ -248,15 +248,15 @@
       justify-items: start;
       gap: 6px;
       margin: 0;
-      padding: 8px 10px;
-      border-radius: 8px;
+      padding: var(--space-2) 10px;
+      border-radius: var(--radius-m);
       background: var(--bad-bg);
-      font-size: 13px;
+      font-size: var(--text-xs);
       overflow-wrap: anywhere;
     }
     .item {
       border: 1px solid transparent;
-      border-radius: 10px;
+      border-radius: var(--radius-l);
     }
     .item:has(> [aria-current]) {
       border-color: var(--accent);
@@ -264,13 +264,13 @@
     .item > button {
       display: flex;
       align-items: baseline;
-      gap: 8px;
+      gap: var(--space-2);
       width: 100%;
       padding: 6px 10px;
       border: 0;
-      border-radius: 9px;
+      border-radius: var(--radius-m);
       background: none;
-      font-size: 14px;
+      font-size: var(--text-s);
       text-align: start;
       overflow-wrap: anywhere;
       outline-offset: -2px;
@@ -284,14 +284,14 @@
       flex: none;
       width: 4.2em;
       color: var(--ink2);
-      font-size: 13px;
+      font-size: var(--text-xs);
       font-variant-numeric: tabular-nums;
     }
     .item .form {
       display: grid;
       grid-template-columns: 100%;
       gap: 10px;
-      padding: 4px 10px 10px;
+      padding: var(--space-1) 10px 10px;
     }
     footer {
       position: sticky;
@@ -299,7 +299,7 @@
       display: flex;
       gap: 6px;
       margin: auto -16px 0;
-      padding: 8px 16px;
+      padding: var(--space-2) var(--space-4);
       border-top: 1px solid var(--line);
       background: var(--surface);
     }
@@ -312,7 +312,7 @@
       align-items: center;
     }
     .content :global(footer) {
-      padding-block: 4px;
+      padding-block: var(--space-1);
     }
   }
 </style>

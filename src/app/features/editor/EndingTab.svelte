@@ -124,16 +124,16 @@
 
 <style>
   h3 {
-    margin: 4px 0 -4px;
-    font-size: 15px;
+    margin: var(--space-1) 0 -4px;
+    font-size: var(--text-m);
   }
   .goal {
     display: grid;
-    gap: 4px;
-    padding: 8px 10px;
-    border-radius: 8px;
+    gap: var(--space-1);
+    padding: var(--space-2) 10px;
+    border-radius: var(--radius-m);
     background: var(--bg);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   b {

@@ -31,7 +31,7 @@
   button {
     min-width: 44px;
     padding-block: 6px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .primary {
     flex: 1;

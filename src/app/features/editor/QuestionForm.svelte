@@ -100,9 +100,9 @@
   .question {
     display: grid;
     grid-template-columns: 100%;
-    gap: 8px;
+    gap: var(--space-2);
     padding: 10px;
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--bg);
   }
   li {
@@ -111,7 +111,7 @@
     align-items: center;
     gap: 2px 6px;
     min-height: 32px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   b {
     min-width: 4.5em;

@@ -97,6 +97,6 @@
     min-width: 0;
     margin: 0;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
 </style>

@@ -87,7 +87,7 @@
   .tag {
     flex: none;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .bad {
     color: var(--bad);

@@ -119,7 +119,7 @@
   summary {
     align-content: center;
     min-height: calc(var(--row-height) - 4px);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
     cursor: pointer;
   }

@@ -250,25 +250,25 @@
 
 <style>
   p {
-    margin: 0 0 8px;
-    font-size: 13px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-xs);
   }
   fieldset {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px 16px;
-    margin: 0 0 8px;
-    padding: 4px 12px 8px;
+    gap: var(--space-1) var(--space-4);
+    margin: 0 0 var(--space-2);
+    padding: var(--space-1) var(--space-3) var(--space-2);
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
   }
   legend,
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   label {
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   fieldset label,
   .switch {
@@ -281,8 +281,8 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
     align-items: start;
-    gap: 8px 12px;
-    margin-bottom: 8px;
+    gap: var(--space-2) var(--space-3);
+    margin-bottom: var(--space-2);
   }
   .fields label {
     display: flex;
@@ -294,7 +294,7 @@
   }
   small {
     color: var(--bad);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   fieldset small {
     flex-basis: 100%;

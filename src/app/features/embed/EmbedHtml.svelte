@@ -35,21 +35,21 @@
 <style>
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   label {
     display: flex;
     flex-direction: column;
     gap: 2px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   textarea {
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     border: 1px solid var(--ink3);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--bg);
     color: var(--ink);
-    font: 13px/1.45 var(--mono);
+    font: var(--text-xs)/1.45 var(--mono);
     resize: vertical;
     overflow-wrap: anywhere;
   }
@@ -57,7 +57,7 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    margin: 8px 0 0;
-    font-size: 13px;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-xs);
   }
 </style>

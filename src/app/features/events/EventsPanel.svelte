@@ -102,7 +102,7 @@
     padding: 5px 6px;
     background: none;
     color: var(--ink);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   button[aria-current] {
@@ -111,12 +111,12 @@
     font-weight: 600;
   }
   .time {
-    margin: 4px 0 0 44px;
-    font: 13px/1.4 var(--mono);
+    margin: var(--space-1) 0 0 44px;
+    font: var(--text-xs)/1.4 var(--mono);
     color: var(--ink2);
   }
   .number {
-    font: 13px/1.6 var(--mono);
+    font: var(--text-xs)/1.6 var(--mono);
     color: var(--ink2);
     text-align: right;
   }
@@ -125,7 +125,7 @@
   }
   code {
     display: block;
-    font: 600 13px/1.5 var(--mono);
+    font: 600 var(--text-xs)/1.5 var(--mono);
     color: var(--bad);
   }
   a {
@@ -133,7 +133,7 @@
   }
   .quiet {
     margin: 0 0 6px;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
 </style>

@@ -57,19 +57,19 @@
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 12px;
+    gap: 0 var(--space-3);
   }
   h2 {
     margin: 0;
-    font-size: 22px;
+    font-size: var(--heading-m);
   }
   .part-heading {
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    gap: 0 12px;
-    margin: 4px 0 8px;
-    font-size: 14px;
+    gap: 0 var(--space-3);
+    margin: var(--space-1) 0 var(--space-2);
+    font-size: var(--text-s);
   }
   .part-heading a {
     margin-block: -2px;
@@ -96,8 +96,8 @@
   ol {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(230px, 45%), 1fr));
-    gap: 12px;
-    margin: 0 0 24px;
+    gap: var(--space-3);
+    margin: 0 0 var(--space-5);
     padding: 0;
     list-style: none;
   }
@@ -113,11 +113,11 @@
     display: grid;
     grid-template: auto 1fr / auto 1fr auto;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
     height: 100%;
-    padding: 6px 8px 10px;
+    padding: 6px var(--space-2) 10px;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
     text-decoration: none;
@@ -129,11 +129,11 @@
   .number {
     min-width: 16px;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   b {
     line-height: 1.2;
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
 </style>

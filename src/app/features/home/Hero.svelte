@@ -49,17 +49,17 @@
     display: grid;
     grid-template: 'intro picture' auto 'controls picture' auto / minmax(0, 450px) minmax(0, 660px);
     place-content: center space-between;
-    gap: 24px;
+    gap: var(--space-5);
     /* The next section begins at the bottom edge. */
     min-height: calc(100dvh - 230px);
-    padding-bottom: 16px;
+    padding-bottom: var(--space-4);
   }
   .intro {
     align-self: end;
   }
   h1 {
     margin: 0;
-    font-size: 50px;
+    font-size: var(--heading-hero);
     line-height: 1.15;
     letter-spacing: -0.02em;
   }
@@ -70,19 +70,19 @@
   p {
     margin: 0.8em 0 0;
     color: var(--ink2);
-    font-size: 18px;
+    font-size: var(--text-xl);
     line-height: 1.5;
   }
   .controls {
     display: grid;
     grid-template-columns: 1fr 1fr;
     align-content: start;
-    gap: 16px 12px;
+    gap: var(--space-4) var(--space-3);
   }
   .chapter {
     grid-column: 1 / -1;
     margin: -6px 0 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .chapter a {
     display: inline-block;
@@ -96,10 +96,10 @@
     min-height: 52px;
     padding: 0 10px;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
     text-align: center;
     text-decoration: none;
@@ -125,7 +125,7 @@
     grid-template-columns: 1fr 1fr;
     padding: 2px;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--surface);
   }
   label {
@@ -143,8 +143,8 @@
     display: grid;
     place-items: center;
     min-height: 42px;
-    border-radius: 6px;
-    font-size: 14px;
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
     text-align: center;
   }
   :checked + span {
@@ -164,14 +164,14 @@
       gap: 10px;
     }
     h1 {
-      font-size: 28px;
+      font-size: var(--heading-l);
     }
     h1 span {
       display: inline-block;
     }
     p {
       margin-top: 6px;
-      font-size: 15px;
+      font-size: var(--text-m);
     }
   }
 </style>

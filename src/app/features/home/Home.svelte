@@ -84,9 +84,9 @@
     margin-bottom: 48px;
     padding: 9px 14px;
     border-color: transparent;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--isr);
-    font-size: 14px;
+    font-size: var(--text-s);
     text-align: left;
     overflow-wrap: anywhere;
   }

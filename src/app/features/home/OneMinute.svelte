@@ -28,15 +28,15 @@
     flex-wrap: wrap;
     align-items: baseline;
     justify-content: space-between;
-    gap: 0 12px;
+    gap: 0 var(--space-3);
   }
   h2 {
     margin: 0;
-    font-size: 22px;
+    font-size: var(--heading-m);
   }
   a {
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
     line-height: 44px;
   }
   figure {
@@ -45,7 +45,7 @@
     height: clamp(360px, 100dvh - 100px, 650px);
     margin: 0;
     border: 1px solid var(--line);
-    border-radius: 14px;
+    border-radius: var(--radius-l);
     contain: strict;
   }
   :global(html:not([data-script])) .empty {

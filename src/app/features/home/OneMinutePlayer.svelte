@@ -97,9 +97,9 @@
     align-content: center;
     height: 60px;
     margin: 0;
-    padding: 0 24px;
+    padding: 0 var(--space-5);
     border-top: 1px solid var(--line);
-    font-size: 20px;
+    font-size: var(--heading-s);
     font-weight: 600;
     line-height: 1.25;
     overflow-y: auto;
@@ -112,14 +112,14 @@
   @media (width < 1024px) {
     .caption {
       height: 68px;
-      padding: 0 12px;
-      font-size: 16px;
+      padding: 0 var(--space-3);
+      font-size: var(--text-l);
     }
   }
   @media (height < 500px) {
     .caption {
       height: 42px;
-      font-size: 15px;
+      font-size: var(--text-m);
     }
   }
 </style>

@@ -108,7 +108,7 @@
     grid-template-rows: auto 1fr;
     gap: 6px;
     min-height: 78px;
-    font-size: 17px;
+    font-size: var(--text-l);
     line-height: 1.3;
     text-align: center;
   }
@@ -153,7 +153,7 @@
     }
     figcaption {
       min-height: 84px;
-      font-size: 15px;
+      font-size: var(--text-m);
     }
     .drawing {
       height: 246px;

@@ -33,22 +33,22 @@
 
 <style>
   h2 {
-    margin: 40px 0 12px;
-    font-size: 22px;
+    margin: var(--space-6) 0 var(--space-3);
+    font-size: var(--heading-m);
   }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: 12px;
+    gap: var(--space-3);
     margin: 0;
     padding: 0;
     list-style: none;
   }
   li {
     flex: 1 1 260px;
-    padding: 16px;
+    padding: var(--space-4);
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   .sandbox,
@@ -57,7 +57,7 @@
   }
   h3 {
     margin: 0 0 6px;
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   p {
     margin: 0 0 10px;

@@ -60,16 +60,16 @@
   }
   h2 {
     margin: 0 0 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   p {
-    margin: 4px 0;
+    margin: var(--space-1) 0;
   }
   .failure {
     margin-bottom: 14px;
-    padding: 10px 12px;
+    padding: 10px var(--space-3);
     border-left: 3px solid var(--bad);
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     background: var(--bad-bg);
   }
   .gap {

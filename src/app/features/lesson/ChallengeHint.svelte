@@ -47,7 +47,7 @@
   p {
     margin: 3px 0 0;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
   }
   .hint {

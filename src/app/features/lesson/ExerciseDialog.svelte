@@ -49,19 +49,19 @@
 
 <style>
   p {
-    font-size: 14px;
+    font-size: var(--text-s);
     margin: 0 0 10px;
   }
   .solved {
     color: var(--ok);
   }
   details {
-    margin-bottom: 8px;
+    margin-bottom: var(--space-2);
     color: var(--ink2);
   }
   .buttons {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
     margin-top: 14px;
   }
 </style>

@@ -41,16 +41,16 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 10px;
+    gap: var(--space-1) 10px;
   }
   h2 {
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   p {
     margin: 2px 0 0;
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
   }
   .solved {

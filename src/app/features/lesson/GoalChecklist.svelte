@@ -25,7 +25,7 @@
     margin: 3px 0 0;
     padding: 0;
     list-style: none;
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 20px;
   }
   li {
@@ -39,9 +39,9 @@
     width: 20px;
     height: 20px;
     border: 1px solid var(--ink2);
-    border-radius: 4px;
+    border-radius: var(--radius-s);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
     line-height: 18px;
     text-align: center;

@@ -24,7 +24,7 @@
 <style>
   p {
     margin: 3px 0 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     line-height: 1.35;
     overflow-wrap: anywhere;
   }

@@ -79,7 +79,7 @@
 <style>
   h2 {
     margin: 0;
-    font-size: 18px;
+    font-size: var(--text-xl);
     font-weight: 600;
     line-height: 1.3;
   }
@@ -92,10 +92,10 @@
   .related {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 16px;
-    margin: 4px 0 0;
+    gap: 0 var(--space-4);
+    margin: var(--space-1) 0 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     line-height: 24px;
   }
   a,
@@ -112,7 +112,7 @@
   }
   @media (width < 1024px) {
     h2 {
-      font-size: 16px;
+      font-size: var(--text-l);
     }
   }
 </style>

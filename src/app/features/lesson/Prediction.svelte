@@ -51,10 +51,10 @@
   p {
     width: fit-content;
     margin: 0;
-    padding: 4px 14px;
+    padding: var(--space-1) 14px;
     border: 2px dashed var(--ink);
     border-radius: 18px;
-    font-size: 17px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
 </style>

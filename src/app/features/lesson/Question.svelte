@@ -42,7 +42,7 @@
 <style>
   h2 {
     margin: 0 0 6px;
-    font-size: 18px;
+    font-size: var(--text-xl);
     font-weight: 600;
     line-height: 1.3;
   }
@@ -53,25 +53,25 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px 8px;
+    gap: 6px var(--space-2);
   }
   .hint {
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .choices button {
     min-width: 64px;
     border-color: var(--accent);
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
   }
   @media (width < 1024px) {
     h2 {
-      font-size: 16px;
+      font-size: var(--text-l);
     }
     .hint {
       flex-basis: 100%;
-      font-size: 14px;
+      font-size: var(--text-s);
       line-height: 1.1;
     }
     .choices button {

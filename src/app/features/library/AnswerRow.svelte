@@ -25,14 +25,14 @@
 <style>
   .row {
     /* The text starts where a scenario's title does. */
-    padding: 8px 16px 12px 72px;
+    padding: var(--space-2) var(--space-4) var(--space-3) 72px;
     overflow-wrap: anywhere;
   }
   .head {
     display: flex;
     justify-content: space-between;
     align-items: baseline;
-    gap: 12px;
+    gap: var(--space-3);
   }
   a {
     padding-block: 2px;
@@ -41,19 +41,19 @@
   }
   span {
     flex: none;
-    padding: 1px 8px;
+    padding: 1px var(--space-2);
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .answer {
     max-width: 80ch;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media (width < 700px) {
     .row {
-      padding-inline: 12px;
+      padding-inline: var(--space-3);
     }
     a {
       padding-block: 10px;

@@ -154,15 +154,15 @@
     gap: 28px 36px;
   }
   h1 {
-    margin: 0 0 12px;
-    font-size: 28px;
+    margin: 0 0 var(--space-3);
+    font-size: var(--heading-l);
     letter-spacing: -0.01em;
   }
   input {
     width: 100%;
     padding: 10px 14px;
-    border-radius: 10px;
-    font-size: 16px;
+    border-radius: var(--radius-l);
+    font-size: var(--text-l);
   }
   input::placeholder {
     color: var(--ink2);
@@ -171,10 +171,10 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 0 4px;
+    gap: 0 var(--space-1);
     margin: 6px 0 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .examples button {
     padding-inline: 6px;
@@ -189,26 +189,26 @@
   }
   .card {
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow: clip;
   }
   li a {
     display: inline-block;
-    padding-block: 4px;
+    padding-block: var(--space-1);
     color: var(--accent);
   }
   .side {
     display: grid;
     grid-template-columns: 100%;
     align-content: start;
-    gap: 24px;
-    font-size: 14px;
+    gap: var(--space-5);
+    font-size: var(--text-s);
   }
   .footnote {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   @media (width >= 1024px) {
     .library {

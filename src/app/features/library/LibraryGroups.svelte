@@ -84,11 +84,11 @@
   }
   h2 {
     margin: 0;
-    font-size: 19px;
+    font-size: var(--heading-s);
   }
   h3 {
     margin: 0;
-    padding: 12px 16px;
+    padding: var(--space-3) var(--space-4);
     border-bottom: 1px solid var(--line);
     font-size: inherit;
     font-weight: 600;
@@ -105,7 +105,7 @@
   }
   .card {
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow: clip;
   }
@@ -113,7 +113,7 @@
     border-top: 1px solid var(--line);
   }
   summary {
-    padding: 12px 16px;
+    padding: var(--space-3) var(--space-4);
     cursor: pointer;
     font-weight: 600;
     outline-offset: -2px;
@@ -126,9 +126,9 @@
   }
   summary span {
     float: right;
-    padding: 2px 0 0 8px;
+    padding: 2px 0 0 var(--space-2);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 400;
   }
 </style>

@@ -98,7 +98,7 @@
   }
   h2 {
     margin: 0;
-    font-size: 19px;
+    font-size: var(--heading-s);
   }
   p {
     margin: 2px 0;
@@ -106,18 +106,18 @@
   }
   ul {
     list-style: none;
-    margin: 8px 0 0;
+    margin: var(--space-2) 0 0;
     padding: 0;
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   li {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 12px;
-    padding: 10px 16px;
+    gap: var(--space-1) var(--space-3);
+    padding: 10px var(--space-4);
     overflow-wrap: anywhere;
   }
   li + li {
@@ -135,7 +135,7 @@
   }
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   div {
     display: flex;

@@ -104,11 +104,11 @@
     border: 0;
     background: none;
     min-width: 26px;
-    padding: 0 4px;
+    padding: 0 var(--space-1);
     color: var(--ink2);
   }
   .quiet {
-    padding: 2px 14px 8px;
+    padding: 2px 14px var(--space-2);
     color: var(--ink2);
   }
   .file {
@@ -119,7 +119,7 @@
   .file input {
     display: block;
     max-width: 100%;
-    font-size: 13px;
+    font-size: var(--text-xs);
     margin-top: 2px;
   }
 </style>

@@ -64,9 +64,9 @@
   .row {
     display: grid;
     grid-template-columns: 44px minmax(0, 1fr) 176px;
-    gap: 2px 12px;
+    gap: 2px var(--space-3);
     align-items: baseline;
-    padding: 10px 16px;
+    padding: 10px var(--space-4);
     color: var(--ink);
     text-decoration: none;
     outline-offset: -2px;
@@ -84,24 +84,24 @@
     box-shadow: inset 3px 0 0 var(--accent);
   }
   b {
-    margin-right: 4px;
+    margin-right: var(--space-1);
     font-weight: 600;
   }
   .number,
   .facts,
   .note {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .summary {
     display: block;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .note {
     display: block;
-    margin-top: 4px;
-    padding-left: 8px;
+    margin-top: var(--space-1);
+    padding-left: var(--space-2);
     border-left: 2px solid var(--line2);
   }
   .facts {
@@ -111,10 +111,10 @@
   }
   .comparison {
     display: inline-block;
-    margin: 0 16px 8px 72px;
+    margin: 0 var(--space-4) var(--space-2) 72px;
     padding-block: 3px;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media (width < 700px) {
     .comparison {
@@ -123,12 +123,12 @@
     .row {
       grid-template-columns: 38px minmax(0, 1fr);
       column-gap: 6px;
-      padding-inline: 12px;
+      padding-inline: var(--space-3);
     }
     .facts {
       grid-column: 2;
       flex-flow: row wrap;
-      column-gap: 12px;
+      column-gap: var(--space-3);
       text-align: left;
     }
   }

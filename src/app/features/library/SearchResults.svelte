@@ -84,7 +84,7 @@
     border-top: 1px solid var(--line);
   }
   .legend {
-    padding: 10px 16px;
+    padding: 10px var(--space-4);
   }
   p {
     margin: 2px 0 0;

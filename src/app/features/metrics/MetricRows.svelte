@@ -90,8 +90,8 @@
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 13px;
-    margin-top: 4px;
+    font-size: var(--text-xs);
+    margin-top: var(--space-1);
   }
   th,
   td {
@@ -110,14 +110,14 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   thead th:nth-child(n + 2):nth-child(-n + 4) {
     text-align: right;
   }
   th:last-child,
   td:last-child {
-    padding: 1px 0 1px 8px;
+    padding: 1px 0 1px var(--space-2);
     color: var(--ink2);
   }
   .bean th,
@@ -126,7 +126,7 @@
     padding: 5px 0 0;
   }
   summary {
-    font: 600 13px/1.4 var(--mono);
+    font: 600 var(--text-xs)/1.4 var(--mono);
     overflow-wrap: anywhere;
     cursor: pointer;
     min-height: 24px;
@@ -134,7 +134,7 @@
     margin-left: 14px;
   }
   details p {
-    margin: 2px 0 4px;
+    margin: 2px 0 var(--space-1);
     color: var(--ink2);
   }
   .changed td:nth-child(4) {
@@ -147,7 +147,7 @@
   td button {
     min-height: 24px;
     padding: 0 6px;
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--accent);
     border-color: transparent;
     background: none;
@@ -169,7 +169,7 @@
       min-width: 44px;
     }
     summary {
-      padding: 12px 0;
+      padding: var(--space-3) 0;
     }
   }
 </style>

@@ -150,32 +150,32 @@
   .metrics {
     display: flex;
     flex-direction: column;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .filter {
     display: flex;
     align-items: center;
-    gap: 8px;
-    font-size: 13px;
+    gap: var(--space-2);
+    font-size: var(--text-xs);
   }
   .filter select {
     flex: 1;
   }
   .notes {
     margin: 0;
-    padding: 8px 10px 8px 24px;
+    padding: var(--space-2) 10px var(--space-2) var(--space-5);
     border-left: 3px solid var(--accent);
     background: var(--isr);
-    border-radius: 4px;
-    font-size: 13px;
+    border-radius: var(--radius-s);
+    font-size: var(--text-xs);
   }
   .news {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .quiet {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   h2 {
@@ -186,22 +186,22 @@
     display: grid;
     grid-template-columns: 14px 1fr auto;
     align-items: baseline;
-    gap: 4px;
+    gap: var(--space-1);
     text-align: left;
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
-    padding: 4px 8px 4px 4px;
+    padding: var(--space-1) var(--space-2) var(--space-1) var(--space-1);
   }
   .name {
     overflow-wrap: anywhere;
   }
   .mono {
     font-family: var(--mono);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .count {
     font-weight: 400;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
     white-space: nowrap;
   }

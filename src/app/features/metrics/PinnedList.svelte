@@ -31,18 +31,18 @@
   .pinned {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px;
+    gap: var(--space-1);
     outline: none;
   }
   p {
     flex-basis: 100%;
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   button {
     min-height: 28px;
-    padding: 0 8px;
-    font: 13px var(--mono);
+    padding: 0 var(--space-2);
+    font: var(--text-xs) var(--mono);
     text-align: start;
     overflow-wrap: anywhere;
   }

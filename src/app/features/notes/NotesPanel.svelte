@@ -81,11 +81,11 @@
   }
   p {
     margin: 2px 0 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink);
   }
   h3 {
-    margin: 16px 0 2px;
-    font-size: 13px;
+    margin: var(--space-4) 0 2px;
+    font-size: var(--text-xs);
   }
 </style>

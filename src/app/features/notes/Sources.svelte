@@ -29,14 +29,14 @@
 
 <style>
   h3 {
-    margin: 16px 0 2px;
-    font-size: 13px;
+    margin: var(--space-4) 0 2px;
+    font-size: var(--text-xs);
   }
   ul {
     list-style: none;
     margin: 0;
     padding: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink);
     overflow-wrap: anywhere;
   }

@@ -87,12 +87,12 @@
     pointer-events: none;
   }
   p {
-    margin: 24px;
-    padding: 16px 24px;
-    border-radius: 12px;
+    margin: var(--space-5);
+    padding: var(--space-4) var(--space-5);
+    border-radius: var(--radius-l);
     background: var(--accent);
     color: var(--on-accent);
-    font-size: 20px;
+    font-size: var(--heading-s);
     font-weight: 600;
   }
 </style>

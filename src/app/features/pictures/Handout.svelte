@@ -68,11 +68,11 @@
   button {
     min-height: 36px;
     padding-inline: 20px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .takeaway {
     margin: 2px 0 0;
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
     overflow-wrap: anywhere;
   }

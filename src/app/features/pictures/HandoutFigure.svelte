@@ -61,25 +61,25 @@
 
 <style>
   figure {
-    margin: 16px 0 28px;
+    margin: var(--space-4) 0 28px;
     break-inside: avoid;
   }
   h3 {
-    margin: 8px 0 0;
-    font-size: 16px;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-l);
   }
   p {
     margin: 2px 0 0;
-    font-size: 15px;
+    font-size: var(--text-m);
     overflow-wrap: anywhere;
   }
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: 2px 24px;
+    gap: 2px var(--space-5);
     margin: 2px 0 0;
     padding: 0;
-    font-size: 15px;
+    font-size: var(--text-m);
     list-style: none;
     overflow-wrap: anywhere;
   }
@@ -93,7 +93,7 @@
   @media print {
     /* Three steps fit a sheet of A4 or Letter. */
     figure {
-      margin: 8px 0 14px;
+      margin: var(--space-2) 0 14px;
     }
     figure > :global([role='img']) {
       max-width: 14cm;

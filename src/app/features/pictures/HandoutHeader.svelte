@@ -33,7 +33,7 @@
     display: flex;
     align-items: center;
     flex-wrap: wrap;
-    gap: 8px 16px;
+    gap: var(--space-2) var(--space-4);
   }
   label {
     display: flex;
@@ -44,13 +44,13 @@
   h2 {
     flex: 1 1 12em;
     margin: 0;
-    font-size: 20px;
+    font-size: var(--heading-s);
   }
   button {
     flex: none;
     min-height: 36px;
     padding-inline: 20px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media print {
     :global(main:has(> article)) > :global(h1),

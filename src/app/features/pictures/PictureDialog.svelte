@@ -116,7 +116,7 @@
 <style>
   p {
     margin: 10px 0 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .row {
     display: flex;
@@ -138,12 +138,12 @@
   .buttons {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
-    gap: 8px;
+    gap: var(--space-2);
   }
   button {
     min-height: 36px;
-    padding-inline: 4px;
-    font-size: 14px;
+    padding-inline: var(--space-1);
+    font-size: var(--text-s);
   }
   .status {
     min-height: 1.42em;

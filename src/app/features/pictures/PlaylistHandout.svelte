@@ -111,16 +111,16 @@
 
 <style>
   section {
-    font-size: 15px;
+    font-size: var(--text-m);
     overflow-wrap: anywhere;
     break-inside: avoid;
     break-after: avoid;
   }
   h2 {
-    margin: 24px 0 0;
+    margin: var(--space-5) 0 0;
     padding-top: 10px;
     border-top: 2px solid var(--accent);
-    font-size: 18px;
+    font-size: var(--text-xl);
   }
   p,
   ul {
@@ -130,10 +130,10 @@
     break-after: auto;
   }
   pre {
-    padding: 8px 12px;
+    padding: var(--space-2) var(--space-3);
     border: 1px solid var(--line2);
-    border-radius: 7px;
-    font: 13px / 1.4 var(--mono);
+    border-radius: var(--radius-m);
+    font: var(--text-xs) / 1.4 var(--mono);
     font-variant-ligatures: none;
     white-space: pre-wrap;
   }
@@ -141,11 +141,11 @@
     display: block;
     max-width: 100%;
     max-height: 10cm;
-    margin: 8px auto;
+    margin: var(--space-2) auto;
     background: #fff;
   }
   .link {
     --qr-size: 4cm;
-    margin-top: 8px;
+    margin-top: var(--space-2);
   }
 </style>

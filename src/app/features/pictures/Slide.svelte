@@ -66,7 +66,7 @@
     box-sizing: border-box;
     width: 100%;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     /* Where Inter is missing, Arial has the closest widths. */
     font-family: Inter, 'isrscope marks', Arial, sans-serif;
     text-rendering: geometricPrecision;

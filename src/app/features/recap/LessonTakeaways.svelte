@@ -33,7 +33,7 @@
     padding: 0;
     list-style: none;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   li {
@@ -47,7 +47,7 @@
     flex-wrap: wrap;
     align-items: baseline;
     justify-content: space-between;
-    gap: 0 12px;
+    gap: 0 var(--space-3);
   }
   a {
     padding-block: 2px;
@@ -56,7 +56,7 @@
   }
   .status {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .done {
     color: var(--ok);

@@ -26,7 +26,7 @@
 <style>
   ul {
     display: grid;
-    gap: 8px;
+    gap: var(--space-2);
     margin: 0;
     padding: 0;
     list-style: none;
@@ -35,7 +35,7 @@
     display: grid;
     padding: 10px 14px;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
     text-decoration: none;

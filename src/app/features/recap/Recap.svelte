@@ -68,14 +68,14 @@
 <style>
   h1 {
     margin: 0;
-    font-size: 28px;
+    font-size: var(--heading-l);
     letter-spacing: -0.01em;
   }
   .parts {
     display: flex;
     flex-wrap: wrap;
     gap: 0 20px;
-    margin: 4px 0 0;
+    margin: var(--space-1) 0 0;
     line-height: 28px;
   }
   a[aria-current] {
@@ -85,7 +85,7 @@
   }
   .summary {
     margin: 6px 0 0;
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   a {
     color: var(--accent);
@@ -97,8 +97,8 @@
     overflow-wrap: anywhere;
   }
   h2 {
-    margin: 22px 0 8px;
-    font-size: 20px;
+    margin: 22px 0 var(--space-2);
+    font-size: var(--heading-s);
   }
   @media (width < 900px) {
     .columns {

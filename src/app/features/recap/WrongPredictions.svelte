@@ -43,18 +43,18 @@
     list-style: none;
   }
   li {
-    margin-top: 8px;
+    margin-top: var(--space-2);
     padding: 10px 14px;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   dl {
     display: grid;
     grid-template-columns: max-content 1fr;
-    gap: 2px 12px;
+    gap: 2px var(--space-3);
     margin: 6px 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   dt {
     color: var(--ink2);

@@ -14,7 +14,7 @@
 
 <style>
   .id {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     white-space: nowrap;
     color: var(--ink2);
   }

@@ -90,33 +90,33 @@
   .contents {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px 18px;
+    gap: var(--space-2) 18px;
     padding: 0;
     list-style: none;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   a {
     color: var(--accent);
   }
   h2 {
-    margin: 28px auto 8px;
-    font-size: 17px;
+    margin: 28px auto var(--space-2);
+    font-size: var(--text-l);
   }
   h3 {
     margin: 20px auto 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   p {
-    margin-block: 8px;
+    margin-block: var(--space-2);
   }
   p,
   li {
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: break-word;
   }
   ol,
   ul {
-    padding-left: 24px;
+    padding-left: var(--space-5);
   }
   li + li {
     margin-top: 6px;
@@ -125,7 +125,7 @@
     margin: 0;
   }
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     overflow-wrap: anywhere;
   }
   table {
@@ -133,7 +133,7 @@
     border-collapse: collapse;
     background: var(--surface);
     border: 1px solid var(--line);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   th,
   td {
@@ -144,7 +144,7 @@
     overflow-wrap: break-word;
   }
   thead th {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   @media (width < 760px) {
@@ -153,7 +153,7 @@
     td {
       min-width: 6.4em;
       padding: 6px;
-      font-size: 13px;
+      font-size: var(--text-xs);
       overflow-wrap: anywhere;
     }
     .contents {
@@ -161,7 +161,7 @@
     }
     .contents a {
       display: inline-block;
-      padding-block: 12px;
+      padding-block: var(--space-3);
     }
     li > a {
       display: inline-block;

@@ -19,8 +19,8 @@
 
 <style>
   h2 {
-    margin: 20px auto 8px;
-    font-size: 17px;
+    margin: 20px auto var(--space-2);
+    font-size: var(--text-l);
   }
   dl {
     margin-block: 0;
@@ -31,7 +31,7 @@
     gap: 2px 18px;
     padding: 6px 0;
     border-bottom: 1px solid var(--line);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   dt {
     font-weight: 700;

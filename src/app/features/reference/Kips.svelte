@@ -94,17 +94,17 @@
 
 <style>
   .lead {
-    font-size: 15px;
+    font-size: var(--text-m);
     margin-block: 0 20px;
   }
   .note {
     margin: 0 0 10px;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   h2 {
-    font-size: 17px;
-    margin: 26px 0 4px;
+    font-size: var(--text-l);
+    margin: 26px 0 var(--space-1);
   }
   .cards {
     display: grid;
@@ -115,67 +115,67 @@
     list-style: none;
   }
   li {
-    padding: 12px 16px 14px;
+    padding: var(--space-3) var(--space-4) 14px;
     background: var(--surface);
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   h3 {
     margin: 0;
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
   }
   a {
     color: var(--accent);
   }
   p {
-    margin: 4px 0 0;
-    font-size: 13px;
+    margin: var(--space-1) 0 0;
+    font-size: var(--text-xs);
   }
   dl {
-    margin: 8px 0 0;
-    font-size: 13px;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-xs);
   }
   dt {
-    font: 600 13px var(--mono);
+    font: 600 var(--text-xs) var(--mono);
     color: var(--ink2);
   }
   dd {
-    margin: 0 0 4px;
+    margin: 0 0 var(--space-1);
   }
   table {
     width: 100%;
     border-collapse: collapse;
     background: var(--surface);
     border: 1px solid var(--line);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   th,
   td {
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     text-align: left;
     vertical-align: top;
     border-bottom: 1px solid var(--line);
   }
   thead th {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   tbody th {
-    font: 700 14px var(--mono);
+    font: 700 var(--text-s) var(--mono);
   }
   .change {
     width: 9.5em;
   }
   .version {
     display: block;
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--ink2);
   }
   @media (width < 760px) {
     th,
     td {
-      padding: 8px 6px;
+      padding: var(--space-2) 6px;
     }
     .change {
       width: 7em;

@@ -71,38 +71,38 @@
 
 <style>
   .lead {
-    font-size: 15px;
-    margin-block: 0 12px;
+    font-size: var(--text-m);
+    margin-block: 0 var(--space-3);
   }
   .contents {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px 18px;
+    gap: var(--space-1) 18px;
     padding: 0;
     list-style: none;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .contents span {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--ink2);
   }
   a {
     color: var(--accent);
   }
   h2 {
-    margin: 28px 0 8px;
-    font-size: 17px;
+    margin: 28px 0 var(--space-2);
+    font-size: var(--text-l);
   }
   article {
-    padding: 12px 16px 12px;
+    padding: var(--space-3) var(--space-4) var(--space-3);
     margin-bottom: 10px;
     background: var(--surface);
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   h3 {
     margin: 0 0 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.3;
   }
   h3 a {
@@ -113,7 +113,7 @@
     text-decoration: underline;
   }
   p {
-    margin: 4px 0 0;
+    margin: var(--space-1) 0 0;
     max-width: 100ch;
   }
   article p {
@@ -125,15 +125,15 @@
     color: var(--ink2);
   }
   .who {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   .verdict {
     display: inline-block;
-    padding: 0 8px;
+    padding: 0 var(--space-2);
     border: 1px solid currentcolor;
-    border-radius: 9px;
-    font-size: 13px;
+    border-radius: var(--radius-m);
+    font-size: var(--text-xs);
     white-space: nowrap;
     color: var(--ink);
   }
@@ -144,10 +144,10 @@
     color: var(--bad);
   }
   .shown {
-    margin: 8px 0 0;
+    margin: var(--space-2) 0 0;
     padding: 0 0 0 84px;
     list-style: none;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   @media (width < 760px) {
     article p {
@@ -165,7 +165,7 @@
     .shown a,
     .contents a {
       display: inline-block;
-      padding-block: 12px;
+      padding-block: var(--space-3);
     }
     h3 a {
       display: block;

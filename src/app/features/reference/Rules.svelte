@@ -42,34 +42,34 @@
     gap: 0 18px;
     padding: 0;
     list-style: none;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   a {
     display: inline-block;
-    padding-block: 4px;
+    padding-block: var(--space-1);
     color: var(--accent);
   }
   h2 {
-    margin: 28px 0 8px;
-    font-size: 19px;
+    margin: 28px 0 var(--space-2);
+    font-size: var(--heading-s);
   }
   h3 {
-    margin: 24px 0 8px;
-    font-size: 16px;
+    margin: var(--space-5) 0 var(--space-2);
+    font-size: var(--text-l);
   }
   h4 {
     margin: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     scroll-margin-top: 64px;
   }
   p {
     max-width: 80ch;
-    margin: 4px 0 0;
-    font-size: 14px;
+    margin: var(--space-1) 0 0;
+    font-size: var(--text-s);
     overflow-wrap: break-word;
   }
   .rule {
-    padding: 10px 12px;
+    padding: 10px var(--space-3);
     border-top: 1px solid var(--line);
     border-left: 3px solid transparent;
   }
@@ -78,11 +78,11 @@
     background: var(--surface);
   }
   .sources {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--ink2);
     overflow-wrap: anywhere;
   }

@@ -50,12 +50,12 @@
 
 <style>
   .lead {
-    margin-block: 16px;
-    font-size: 15px;
+    margin-block: var(--space-4);
+    font-size: var(--text-m);
   }
   h2 {
     margin: 26px 0 6px;
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   a {
     color: var(--accent);
@@ -69,7 +69,7 @@
   }
   th,
   td {
-    padding: 8px 12px;
+    padding: var(--space-2) var(--space-3);
     border-bottom: 1px solid var(--line);
     text-align: left;
     vertical-align: top;
@@ -77,7 +77,7 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   thead th:first-child {
     width: 26%;
@@ -91,7 +91,7 @@
     }
     tr {
       display: grid;
-      padding-block: 8px;
+      padding-block: var(--space-2);
       border-bottom: 1px solid var(--line);
     }
     th,

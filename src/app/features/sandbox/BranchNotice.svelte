@@ -29,15 +29,15 @@
     display: flex;
     align-items: center;
     justify-content: center;
-    gap: 2px 12px;
+    gap: 2px var(--space-3);
     margin: 0;
-    padding: 4px 12px;
+    padding: var(--space-1) var(--space-3);
     background: var(--isr);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   button {
     flex: none;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   /* Here it shares the caption's fixed height. */
   @media (width >= 1024px) {
@@ -46,8 +46,8 @@
     }
     p {
       width: fit-content;
-      padding: 0 0 0 8px;
-      border-radius: 7px;
+      padding: 0 0 0 var(--space-2);
+      border-radius: var(--radius-m);
     }
     button {
       min-height: 24px;

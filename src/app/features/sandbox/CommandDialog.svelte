@@ -202,13 +202,13 @@
     grid-template-columns: 150px 1fr;
     gap: 2px 10px;
     align-items: center;
-    margin-bottom: 8px;
-    font-size: 13px;
+    margin-bottom: var(--space-2);
+    font-size: var(--text-xs);
   }
   .field small {
     grid-column: 2;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .field small:empty {
     display: none;
@@ -222,11 +222,11 @@
     padding: 0;
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
-    gap: 8px;
+    gap: var(--space-2);
   }
   h3 {
-    margin: 10px 0 4px;
-    font-size: 13px;
+    margin: 10px 0 var(--space-1);
+    font-size: var(--text-xs);
     font-weight: 600;
     color: var(--ink2);
   }
@@ -236,19 +236,19 @@
   }
   .preview {
     border-top: 1px solid var(--line);
-    padding-top: 8px;
+    padding-top: var(--space-2);
     min-height: 84px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .preview p,
   .note {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   .buttons {
     display: flex;
-    gap: 8px;
-    margin-top: 12px;
+    gap: var(--space-2);
+    margin-top: var(--space-3);
   }
 </style>

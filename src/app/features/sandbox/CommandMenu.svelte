@@ -299,10 +299,10 @@
     padding: 5px;
     overflow-y: auto;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     box-shadow: 0 6px 20px rgb(0 0 0 / 18%);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   /* Narrow enough to fit on one side of any point, where it has the full height. */
   .beside {
@@ -317,16 +317,16 @@
     overscroll-behavior: contain;
   }
   .title {
-    padding: 4px 10px;
+    padding: var(--space-1) 10px;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   .note {
-    margin: 4px 0 0;
-    padding: 6px 10px 4px;
+    margin: var(--space-1) 0 0;
+    padding: 6px 10px var(--space-1);
     border-top: 1px solid var(--line);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   button {
     display: grid;
@@ -335,10 +335,10 @@
     align-items: center;
     width: 100%;
     min-height: 32px;
-    padding: 4px 10px;
+    padding: var(--space-1) 10px;
     border: 0;
     background: none;
-    font-size: 14px;
+    font-size: var(--text-s);
     line-height: 1.25;
     text-align: left;
     outline-offset: -2px;
@@ -357,7 +357,7 @@
     grid-column: 1 / -1;
     padding-top: 2px;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .reason {
     display: block;

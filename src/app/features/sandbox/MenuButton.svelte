@@ -40,7 +40,7 @@
 
 <style>
   button {
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
   }
 </style>

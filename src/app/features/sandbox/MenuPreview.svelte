@@ -65,10 +65,10 @@
     flex: none;
     box-sizing: content-box;
     min-height: 3lh;
-    margin-top: 4px;
-    padding: 6px 10px 4px;
+    margin-top: var(--space-1);
+    padding: 6px 10px var(--space-1);
     border-top: 1px solid var(--line);
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 17px;
     overflow-wrap: anywhere;
   }

@@ -72,7 +72,7 @@
     display: flex;
     flex: 1 1 280px;
     align-items: center;
-    gap: 4px;
+    gap: var(--space-1);
     min-width: 0;
     min-height: 34px;
   }
@@ -80,7 +80,7 @@
     flex: 1;
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 17px;
   }
   p:not(.expanded) {
@@ -89,14 +89,14 @@
   }
   code {
     color: var(--bad);
-    font: 600 13px/1 var(--mono);
+    font: 600 var(--text-xs)/1 var(--mono);
   }
   button {
-    padding: 0 4px;
+    padding: 0 var(--space-1);
     border-color: transparent;
     background: none;
     color: var(--accent);
-    font-size: 13px;
+    font-size: var(--text-xs);
     text-decoration: underline;
     white-space: nowrap;
   }

@@ -25,23 +25,23 @@
 
 <style>
   p {
-    margin: 0 0 4px;
+    margin: 0 0 var(--space-1);
   }
   .summary {
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   b {
     display: block;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   summary {
-    padding-block: 4px;
+    padding-block: var(--space-1);
     color: var(--ink2);
     cursor: pointer;
   }
   ol {
-    margin: 4px 0;
+    margin: var(--space-1) 0;
     padding-left: 36px;
   }
   .omitted {

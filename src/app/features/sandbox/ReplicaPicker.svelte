@@ -80,7 +80,7 @@
   legend {
     padding: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
   }
   label,
@@ -89,15 +89,15 @@
     align-items: center;
     gap: 6px;
     min-height: var(--row-height);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   input {
     min-height: 0;
     accent-color: var(--accent);
   }
   p {
-    margin: 0 0 8px;
-    font-size: 14px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-s);
   }
   .running {
     flex-wrap: wrap;
@@ -108,6 +108,6 @@
   }
   .preferred {
     gap: 10px;
-    margin-bottom: 8px;
+    margin-bottom: var(--space-2);
   }
 </style>

@@ -119,14 +119,14 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 6px;
+    gap: var(--space-1) 6px;
   }
   button {
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
   }
   section > :global(button:last-of-type) {
-    margin-right: 8px;
+    margin-right: var(--space-2);
   }
   [aria-disabled='true'] {
     border-style: dashed;

@@ -45,25 +45,25 @@
   label {
     display: flex;
     flex-direction: column;
-    gap: 4px;
+    gap: var(--space-1);
   }
   input {
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     border: 1px solid var(--ink3);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--bg);
     color: var(--ink);
-    font: 13px/1.45 var(--mono);
+    font: var(--text-xs)/1.45 var(--mono);
   }
   p {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
-    margin: 12px 0 0;
+    gap: var(--space-2);
+    margin: var(--space-3) 0 0;
   }
   span {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

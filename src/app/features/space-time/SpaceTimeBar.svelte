@@ -79,14 +79,14 @@
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 12px;
-    padding: 4px 14px 0 8px;
+    gap: var(--space-3);
+    padding: var(--space-1) 14px 0 var(--space-2);
     pointer-events: none;
   }
   .buttons {
     flex: none;
     display: flex;
-    gap: 4px;
+    gap: var(--space-1);
     pointer-events: auto;
   }
   .choice {
@@ -97,12 +97,12 @@
   }
   button {
     min-height: 24px;
-    padding: 1px 8px;
+    padding: 1px var(--space-2);
   }
   p {
     min-width: 0;
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;
@@ -110,7 +110,7 @@
   }
   .phone {
     position: static;
-    padding: 4px 8px;
+    padding: var(--space-1) var(--space-2);
   }
   .phone button {
     min-height: 44px;

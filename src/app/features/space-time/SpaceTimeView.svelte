@@ -191,7 +191,7 @@
   }
   .loading {
     margin: 0;
-    padding: 40px;
+    padding: var(--space-6);
     color: var(--ink2);
   }
   .print-title {
@@ -264,7 +264,7 @@
     }
     .print-title {
       display: block;
-      margin: 0 0 8px;
+      margin: 0 0 var(--space-2);
       font-weight: 600;
     }
   }

@@ -128,15 +128,15 @@
     z-index: 8;
     pointer-events: none;
     border: 3px solid var(--accent);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   .card {
     position: fixed;
     z-index: 9;
     width: 320px;
-    padding: 12px 14px;
+    padding: var(--space-3) 14px;
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     box-shadow: 0 6px 24px rgb(10 16 24 / 30%);
   }
@@ -147,8 +147,8 @@
     width: auto;
   }
   p {
-    margin: 0 0 8px;
-    font-size: 14px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-s);
     line-height: 1.4;
   }
   .head {
@@ -156,12 +156,12 @@
     justify-content: space-between;
   }
   .head span {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     color: var(--ink2);
   }
   .ways {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
     margin: 0;
   }
   .ways span {

@@ -109,12 +109,12 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
-    font-size: 13px;
+    gap: var(--space-2);
+    font-size: var(--text-xs);
   }
   h2 {
-    margin: 18px 0 4px;
-    font-size: 15px;
+    margin: 18px 0 var(--space-1);
+    font-size: var(--text-m);
   }
   ol {
     list-style: none;
@@ -126,16 +126,16 @@
     grid-template-columns: 44px 96px 1fr;
     gap: 10px;
     padding: 2px 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     break-inside: avoid;
   }
   a {
     color: var(--accent);
     text-align: right;
-    font: 13px/1.8 var(--mono);
+    font: var(--text-xs)/1.8 var(--mono);
   }
   .time {
-    font: 13px/1.8 var(--mono);
+    font: var(--text-xs)/1.8 var(--mono);
     color: var(--ink2);
     text-align: right;
     white-space: nowrap;
@@ -144,8 +144,8 @@
     overflow-wrap: anywhere;
   }
   .narration {
-    margin: 4px 0 0 160px;
-    font-size: 13px;
+    margin: var(--space-1) 0 0 160px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   @media (width < 760px) {

@@ -182,32 +182,32 @@
     overflow-wrap: anywhere;
   }
   h2 {
-    font-size: 20px;
+    font-size: var(--heading-s);
     line-height: 1.25;
   }
   .lead {
     display: block;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .key,
   .switch {
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 2px 12px;
+    gap: 2px var(--space-3);
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .key {
     min-height: 24px;
-    margin: 8px 0 4px;
+    margin: var(--space-2) 0 var(--space-1);
   }
   .key button {
     flex: none;
     min-height: 24px;
     padding-block: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .others {
     display: block;
@@ -280,7 +280,7 @@
     outline-offset: 1px;
   }
   .value {
-    font-size: 16px;
+    font-size: var(--text-l);
     text-align: center;
   }
   strong {
@@ -303,7 +303,7 @@
   }
   .compact {
     h2 {
-      font-size: 16px;
+      font-size: var(--text-l);
     }
     .lead {
       display: inline;
@@ -313,7 +313,7 @@
     }
     .value {
       margin-top: -6px;
-      font-size: 15px;
+      font-size: var(--text-m);
     }
     .switch {
       margin-top: 2px;

@@ -21,7 +21,7 @@
 <style>
   p {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;

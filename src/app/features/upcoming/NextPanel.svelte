@@ -92,25 +92,25 @@
 
 <style>
   p {
-    margin: 0 0 8px;
+    margin: 0 0 var(--space-2);
   }
   .clock {
-    font-size: 14px;
+    font-size: var(--text-s);
     font-variant-numeric: tabular-nums;
   }
   .note {
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   h3 {
-    margin: 10px 0 4px;
-    font-size: 13px;
+    margin: 10px 0 var(--space-1);
+    font-size: var(--text-xs);
     font-weight: 600;
     color: var(--ink2);
   }
   ul {
     list-style: none;
-    margin: 0 0 8px;
+    margin: 0 0 var(--space-2);
     padding: 0;
   }
   li {
@@ -120,10 +120,10 @@
     align-items: center;
     padding: 3px 0;
     border-bottom: 1px solid var(--line);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .when {
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     color: var(--ink2);
     text-align: right;
     white-space: nowrap;

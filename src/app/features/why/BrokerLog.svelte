@@ -22,10 +22,10 @@
 <style>
   details {
     margin-top: 10px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   summary {
-    padding: 4px 0;
+    padding: var(--space-1) 0;
     color: var(--ink2);
     cursor: pointer;
   }

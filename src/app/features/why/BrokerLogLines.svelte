@@ -43,15 +43,15 @@
     font-weight: 600;
   }
   pre {
-    margin: 4px 0 0;
-    padding: 6px 8px;
+    margin: var(--space-1) 0 0;
+    padding: 6px var(--space-2);
     border: 1px solid var(--line2);
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
   samp {
-    font: 13px/1.45 var(--mono);
+    font: var(--text-xs)/1.45 var(--mono);
     font-variant-ligatures: none;
   }
 </style>

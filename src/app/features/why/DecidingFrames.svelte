@@ -44,9 +44,9 @@
   button {
     display: block;
     width: 100%;
-    margin-top: 8px;
+    margin-top: var(--space-2);
     text-align: left;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
     overflow-wrap: anywhere;
   }

@@ -15,14 +15,14 @@
 <style>
   p {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink2);
   }
   a {
     display: inline-block;
     /* A 24 px target that takes no more room than its text. */
     margin-block: -4px;
-    padding-block: 4px;
+    padding-block: var(--space-1);
     color: var(--accent);
   }
   @media (width < 1024px) {

@@ -179,17 +179,17 @@
   .why {
     display: flex;
     flex-direction: column;
-    gap: 8px;
+    gap: var(--space-2);
   }
   h2 {
     margin: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
   .steps {
     align-self: flex-start;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   p {
     margin: 0;
@@ -197,7 +197,7 @@
   }
   .why-not {
     padding: 6px 10px;
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--warn-bg);
     color: var(--ink);
   }
@@ -208,7 +208,7 @@
     display: flex;
     justify-content: space-between;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .rule {
     display: flex;
@@ -218,20 +218,20 @@
   .error {
     background: var(--bad-bg);
     border-left: 3px solid var(--bad);
-    border-radius: 4px;
-    padding: 8px 10px;
+    border-radius: var(--radius-s);
+    padding: var(--space-2) 10px;
   }
   .name {
-    font: 600 13px var(--mono);
+    font: 600 var(--text-xs) var(--mono);
     color: var(--bad);
     overflow-wrap: anywhere;
   }
   .facts {
     display: grid;
     grid-template-columns: minmax(7em, auto) 1fr;
-    gap: 3px 12px;
+    gap: 3px var(--space-3);
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   dt {
     color: var(--ink2);
@@ -253,15 +253,15 @@
   .quiet {
     color: var(--ink2);
     font-weight: 400;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .broken {
     display: flex;
-    gap: 8px;
+    gap: var(--space-2);
     color: var(--ink);
     border: 1px solid var(--bad);
-    border-radius: 8px;
-    padding: 8px 10px;
+    border-radius: var(--radius-m);
+    padding: var(--space-2) 10px;
   }
   .broken > span:first-child {
     color: var(--bad);

@@ -55,12 +55,12 @@
   table {
     border-collapse: collapse;
     width: 100%;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   th,
   td {
     text-align: left;
-    padding: 4px 6px 4px 0;
+    padding: var(--space-1) 6px var(--space-1) 0;
     border-bottom: 1px solid var(--line);
     white-space: nowrap;
   }
@@ -84,7 +84,7 @@
   }
   thead th {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   td {
     font-family: var(--mono);

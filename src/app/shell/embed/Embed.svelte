@@ -274,7 +274,7 @@
   .loading {
     flex: 1;
     margin: 0;
-    padding: 24px 16px;
+    padding: var(--space-5) var(--space-4);
     color: var(--ink2);
   }
   ul {
@@ -286,7 +286,7 @@
     padding: 6px 14px;
     border-left: 3px solid var(--bad);
     background: var(--bad-bg);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   .picture {
@@ -299,7 +299,7 @@
     display: grid;
     grid-template-columns: 100%;
     min-width: 0;
-    padding: 8px 14px;
+    padding: var(--space-2) 14px;
     background: var(--surface);
   }
   /* Its size follows from the room alone: what is drawn in it never moves the rest. */
@@ -309,7 +309,7 @@
     contain: strict;
   }
   .panel {
-    padding: 12px 16px 16px;
+    padding: var(--space-3) var(--space-4) var(--space-4);
     border-top: 1px solid var(--line);
     background: var(--surface);
   }

@@ -59,13 +59,13 @@
     padding: 3px 14px;
     border-top: 1px solid var(--line);
     background: var(--surface);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   h1 {
     grid-area: title;
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 400;
     overflow-wrap: anywhere;
   }
@@ -89,12 +89,12 @@
   }
   .legend {
     grid-area: legend;
-    margin-left: 12px;
+    margin-left: var(--space-3);
   }
   a {
     grid-area: link;
-    margin-left: 12px;
-    padding: 4px 0;
+    margin-left: var(--space-3);
+    padding: var(--space-1) 0;
     color: var(--accent);
   }
   @media (width < 560px) {
@@ -109,7 +109,7 @@
       padding-inline: 10px;
     }
     h1 {
-      padding-inline: 4px;
+      padding-inline: var(--space-1);
     }
     .play {
       margin-right: 5px;
@@ -121,7 +121,7 @@
     }
     .legend,
     a {
-      margin-left: 8px;
+      margin-left: var(--space-2);
     }
   }
   @media (width < 1024px) {

@@ -55,7 +55,7 @@
   @media (width >= 560px) {
     input {
       width: min(50vw - 170px, 480px);
-      margin-right: 12px;
+      margin-right: var(--space-3);
     }
   }
 </style>

@@ -121,7 +121,7 @@
   .room {
     display: grid;
     grid-template-columns: 100%;
-    padding: 8px 14px 6px;
+    padding: var(--space-2) 14px 6px;
     overflow-wrap: anywhere;
   }
   .room > div {

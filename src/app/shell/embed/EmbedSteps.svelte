@@ -66,20 +66,20 @@
     justify-content: center;
     align-items: center;
     align-content: center;
-    padding: 6px 14px 8px;
+    padding: 6px 14px var(--space-2);
     background: var(--surface);
   }
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     font-variant-numeric: tabular-nums;
     text-align: center;
   }
   button {
     height: 44px;
-    padding-inline: 4px;
-    font-size: 15px;
+    padding-inline: var(--space-1);
+    font-size: var(--text-m);
     white-space: nowrap;
   }
   [aria-disabled='true'] {

@@ -14,7 +14,7 @@
 
 <style>
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

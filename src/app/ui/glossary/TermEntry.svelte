@@ -33,13 +33,13 @@
 <style>
   section {
     border: 1px solid var(--accent);
-    border-radius: 8px;
-    padding: 8px 10px;
+    border-radius: var(--radius-m);
+    padding: var(--space-2) 10px;
     background: var(--surface);
   }
   p {
     margin: 0;
-    font-size: 13px;
+    font-size: var(--text-xs);
     color: var(--ink);
   }
   .ways {

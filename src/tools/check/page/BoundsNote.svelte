@@ -43,7 +43,7 @@
 
 <style>
   div {
-    font-size: 14px;
+    font-size: var(--text-s);
     color: var(--ink2);
   }
   p {

@@ -162,11 +162,11 @@
     flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: 10px 24px;
+    gap: 10px var(--space-5);
   }
   h1 {
     margin: 0;
-    font-size: 28px;
+    font-size: var(--heading-l);
     line-height: 1.25;
     letter-spacing: -0.01em;
   }
@@ -175,7 +175,7 @@
       margin-top: 0;
     }
     h1 {
-      font-size: 22px;
+      font-size: var(--heading-m);
     }
   }
 </style>

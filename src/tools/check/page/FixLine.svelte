@@ -66,7 +66,7 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 1.3;
   }
   .found {
@@ -75,7 +75,7 @@
   }
   .actions {
     display: inline-flex;
-    gap: 12px;
+    gap: var(--space-3);
   }
   button,
   a {

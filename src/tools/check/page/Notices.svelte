@@ -18,11 +18,11 @@
 <style>
   div {
     display: grid;
-    gap: 4px;
-    padding: 8px 14px;
+    gap: var(--space-1);
+    padding: var(--space-2) 14px;
     border-left: 3px solid;
-    border-radius: 6px;
-    font-size: 14px;
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   .errors {

@@ -131,17 +131,17 @@
   label {
     display: grid;
     grid-template-columns: 100%;
-    gap: 8px;
-    font-size: 14px;
+    gap: var(--space-2);
+    font-size: var(--text-s);
     outline: none;
   }
   textarea {
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     border: 1px solid var(--ink3);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
-    font: 13px/1.4 var(--mono);
+    font: var(--text-xs)/1.4 var(--mono);
     white-space: pre;
     resize: vertical;
   }
@@ -151,7 +151,7 @@
   .note {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .files {
     display: flex;
@@ -164,7 +164,7 @@
     display: flex;
     align-items: center;
     padding-left: 10px;
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--isr);
     overflow-wrap: anywhere;
   }
@@ -176,7 +176,7 @@
     display: grid;
     grid-template-columns: auto 1fr;
     gap: 2px 20px;
-    margin: 4px 0;
+    margin: var(--space-1) 0;
   }
   dt.read {
     font-weight: 600;
@@ -194,10 +194,10 @@
     display: flex;
     flex-wrap: wrap;
     justify-content: space-between;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .buttons button {
     padding: 7px 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
 </style>

@@ -75,9 +75,9 @@
     height: 36px;
     padding-inline: 22px;
     border-color: var(--accent);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
 </style>

@@ -82,10 +82,10 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px 24px;
+    gap: var(--space-2) var(--space-5);
     padding: 10px 14px;
     border-left: 3px solid var(--warn);
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     background: var(--warn-bg);
     outline: none;
   }
@@ -95,30 +95,30 @@
   }
   h2 {
     margin: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
   }
   p {
     margin: 2px 0 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   small {
     flex: 100%;
     margin-top: -4px;
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   code {
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
     user-select: all;
   }
   .answers {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
   }
   button {
     padding: 7px 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
   .skip {

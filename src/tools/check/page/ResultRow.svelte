@@ -98,17 +98,17 @@
     text-align: left;
   }
   th {
-    font-size: 16px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   .records div {
     display: flex;
     align-items: center;
-    gap: 4px 12px;
+    gap: var(--space-1) var(--space-3);
   }
   .verdict {
     flex: none;
-    padding: 4px 14px;
+    padding: var(--space-1) 14px;
     border: 1px solid transparent;
     border-radius: 99px;
     font-weight: 600;
@@ -132,7 +132,7 @@
     font-variant-numeric: tabular-nums;
   }
   .bounds {
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 1.3;
   }
   .column {
@@ -150,9 +150,9 @@
     min-height: 34px;
     padding: 0 10px;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     color: var(--ink);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 500;
     text-decoration: none;
     white-space: nowrap;
@@ -182,9 +182,9 @@
       display: grid;
       grid-template-columns: 1fr auto;
       align-items: center;
-      gap: 6px 12px;
+      gap: 6px var(--space-3);
       height: auto;
-      padding: 12px 14px 10px;
+      padding: var(--space-3) 14px 10px;
     }
     tr:first-child {
       border-top: 0;

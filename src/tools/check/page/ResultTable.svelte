@@ -44,7 +44,7 @@
 <style>
   div {
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     outline: none;
   }
@@ -54,18 +54,18 @@
     table-layout: fixed;
   }
   th {
-    padding: 10px 0 8px 20px;
+    padding: 10px 0 var(--space-2) 20px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
     text-align: left;
   }
   p {
     margin: 0;
-    padding: 8px 20px;
+    padding: var(--space-2) 20px;
     border-top: 1px solid var(--line2);
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .failure {
     width: 34%;

@@ -40,17 +40,17 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 8px;
+    gap: var(--space-1) var(--space-2);
     max-width: 100%;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   div {
-    column-gap: 24px;
+    column-gap: var(--space-5);
   }
   select {
     max-width: 100%;
     height: 36px;
-    border-radius: 8px;
-    font-size: 14px;
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
   }
 </style>

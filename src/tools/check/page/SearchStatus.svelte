@@ -67,7 +67,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 12px;
+    gap: var(--space-1) var(--space-3);
     min-height: 30px;
     outline: none;
   }
@@ -90,7 +90,7 @@
   }
   button {
     padding-inline: 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media (width < 700px) {
     div {

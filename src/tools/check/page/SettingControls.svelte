@@ -49,7 +49,7 @@
   .controls {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .control {
     display: grid;
@@ -58,9 +58,9 @@
   }
   select {
     height: 36px;
-    padding-inline: 8px 4px;
-    border-radius: 8px;
-    font-size: 14px;
+    padding-inline: var(--space-2) var(--space-1);
+    border-radius: var(--radius-m);
+    font-size: var(--text-s);
     font-weight: 500;
     cursor: pointer;
   }
@@ -70,9 +70,9 @@
     cursor: not-allowed;
   }
   span {
-    padding-left: 4px;
+    padding-left: var(--space-1);
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .uncertain select {
     border-color: var(--warn);

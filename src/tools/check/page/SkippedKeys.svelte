@@ -16,13 +16,13 @@
     width: fit-content;
     align-content: center;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 500;
     cursor: pointer;
   }
   p {
-    margin: 4px 0;
-    font: 13px/1.5 var(--mono);
+    margin: var(--space-1) 0;
+    font: var(--text-xs)/1.5 var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

@@ -31,11 +31,11 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 18px;
+    gap: var(--space-1) 18px;
     min-height: 58px;
-    padding: 6px 16px;
+    padding: 6px var(--space-4);
     border: 1px solid var(--bad);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--bad-bg);
   }
   .isCleared {
@@ -50,18 +50,18 @@
     margin: 0;
   }
   h2 {
-    font-size: 17px;
+    font-size: var(--text-l);
     overflow-wrap: anywhere;
   }
   p {
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   span {
-    font: 16px var(--mono);
+    font: var(--text-l) var(--mono);
   }
   button {
-    padding: 7px 16px;
+    padding: 7px var(--space-4);
     font-weight: 600;
   }
 </style>

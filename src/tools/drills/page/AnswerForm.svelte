@@ -94,7 +94,7 @@
 <style>
   section {
     display: grid;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .row {
     display: flex;
@@ -104,18 +104,18 @@
   }
   h2 {
     margin: 0 10px 0 0;
-    font-size: 19px;
+    font-size: var(--heading-s);
   }
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .missing {
     flex: 1 1 auto;
   }
   button {
-    padding: 8px 16px;
+    padding: var(--space-2) var(--space-4);
   }
   .chips button {
     padding-inline: 9px;

@@ -36,19 +36,19 @@
   section {
     display: flex;
     flex-direction: column;
-    gap: 8px;
+    gap: var(--space-2);
     min-width: 0;
     min-height: 0;
-    padding: 8px 14px 12px;
+    padding: var(--space-2) 14px var(--space-3);
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
   }
   button {
     border-color: transparent;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   [aria-pressed='true'] {
     color: var(--ink);

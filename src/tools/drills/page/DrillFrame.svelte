@@ -36,25 +36,25 @@
     max-width: 1800px;
     margin-inline: auto;
     padding: 6px clamp(10px, 2vw, 24px) 12px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   header {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-    gap: 0 12px;
+    gap: 0 var(--space-3);
     margin-bottom: 6px;
   }
   h1 {
     margin: 0;
     outline: none;
-    font-size: 17px;
+    font-size: var(--text-l);
     overflow-wrap: anywhere;
   }
   span {
     flex: 1 1 auto;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   div :global(a) {
     color: var(--accent);

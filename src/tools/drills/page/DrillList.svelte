@@ -45,7 +45,7 @@
 <style>
   h1 {
     margin: 0;
-    font-size: 28px;
+    font-size: var(--heading-l);
   }
   p {
     max-width: 70ch;
@@ -54,7 +54,7 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 12px 20px;
+    gap: var(--space-3) 20px;
     max-width: none;
   }
   a {
@@ -62,21 +62,21 @@
   }
   button {
     padding: 10px 18px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   ol {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 340px), 1fr));
-    gap: 12px;
+    gap: var(--space-3);
     padding: 0;
     list-style: none;
   }
   li a {
     display: grid;
     height: 100%;
-    padding: 16px;
+    padding: var(--space-4);
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink2);
     text-decoration: none;

@@ -28,6 +28,6 @@
   ol {
     margin: 0;
     padding-left: 22px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
 </style>

@@ -50,7 +50,7 @@
   }
   pre {
     margin: 0 0 6px;
-    font: 12px/1.45 var(--mono);
+    font: var(--text-xs)/1.45 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

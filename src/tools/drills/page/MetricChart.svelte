@@ -85,9 +85,9 @@
   figure {
     min-width: 0;
     margin: 0;
-    padding: 4px 4px 4px 0;
+    padding: var(--space-1) var(--space-1) var(--space-1) 0;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   figcaption {
@@ -110,7 +110,7 @@
   text {
     color: var(--ink2);
     fill: currentcolor;
-    font-size: 12px;
+    font-size: var(--text-xs);
   }
   .name {
     color: var(--ink);

@@ -94,7 +94,7 @@
 <style>
   section {
     overflow: hidden;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     outline: 1px solid var(--line2);
     background: var(--surface);
   }
@@ -103,7 +103,7 @@
     background: var(--bg);
   }
   p {
-    margin: 8px 14px;
+    margin: var(--space-2) 14px;
   }
   .caption {
     min-height: 2.9em;

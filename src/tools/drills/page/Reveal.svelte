@@ -94,13 +94,13 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px 10px;
+    gap: var(--space-2) 10px;
   }
   .links {
     margin-top: 14px;
   }
   code {
-    font: 600 15px var(--mono);
+    font: 600 var(--text-m) var(--mono);
   }
   button {
     max-width: 260px;

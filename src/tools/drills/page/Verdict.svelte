@@ -79,15 +79,15 @@
     margin: 0;
     outline: none;
     color: var(--bad);
-    font-size: 22px;
+    font-size: var(--heading-m);
   }
   .isSolved {
     color: var(--ok);
   }
   h3 {
-    margin: 12px 0 0;
+    margin: var(--space-3) 0 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   p,
   pre {
@@ -95,7 +95,7 @@
   }
   pre,
   code {
-    font: 12px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     tab-size: 2;
     white-space: pre-wrap;
     overflow-wrap: anywhere;

@@ -47,7 +47,7 @@
     align-items: end;
     gap: 6px 20px;
     min-height: 124px;
-    padding: 8px 24px;
+    padding: var(--space-2) var(--space-5);
     border-top: 1px solid var(--line);
     background: var(--surface);
   }
@@ -59,27 +59,27 @@
   }
   h2 {
     margin: 0;
-    font-size: 20px;
+    font-size: var(--heading-s);
     font-weight: 600;
     line-height: 1.3;
   }
   p {
     margin: 3px 0 0;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.35;
   }
   .buttons {
     display: flex;
-    gap: 8px;
-    --legend-font-size: 15px;
+    gap: var(--space-2);
+    --legend-font-size: var(--text-m);
     padding-bottom: 10px;
   }
   button {
     flex: 1 1 auto;
     min-height: 42px;
-    padding-inline: 16px;
-    font-size: 15px;
+    padding-inline: var(--space-4);
+    font-size: var(--text-m);
     white-space: nowrap;
   }
   [aria-disabled='true'] {
@@ -92,13 +92,13 @@
     .caption {
       flex-direction: column-reverse;
       align-items: stretch;
-      padding: 8px 14px;
+      padding: var(--space-2) 14px;
     }
     .text {
       align-self: stretch;
     }
     h2 {
-      font-size: 17px;
+      font-size: var(--text-l);
     }
     .buttons {
       padding: 0;

@@ -40,10 +40,10 @@
 
 <style>
   .evidence {
-    font-size: 14px;
+    font-size: var(--text-s);
     display: grid;
     grid-template-columns: 100%;
-    gap: 8px;
+    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
   h3,
@@ -61,11 +61,11 @@
   }
   summary {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     padding: 3px 0;
     cursor: pointer;
   }
   details > :global(:not(summary)) {
-    margin-top: 8px;
+    margin-top: var(--space-2);
   }
 </style>

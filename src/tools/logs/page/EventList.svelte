@@ -62,12 +62,12 @@
     display: grid;
     grid-template-columns: 8ch auto 1fr;
     align-items: baseline;
-    gap: 8px;
+    gap: var(--space-2);
     width: 100%;
-    padding: 5px 8px;
+    padding: 5px var(--space-2);
     border-color: transparent;
     background: none;
-    font-size: 14px;
+    font-size: var(--text-s);
     text-align: left;
     outline-offset: -2px;
   }
@@ -77,7 +77,7 @@
   }
   .time {
     color: var(--ink2);
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
   }
   .jump {
     margin-block: 6px;

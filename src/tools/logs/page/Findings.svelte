@@ -21,7 +21,7 @@
 <style>
   ul {
     display: grid;
-    gap: 8px;
+    gap: var(--space-2);
     margin: 0;
     padding: 0;
     list-style: none;
@@ -29,7 +29,7 @@
   li {
     display: flex;
     align-items: baseline;
-    gap: 8px;
+    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
 </style>

@@ -50,16 +50,16 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .actions > :global(button) {
     padding: 6px 14px;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   a {
     padding: 6px;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   @media (width < 700px) {
     .actions {

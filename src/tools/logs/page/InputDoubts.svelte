@@ -47,13 +47,13 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   blockquote {
     margin: 0;
     padding-left: 10px;
     border-left: 3px solid var(--warn);
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
   }
   .unknown p:not(:empty) {
     margin-bottom: 6px;
@@ -62,11 +62,11 @@
   .doubts {
     display: grid;
     gap: 6px;
-    padding: 8px 12px;
-    border-radius: 10px;
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-l);
     background: var(--warn-bg);
     color: var(--ink);
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
 </style>

@@ -24,7 +24,7 @@
     color: var(--accent);
   }
   .short {
-    font-size: 13px;
+    font-size: var(--text-xs);
     white-space: nowrap;
   }
 </style>

@@ -58,11 +58,11 @@
   h3 {
     display: inline;
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-l);
     overflow-wrap: anywhere;
   }
   h3 {
-    font-size: 16px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   summary {
@@ -70,10 +70,10 @@
     cursor: pointer;
   }
   .answer {
-    margin-top: 8px;
-    padding: 6px 16px;
+    margin-top: var(--space-2);
+    padding: 6px var(--space-4);
     border: 1px solid var(--line);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
   }
   div {

@@ -112,12 +112,12 @@
   }
   textarea {
     width: 100%;
-    padding: 12px 14px;
+    padding: var(--space-3) 14px;
     border: 1px solid var(--ink3);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     color: var(--ink);
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     resize: vertical;
   }
   textarea::placeholder {
@@ -127,11 +127,11 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
   }
   button {
     padding: 9px 18px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   span {
     display: flex;
@@ -147,7 +147,7 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   strong {
     color: var(--ink);

@@ -60,10 +60,10 @@
   div {
     display: flex;
     flex-wrap: wrap;
-    gap: 6px 8px;
-    padding: 10px 12px;
+    gap: 6px var(--space-2);
+    padding: 10px var(--space-3);
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     overflow-wrap: anywhere;
   }
   p {
@@ -74,7 +74,7 @@
   small {
     flex: 100%;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   button {
     max-width: 100%;

@@ -95,41 +95,41 @@
     flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: 8px 16px;
-    padding: 4px 0 10px;
+    gap: var(--space-2) var(--space-4);
+    padding: var(--space-1) 0 10px;
   }
   footer {
     justify-content: start;
     padding-top: 10px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   h2 {
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   input {
     flex: 0 1 320px;
-    padding: 7px 12px;
-    font-size: 15px;
+    padding: 7px var(--space-3);
+    font-size: var(--text-m);
   }
   table {
     width: 100%;
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     border-spacing: 0;
     background: var(--surface);
     overflow: hidden;
   }
   th,
   td {
-    padding: 9px 16px;
+    padding: 9px var(--space-4);
     text-align: left;
   }
   thead th {
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
   tbody :is(th, td) {
@@ -155,8 +155,8 @@
   @media (width < 700px) {
     th,
     td {
-      padding: 11px 8px;
-      font-size: 14px;
+      padding: 11px var(--space-2);
+      font-size: var(--text-s);
     }
     .detail {
       display: none;

@@ -196,20 +196,20 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 16px;
-    padding: 7px 20px 7px 24px;
+    gap: var(--space-1) var(--space-4);
+    padding: 7px 20px 7px var(--space-5);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
   }
   header a {
-    padding: 4px 0;
+    padding: var(--space-1) 0;
     color: var(--accent);
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   h1 {
     margin: 0;
     outline: none;
-    font-size: 20px;
+    font-size: var(--heading-s);
     overflow-wrap: anywhere;
   }
   .provenance {
@@ -220,7 +220,7 @@
     padding: 6px 14px;
     background: var(--surface);
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .status {
     grid-area: status;
@@ -239,12 +239,12 @@
     background: var(--surface);
   }
   h2 {
-    margin: 0 0 8px;
-    font-size: 16px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-l);
   }
   .summary {
     grid-area: summary;
-    padding: 12px 20px;
+    padding: var(--space-3) 20px;
     border-bottom: 1px solid var(--line);
   }
 
@@ -253,13 +253,13 @@
     display: flex;
     flex-direction: column;
     min-height: 190px;
-    padding: 12px 20px 0;
+    padding: var(--space-3) 20px 0;
   }
   .scroller {
     flex: 1 1 0;
-    margin: 8px -20px 0;
-    padding: 4px 20px 12px;
-    font-size: 15px;
+    margin: var(--space-2) -20px 0;
+    padding: var(--space-1) 20px var(--space-3);
+    font-size: var(--text-m);
     outline-offset: -2px;
     overflow-y: auto;
   }

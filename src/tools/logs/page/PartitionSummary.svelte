@@ -40,6 +40,6 @@
   }
   h2 {
     margin: 6px 0 0;
-    font-size: 16px;
+    font-size: var(--text-l);
   }
 </style>

@@ -23,6 +23,6 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
 </style>

@@ -38,7 +38,7 @@
 <style>
   div {
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   p,

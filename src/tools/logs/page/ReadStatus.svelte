@@ -37,11 +37,11 @@
     flex: none;
     display: flex;
     align-items: center;
-    gap: 12px;
-    padding: 8px 14px;
-    border-radius: 10px;
+    gap: var(--space-3);
+    padding: var(--space-2) 14px;
+    border-radius: var(--radius-l);
     background: var(--isr);
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .problem {
     align-items: start;

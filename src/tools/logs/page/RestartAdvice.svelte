@@ -46,7 +46,7 @@
   li {
     display: flex;
     align-items: baseline;
-    gap: 8px;
+    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
   strong {
@@ -58,6 +58,6 @@
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
 </style>

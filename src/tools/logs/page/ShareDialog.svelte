@@ -141,10 +141,10 @@
     display: grid;
     grid-template-columns: 100%;
     gap: 10px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   .names {
-    gap: 4px;
+    gap: var(--space-1);
   }
   p {
     margin: 0;
@@ -153,7 +153,7 @@
   .buttons {
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
   }
   .choice input {
     width: 18px;
@@ -167,7 +167,7 @@
     overflow-wrap: anywhere;
   }
   button {
-    padding: 7px 16px;
-    font-size: 14px;
+    padding: 7px var(--space-4);
+    font-size: var(--text-s);
   }
 </style>

@@ -19,16 +19,16 @@
   }
   figcaption {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   code {
     display: block;
     margin-top: 2px;
-    padding: 6px 8px;
+    padding: 6px var(--space-2);
     border: 1px solid var(--line);
-    border-radius: 6px;
+    border-radius: var(--radius-m);
     background: var(--bg);
-    font: 12px/1.45 var(--mono);
+    font: var(--text-xs)/1.45 var(--mono);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }

@@ -44,27 +44,27 @@
   .start {
     display: grid;
     grid-template-columns: 100%;
-    gap: 16px;
+    gap: var(--space-4);
     max-width: 920px;
     margin-inline: auto;
   }
   h1 {
     margin: 0;
-    font-size: 30px;
+    font-size: var(--heading-l);
     letter-spacing: -0.01em;
   }
   p {
-    margin: 4px 0 0;
+    margin: var(--space-1) 0 0;
     color: var(--ink2);
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   .partial {
     display: flex;
     align-items: start;
     justify-content: space-between;
-    gap: 12px;
+    gap: var(--space-3);
     padding: 10px 14px;
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--warn-bg);
   }
   button {

@@ -16,7 +16,7 @@
     width: 18px;
     border-radius: 50%;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 700;
     line-height: 18px;
     text-align: center;

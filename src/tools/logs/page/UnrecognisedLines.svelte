@@ -34,9 +34,9 @@
   }
   div {
     max-height: 220px;
-    padding: 8px 10px;
+    padding: var(--space-2) 10px;
     border: 1px solid var(--line2);
-    border-radius: 8px;
+    border-radius: var(--radius-m);
     background: var(--surface);
     overflow-y: auto;
   }

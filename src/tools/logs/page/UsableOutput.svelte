@@ -38,12 +38,12 @@
   }
   p,
   dl {
-    margin: 4px 0 0;
+    margin: var(--space-1) 0 0;
   }
   dt {
     margin-top: 10px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   dd {
     margin: 3px 0 0;
@@ -52,9 +52,9 @@
     display: block;
     padding: 7px 10px;
     border: 1px solid var(--line);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--surface);
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     overflow-wrap: anywhere;
     user-select: all;
   }

@@ -15,7 +15,7 @@
 
 <style>
   code {
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     user-select: all;
   }
   .option {

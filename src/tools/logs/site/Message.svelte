@@ -32,12 +32,12 @@
 <style>
   samp {
     display: block;
-    margin-block: 16px 20px;
+    margin-block: var(--space-4) 20px;
     padding: 10px 14px;
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
     background: var(--bg);
-    font: 14px/1.5 var(--mono);
+    font: var(--text-s)/1.5 var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

@@ -43,7 +43,7 @@
   span {
     display: block;
     color: var(--ink2);
-    font-size: 15px;
+    font-size: var(--text-m);
     line-height: 1.45;
   }
 </style>

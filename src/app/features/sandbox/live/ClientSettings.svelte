@@ -80,13 +80,13 @@
     display: grid;
     grid-template-columns: 1fr 120px;
     align-items: center;
-    gap: 8px;
+    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   .problem {
     color: var(--bad);

@@ -148,16 +148,16 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px 6px;
+    gap: var(--space-1) 6px;
   }
   .full {
     margin: 6px 0 0;
-    padding: 4px 10px;
-    border-radius: 7px;
+    padding: var(--space-1) 10px;
+    border-radius: var(--radius-m);
     background: var(--warn-bg);
   }
   button {
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .menus {
     display: contents;
@@ -168,7 +168,7 @@
       display: flex;
       gap: 6px;
       margin: -4px -14px;
-      padding: 4px 14px;
+      padding: var(--space-1) 14px;
       overflow-x: auto;
     }
     .menus > :global(button) {

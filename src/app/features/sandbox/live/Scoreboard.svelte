@@ -101,24 +101,24 @@
 <style>
   .partition {
     align-self: center;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .scores {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 4px;
+    gap: var(--space-1);
     margin-left: auto;
   }
   .score {
-    padding: 0 8px;
+    padding: 0 var(--space-2);
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     white-space: nowrap;
   }
   b {
     color: var(--ink);
-    font-size: 17px;
+    font-size: var(--text-l);
     font-variant-numeric: tabular-nums;
   }
   .why {
@@ -144,10 +144,10 @@
       margin: 0;
     }
     .score {
-      padding: 0 4px;
+      padding: 0 var(--space-1);
       flex: none;
       max-width: 150px;
-      font-size: 13px;
+      font-size: var(--text-xs);
       line-height: 1.1;
       white-space: normal;
       outline-offset: -2px;

@@ -95,6 +95,6 @@
 
 <style>
   div {
-    margin-top: 12px;
+    margin-top: var(--space-3);
   }
 </style>

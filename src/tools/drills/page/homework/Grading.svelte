@@ -59,7 +59,7 @@
 <style>
   textarea {
     border: 1px solid var(--ink3);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--surface);
     color: var(--ink);
     resize: vertical;
@@ -67,11 +67,11 @@
   table {
     width: 100%;
     border-collapse: collapse;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   th,
   td {
-    padding: 4px 6px;
+    padding: var(--space-1) 6px;
     border-bottom: 1px solid var(--line);
     text-align: start;
   }

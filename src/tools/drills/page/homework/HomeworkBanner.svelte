@@ -63,7 +63,7 @@
 <style>
   p {
     margin: 0;
-    padding: 5px 16px;
+    padding: 5px var(--space-4);
     border-bottom: 1px solid var(--line);
     background: var(--isr);
   }

@@ -87,12 +87,12 @@
   div {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
-    gap: 12px;
+    gap: var(--space-3);
   }
   fieldset {
     margin: 0;
     border: 1px solid var(--line2);
-    border-radius: 10px;
+    border-radius: var(--radius-l);
   }
   legend {
     font-weight: 600;

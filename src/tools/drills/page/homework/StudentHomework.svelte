@@ -99,7 +99,7 @@
 <style>
   .unsaved {
     margin: 0;
-    padding: 8px 24px;
+    padding: var(--space-2) var(--space-5);
     background: var(--warn-bg);
   }
 </style>

@@ -23,13 +23,13 @@
   div {
     max-width: 860px;
     margin-inline: auto;
-    padding: 24px 14px 40px;
-    font-size: 15px;
+    padding: var(--space-5) 14px var(--space-6);
+    font-size: var(--text-m);
     overflow-wrap: anywhere;
   }
   h1 {
     margin: 0;
-    font-size: 28px;
+    font-size: var(--heading-l);
   }
   div :global {
     a {
@@ -37,21 +37,21 @@
     }
     h2 {
       margin: 0;
-      font-size: 17px;
+      font-size: var(--text-l);
     }
     .field {
       display: grid;
-      gap: 4px;
-      margin-block: 16px 8px;
+      gap: var(--space-1);
+      margin-block: var(--space-4) var(--space-2);
       font-weight: 600;
     }
     .field > * {
-      padding: 8px 10px;
-      font-size: 15px;
+      padding: var(--space-2) 10px;
+      font-size: var(--text-m);
       font-weight: 400;
     }
     button {
-      padding: 8px 16px;
+      padding: var(--space-2) var(--space-4);
     }
     .note {
       color: var(--ink2);
@@ -63,13 +63,13 @@
       list-style: none;
     }
     .tasks > li {
-      padding: 12px 16px;
+      padding: var(--space-3) var(--space-4);
       border: 1px solid var(--line2);
-      border-radius: 10px;
+      border-radius: var(--radius-l);
       background: var(--surface);
     }
     .tasks p {
-      margin: 4px 0 0;
+      margin: var(--space-1) 0 0;
     }
   }
 </style>

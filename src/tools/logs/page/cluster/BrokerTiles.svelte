@@ -99,7 +99,7 @@
     grid-column: 1 / -1;
     min-height: 28px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
     text-align: center;
   }
@@ -108,12 +108,12 @@
   }
   .tile {
     display: grid;
-    padding: 5px 4px 5px 8px;
-    border-radius: 9px;
+    padding: 5px var(--space-1) 5px var(--space-2);
+    border-radius: var(--radius-m);
     text-align: left;
   }
   strong {
-    font-size: 15px;
+    font-size: var(--text-m);
     font-weight: 600;
   }
   .tile span {
@@ -160,7 +160,7 @@
     overflow-wrap: normal;
   }
   .compact strong {
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   p {
     display: flex;
@@ -168,7 +168,7 @@
     gap: 2px 14px;
     margin: 0;
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   @media (width < 700px) {
     .zones,

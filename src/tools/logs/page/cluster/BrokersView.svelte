@@ -111,13 +111,13 @@
 
 <style>
   h2 {
-    margin: 0 0 8px;
-    font-size: 17px;
+    margin: 0 0 var(--space-2);
+    font-size: var(--text-l);
   }
   p {
     margin: 0 0 6px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   p.warning {
     color: var(--ink);
@@ -143,7 +143,7 @@
     z-index: 1;
     background: var(--surface);
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
   tbody :is(th, td) {
@@ -177,7 +177,7 @@
   @media (width < 700px) {
     table,
     thead th {
-      font-size: 13px;
+      font-size: var(--text-xs);
     }
     th,
     td {

@@ -21,21 +21,21 @@
   section {
     display: grid;
     grid-template-columns: 100%;
-    gap: 8px;
-    padding: 14px 20px 16px;
+    gap: var(--space-2);
+    padding: 14px 20px var(--space-4);
     border: 1px solid var(--accent);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow-wrap: anywhere;
   }
   h2 {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   p {
     margin: 0;
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   @media (width < 700px) {
     section {

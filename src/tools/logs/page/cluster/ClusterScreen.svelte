@@ -104,8 +104,8 @@
     gap: 14px;
   }
   h1 {
-    margin: 0 0 4px;
-    font-size: 24px;
+    margin: 0 0 var(--space-1);
+    font-size: var(--heading-m);
     letter-spacing: -0.01em;
     line-height: 1.25;
     overflow-wrap: anywhere;
@@ -138,9 +138,9 @@
     gap: 20px;
   }
   .cluster :global(.card) {
-    padding: 14px 20px 16px;
+    padding: 14px 20px var(--space-4);
     border: 1px solid var(--line2);
-    border-radius: 12px;
+    border-radius: var(--radius-l);
     background: var(--surface);
     overflow-wrap: anywhere;
   }
@@ -151,7 +151,7 @@
   }
   @media (width < 700px) {
     h1 {
-      font-size: 21px;
+      font-size: var(--heading-s);
     }
     .tabs {
       flex: 100%;

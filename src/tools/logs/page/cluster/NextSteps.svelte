@@ -42,14 +42,14 @@
     gap: 10px;
     margin: 0;
     padding: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     list-style: none;
   }
   li {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     align-items: start;
-    gap: 4px 8px;
+    gap: var(--space-1) var(--space-2);
   }
   p {
     grid-column: 1 / -1;
@@ -57,15 +57,15 @@
   }
   .note {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
     overflow-wrap: anywhere;
   }
   strong {
-    margin-right: 4px;
+    margin-right: var(--space-1);
     padding: 1px 7px;
-    border-radius: 5px;
+    border-radius: var(--radius-s);
     background: var(--isr);
-    font-size: 13px;
+    font-size: var(--text-xs);
     font-weight: 600;
     white-space: nowrap;
   }
@@ -78,11 +78,11 @@
     color: var(--bad);
   }
   code {
-    padding: 4px 10px;
+    padding: var(--space-1) 10px;
     border: 1px solid var(--line);
-    border-radius: 7px;
+    border-radius: var(--radius-m);
     background: var(--bg);
-    font: 13px/1.5 var(--mono);
+    font: var(--text-xs)/1.5 var(--mono);
     user-select: all;
   }
   .option {

@@ -31,14 +31,14 @@
     display: flex;
     flex-wrap: wrap;
     gap: 2px 14px;
-    margin: 2px 0 4px;
+    margin: 2px 0 var(--space-1);
     padding: 0;
-    font-size: 14px;
+    font-size: var(--text-s);
     list-style: none;
   }
   p {
     margin: 0 0 6px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
 </style>

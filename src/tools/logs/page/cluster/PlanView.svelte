@@ -96,26 +96,26 @@
     list-style: none;
   }
   h2 {
-    font-size: 17px;
+    font-size: var(--text-l);
   }
   h3 {
     margin-top: 6px;
-    font-size: 15px;
+    font-size: var(--text-m);
   }
   p {
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   ol li {
     display: grid;
-    padding: 8px 12px;
+    padding: var(--space-2) var(--space-3);
     border: 1px solid var(--line2);
-    border-radius: 9px;
+    border-radius: var(--radius-m);
   }
   ul li {
     display: flex;
     align-items: baseline;
-    gap: 8px;
+    gap: var(--space-2);
   }
   button {
     justify-self: start;

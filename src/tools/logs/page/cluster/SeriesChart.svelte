@@ -61,7 +61,7 @@
     flex-wrap: wrap;
     gap: 0 20px;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
   }
   span::before {
@@ -106,7 +106,7 @@
   }
   text {
     fill: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   circle {
     fill: var(--ink);

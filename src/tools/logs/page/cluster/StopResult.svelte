@@ -61,7 +61,7 @@
   p {
     display: flex;
     align-items: baseline;
-    gap: 8px;
+    gap: var(--space-2);
   }
   header {
     justify-content: space-between;
@@ -69,7 +69,7 @@
   }
   h3 {
     margin: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   header button {
@@ -100,7 +100,7 @@
   }
   small {
     color: var(--ink2);
-    font-size: 13px;
+    font-size: var(--text-xs);
   }
   small,
   b {
@@ -115,7 +115,7 @@
   }
   p {
     margin: 6px 0 0;
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   strong {
     font-weight: 600;

@@ -65,33 +65,33 @@
     gap: 2px 14px;
   }
   li.card.card {
-    padding-block: 12px 8px;
+    padding-block: var(--space-3) var(--space-2);
   }
   .lead {
     display: flex;
     align-items: baseline;
-    gap: 12px;
+    gap: var(--space-3);
   }
   b {
     min-width: 22px;
-    border-radius: 11px;
+    border-radius: var(--radius-l);
     background: var(--ink);
     color: var(--surface);
-    font-size: 13px;
+    font-size: var(--text-xs);
     line-height: 22px;
     text-align: center;
   }
   time {
     color: var(--ink2);
-    font: 13px var(--mono);
+    font: var(--text-xs) var(--mono);
   }
   h3 {
     margin: 0;
-    font-size: 16px;
+    font-size: var(--text-l);
     font-weight: 600;
   }
   .example {
-    font-size: 14px;
+    font-size: var(--text-s);
     font-weight: 600;
     white-space: nowrap;
   }
@@ -107,15 +107,15 @@
     width: fit-content;
     padding: 3px 0;
     color: var(--accent);
-    font-size: 14px;
+    font-size: var(--text-s);
     cursor: pointer;
   }
   details div {
     display: grid;
     grid-template-columns: 100%;
     gap: 10px;
-    padding: 4px 0 8px;
-    font-size: 14px;
+    padding: var(--space-1) 0 var(--space-2);
+    font-size: var(--text-s);
   }
   @media (width < 700px) {
     .example {

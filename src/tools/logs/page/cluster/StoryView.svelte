@@ -76,13 +76,13 @@
     list-style: none;
   }
   h2 {
-    margin: 8px 0 0;
-    font-size: 17px;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-l);
   }
   p {
     margin: 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
     overflow-wrap: anywhere;
   }
   .none {

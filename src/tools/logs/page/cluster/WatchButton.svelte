@@ -72,9 +72,9 @@
     flex: 100%;
     order: 1;
     margin: 0;
-    padding: 8px 10px;
-    border-radius: 7px;
+    padding: var(--space-2) 10px;
+    border-radius: var(--radius-m);
     background: var(--warn-bg);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
 </style>

@@ -59,17 +59,17 @@
   section {
     display: grid;
     grid-template-columns: 100%;
-    gap: 12px;
+    gap: var(--space-3);
   }
   h2 {
     margin: 0;
     outline: none;
-    font-size: 18px;
+    font-size: var(--text-xl);
   }
   p {
     margin: 2px 0 0;
     color: var(--ink2);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   .link {
     min-height: 24px;
@@ -86,7 +86,7 @@
   }
   .buttons :global(button) {
     flex: 1 1 150px;
-    padding: 8px 12px;
-    font-size: 14px;
+    padding: var(--space-2) var(--space-3);
+    font-size: var(--text-s);
   }
 </style>

@@ -79,15 +79,15 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px 12px;
-    font-size: 14px;
+    gap: 6px var(--space-3);
+    font-size: var(--text-s);
   }
   label {
     gap: 6px;
   }
   input,
   button {
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   input::placeholder,
   span {

@@ -111,10 +111,10 @@
     flex-basis: 100%;
     max-width: 70ch;
     margin: 0;
-    padding: 8px 10px;
-    border-radius: 7px;
+    padding: var(--space-2) 10px;
+    border-radius: var(--radius-m);
     background: var(--warn-bg);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   p button {
     display: block;

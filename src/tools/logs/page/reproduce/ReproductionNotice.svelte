@@ -25,17 +25,17 @@
     display: flex;
     align-items: baseline;
     justify-content: space-between;
-    gap: 12px;
-    padding: 4px 24px;
+    gap: var(--space-3);
+    padding: var(--space-1) var(--space-5);
     background: var(--isr);
-    font-size: 14px;
+    font-size: var(--text-s);
   }
   summary {
     padding: 2px 0;
     cursor: pointer;
   }
   ul {
-    margin: 2px 0 4px;
+    margin: 2px 0 var(--space-1);
     padding-left: 32px;
     overflow-wrap: anywhere;
   }
