@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { crownPath } from '../../../ui/layout/crown-path';
   import type { Icon } from '../layout/lanes';
 
   interface Props {
@@ -12,7 +13,7 @@
   }
   const { name, x, y, size = 1, hasBadge = false }: Props = $props();
 
-  const CROWN = 'M-8 5v-10l4.5 4L0-7l3.5 6L8-5V5z';
+  const CROWN = crownPath();
   const LOOKS = {
     crown: { d: CROWN, fill: 'var(--accent)', stroke: 'var(--accent)', 'stroke-width': 1.5 },
     'hollow-crown': {

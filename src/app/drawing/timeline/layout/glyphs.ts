@@ -1,3 +1,4 @@
+import { crownPath } from '../../../ui/layout/crown-path';
 import { glyphs as t } from '../messages/glyphs';
 import type { Mark } from '../../../../worker/protocol';
 import { IMPORTANCE, type Importance } from '../../../../engine/importance';
@@ -13,7 +14,7 @@ export interface Glyph {
   readonly isFault?: true;
 }
 
-const CROWN = 'M-6,4.5V-3.2L-2.7,0.2L0,-5L2.7,0.2L6,-3.2V4.5Z';
+const CROWN = crownPath({ x: 0, y: 0.5 }, 0.75);
 const CROSS = 'M-4,-4L4,4M4,-4L-4,4';
 
 const CIRCLE = 'M5,0A5,5,0,1,1,-5,0A5,5,0,1,1,5,0Z';

@@ -1,5 +1,6 @@
 /** The small shapes of the diagram as SVG paths. Each is placed at a point, and `unit` is its scale in px. */
 import { linePath, polygonPath } from '../../../drawing/parts';
+import { crownPath as crownAround } from '../../../ui/layout/crown-path';
 import type { Point } from '../../../ui/layout/geometry';
 
 type Outline = readonly (readonly [x: number, y: number])[];
@@ -10,9 +11,7 @@ function placed(outline: Outline, at: Point, unit: number): readonly Point[] {
 
 /** `foot` is the left end of the crown's base. */
 export function crownPath(foot: Point, unit: number): string {
-  // prettier-ignore
-  const outline: Outline = [[0, 0], [0, -9], [4, -6], [8, -12], [12, -6], [16, -9], [16, 0]];
-  return polygonPath(placed(outline, foot, unit));
+  return crownAround({ x: foot.x + 8 * unit, y: foot.y - 5 * unit }, unit);
 }
 
 /** Points down at the axis, or to the right in a diagram that is turned. */
