@@ -13,8 +13,14 @@
   const { inspector, run, moment }: Props = $props();
   const { detail } = getRunContext();
   const panels = $derived(panelsFor(detail.level));
-  /** The first panel replaces a chosen one that the level of detail leaves out. */
-  const shown = $derived(panels.find(({ id }) => id === inspector.panel) ?? panels[0]);
+  const tabs = $derived(panels.filter(({ foldedIn }) => foldedIn === undefined));
+  const chosen = $derived(panels.find(({ id }) => id === inspector.panel));
+  /** The first tab replaces a chosen one that the level of detail leaves out. */
+  const shown = $derived(tabs.find(({ id }) => id === (chosen?.foldedIn ?? chosen?.id)) ?? tabs[0]);
+
+  function reveal(part: HTMLElement): void {
+    part.parentElement?.scrollTo(0, part.offsetTop);
+  }
 
   function takeFocus(panel: HTMLElement): void {
     if (!inspector.wantsFocus) return;
@@ -36,12 +42,18 @@
     const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (move === undefined) return;
     event.preventDefault();
-    const next = panels.at((panels.findIndex((panel) => panel === shown) + move) % panels.length);
+    const next = tabs.at((tabs.findIndex((panel) => panel === shown) + move) % tabs.length);
     if (next === undefined) return;
     inspector.panel = next.id;
     document.getElementById(`tab-${next.id}`)?.focus();
   }
 </script>
+
+{#snippet body(panel: (typeof panels)[number])}
+  {#if panel.isOfOnePartition}<OfOnePartition {moment}>
+      <panel.component {run} {moment} />
+    </OfOnePartition>{:else}<panel.component {run} {moment} />{/if}
+{/snippet}
 
 <div class="head" {@attach returnFocus}>
   <div
@@ -51,7 +63,7 @@
     tabindex="-1"
     onkeydown={keydown}
   >
-    {#each panels as panel (panel.id)}
+    {#each tabs as panel (panel.id)}
       <button
         type="button"
         role="tab"
@@ -67,13 +79,11 @@
       </button>
     {/each}
   </div>
-  <button type="button" class="close" aria-label={t().closeInspector} onclick={inspector.close}>
-    ×
-  </button>
+  <button type="button" aria-label={t().closeInspector} onclick={inspector.close}> × </button>
 </div>
 {#if shown !== undefined}
   <div
-    class="content"
+    class="content flow"
     role="tabpanel"
     id="side-panel"
     aria-labelledby={`tab-${shown.id}`}
@@ -81,68 +91,59 @@
     {@attach keepFocus}
     {@attach takeFocus}
   >
-    {#if shown.isOfOnePartition}
-      <OfOnePartition {moment}><shown.component {run} {moment} /></OfOnePartition>
-    {:else}
-      <shown.component {run} {moment} />
-    {/if}
+    {#each panels.filter(({ id, foldedIn = id }) => foldedIn === shown.id) as panel (panel.id)}
+      {#if panel === shown}{@render body(panel)}{:else}
+        {@const isOpen = panel.id === inspector.panel}
+        <details class="flow" open={isOpen} {@attach isOpen && reveal}>
+          <summary
+            onclick={(event) => {
+              event.preventDefault();
+              inspector.panel = isOpen ? shown.id : panel.id;
+            }}
+          >
+            {panel.title()}
+          </summary>
+          {#if isOpen}{@render body(panel)}{/if}
+        </details>{/if}{/each}
   </div>
 {/if}
 
 <style>
   .head {
     display: flex;
-    align-items: flex-start;
-    padding: 6px 6px 6px 10px;
+    padding: var(--space-1) var(--space-2);
     border-bottom: 1px solid var(--line);
   }
   .tabs {
     flex: 1;
-    min-width: 0;
     display: flex;
-    flex-wrap: wrap;
-    gap: 2px 0;
+    overflow-x: auto;
   }
   button {
+    flex: none;
+    min-width: var(--row-height);
+    padding-inline: var(--space-2);
     border-color: transparent;
-    background: none;
-    color: var(--ink2);
-    white-space: nowrap;
     outline-offset: -2px;
-  }
-  .tabs button {
-    padding-inline: 6px;
   }
   button[aria-selected='true'] {
     border-color: var(--accent);
     background: var(--isr);
-    color: var(--ink);
-  }
-  .close {
-    padding: 0;
-    min-width: var(--row-height);
-    font-size: var(--heading-s);
-    line-height: 1;
   }
   .content {
     position: relative;
     flex: 1;
     min-height: 0;
     overflow: auto;
-    padding: 14px var(--space-4) var(--space-4);
+    padding: var(--space-3) var(--space-4);
     outline-offset: -2px;
   }
-  @media (width < 1024px) {
-    .head {
-      padding-block: 2px;
-    }
-    .tabs {
-      flex-wrap: nowrap;
-      overflow-x: auto;
-    }
-    .tabs button {
-      flex: none;
-      padding-inline: 10px;
-    }
+  summary {
+    color: var(--accent);
+    font-weight: 600;
+  }
+  details[open] {
+    padding-bottom: var(--space-3);
+    border-bottom: 1px solid var(--line);
   }
 </style>

@@ -16,27 +16,42 @@ interface Panel<Id extends string = string> {
   /** A function, so that the title follows the language. */
   readonly title: () => string;
   readonly component: Component<PanelProps> | Component;
+  /** The tab of which it is a folded part. Without this, it has a tab of its own. */
+  readonly foldedIn?: Id;
   /** Whether it needs an open partition in a run with several. */
   readonly isOfOnePartition?: true;
   /** Whether the Basic level leaves it out. */
   readonly isInternal?: true;
 }
 
-/** The tabs of the inspector, in order. */
+/** The inspector's panels, in order. */
 const PANELS = [
   { id: 'why', title: () => t().whyTab, component: WhyTab },
-  { id: 'next', title: () => t().nextTab, component: NextPanel, isOfOnePartition: true },
-  { id: 'events', title: () => t().eventsTab, component: EventsPanel },
-  { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
-  { id: 'client', title: () => t().clientTab, component: ClientPanel, isOfOnePartition: true },
-  { id: 'config', title: () => t().configTab, component: ConfigTab },
   {
     id: 'invariants',
     title: () => t().invariantsTab,
     component: InvariantsPanel,
+    foldedIn: 'why',
     isInternal: true,
   },
-  { id: 'notes', title: () => t().notesTab, component: NotesPanel },
+  { id: 'notes', title: () => t().notesTab, component: NotesPanel, foldedIn: 'why' },
+  {
+    id: 'next',
+    title: () => t().nextTab,
+    component: NextPanel,
+    foldedIn: 'events',
+    isOfOnePartition: true,
+  },
+  { id: 'events', title: () => t().eventsTab, component: EventsPanel },
+  {
+    id: 'client',
+    title: () => t().clientTab,
+    component: ClientPanel,
+    foldedIn: 'metrics',
+    isOfOnePartition: true,
+  },
+  { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
+  { id: 'config', title: () => t().configTab, component: ConfigTab },
 ] as const satisfies readonly Panel[];
 
 export type PanelId = (typeof PANELS)[number]['id'];
