@@ -144,7 +144,6 @@
 
 <div
   class="page"
-  class:presenting={presentation.active}
   class:reading={router.content !== null}
   data-idle={idle ? 'true' : undefined}
 >
@@ -193,13 +192,5 @@
   /* A comparison's presentation covers the bars, so they must not take the focus. */
   .page:global(.covered) > :global(:has(~ main)) {
     display: none;
-  }
-  /* A low window, such as one at 200 % zoom, scrolls as a whole. */
-  @media (height < 560px) {
-    .page:not(.presenting, .reading) {
-      height: auto;
-      min-height: 100dvh;
-      overflow: visible;
-    }
   }
 </style>

@@ -45,11 +45,19 @@
 
   /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
   const stacked = new MediaQuery('width < 1024px');
-  const low = new MediaQuery('height < 740px');
+  const low = new MediaQuery('height < 560px');
   const phone = new MediaQuery('width < 700px');
   /** The height of the stage on a tablet, and of the space-time view wherever the parts are stacked, in px. */
   const STACKED_STAGE_HEIGHT = 460;
 
+  /** The least room for a stage beside the caption, for a chart between the stage and a panel, and for a whole chart, in px. */
+  const SIDEWAYS_WIDTH = 560;
+  const THREE_COLUMNS_WIDTH = 1_240;
+  const CHART_HEIGHT = 688;
+
+  let mainWidth = $state(innerWidth);
+  const isSideways = $derived(stacked.current && low.current && mainWidth >= SIDEWAYS_WIDTH);
+  const isPhone = $derived(phone.current && !isSideways);
   const inSpaceTime = $derived(view.current === 'space-time');
   /** The frames that the space-time view shows. */
   let shown = $state.raw<{ readonly from: number; readonly to: number } | null>(null);
@@ -130,6 +138,12 @@
     node.scrollTop = 0;
   }
 
+  /** Tab leads on from the caption, and so to the primary button, instead of through the top bar and the stage. */
+  function startTabbing(caption: HTMLElement): void {
+    if (document.activeElement?.matches('body, header a') === true)
+      caption.focus({ preventScroll: true });
+  }
+
   function prefetch(): void {
     if (hasFrame) for (const chunk of prefetched) chunk.load();
   }
@@ -137,7 +151,7 @@
   /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = { width, height, phone: phone.current };
+    const room = { width, height, phone: isPhone };
     void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 </script>
@@ -179,7 +193,6 @@
     {:else if moment?.frame.cluster === undefined || detail.level === 'internals'}
       <button
         type="button"
-        class="internals"
         aria-pressed={detail.level === 'internals'}
         onclick={() => (detail.level = detail.level === 'basic' ? 'internals' : 'basic')}
       >
@@ -201,11 +214,13 @@
 
 <main
   class:inspecting={hasSidePanel}
+  class:sideways={isSideways}
+  class:crowded={hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH}
   class:pinning={pinsTimeline && !hasSidePanel}
   class:exercising={task !== null || run?.beats[0]?.code !== undefined || ending.part !== null}
   class:asking={prompts.current === 'question'}
   class:debriefing={debriefing.shown !== null}
-  {@attach observeSize((size) => (mainHeight = size.height))}
+  {@attach observeSize((size) => ({ width: mainWidth, height: mainHeight } = size))}
   {@attach debriefing.follow}
   {@attach prefetch}
   {@attach opensOnProblem && opening.show}
@@ -231,7 +246,7 @@
           {moment}
           {width}
           {height}
-          phone={phone.current}
+          phone={isPhone}
           isOverview={ending.part !== null && !run.isOwn}
           onshown={(next: typeof shown) => {
             shown = next;
@@ -257,13 +272,13 @@
             {#snippet children({ default: TryPanel })}<TryPanel
                 {tryIt}
                 takesFocus={!hasSidePanel}
-                isCompact={stacked.current || low.current}
+                isCompact={stacked.current || mainHeight < CHART_HEIGHT}
               />{/snippet}
           </ChunkOutlet>
         </div>
       {/if}
       <!-- The focus stays here when a debrief closes. -->
-      <div class="caption" tabindex="-1" {@attach keepFocus}>
+      <div class="caption" tabindex="-1" {@attach keepFocus} {@attach startTabbing}>
         {#if debriefing.shown !== null}
           {@const { shown } = debriefing}
           {#key shown}<DebriefPanel {shown} />{/key}
@@ -355,14 +370,10 @@
     padding: 6px 14px;
     background: var(--surface);
   }
-  /* The stage, the chart and the inspector do not fit side by side. */
-  @media (width < 1240px) {
-    .inspecting .try {
-      display: none;
-    }
+  .crowded .try {
+    display: none;
   }
   .invitation {
-    margin: 0;
     color: var(--accent);
     font-size: var(--text-s);
     font-weight: 600;
@@ -380,16 +391,8 @@
     border-bottom: 1px solid var(--line);
   }
   .switch {
-    --legend-font-size: var(--text-s);
     display: flex;
     gap: 6px;
-  }
-  .internals {
-    font-size: var(--text-s);
-  }
-  .internals[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--surface);
   }
   .caption {
     display: grid;
@@ -415,7 +418,7 @@
 
   @media (width >= 1024px) {
     main {
-      --caption-height: 120px;
+      --caption-height: clamp(120px, 1360px - 100vw, 148px);
       grid-template:
         'top top top' auto
         'picture try inspector' minmax(240px, 1fr)
@@ -497,11 +500,6 @@
       will-change: transform;
     }
   }
-  @media (1024px <= width < 1240px) {
-    main {
-      --caption-height: 148px;
-    }
-  }
 
   /* The stage stays in place, and what is below it scrolls. The inspector is a sheet above the caption's buttons. */
   @media (width < 1024px) {
@@ -574,7 +572,7 @@
       display: none;
     }
   }
-  @media (width < 1024px) and (height >= 560px) {
+  @media (width < 1024px) {
     .pinning .below {
       --covered: calc(var(--pinned) + 1px);
     }
@@ -583,21 +581,38 @@
       bottom: calc(var(--pinned) - var(--timeline-height));
     }
   }
-  /* A window this low, such as one at 200 % zoom, scrolls as a whole. */
+  /* In a low window, such as a phone on its side, the stage stands beside the rest. */
+  main.sideways {
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) max(290px, 40%);
+  }
+  .sideways .top {
+    grid-column: 1 / -1;
+  }
+  main.sideways .picture {
+    grid-row: 2 / 4;
+    grid-template-rows: 100%;
+    max-height: none;
+    overflow: hidden;
+    border-right: 1px solid var(--line);
+  }
+  .sideways .stage {
+    height: auto;
+    scale: none;
+  }
+  .sideways .inspector {
+    grid-row: 2;
+  }
+  .sideways.inspecting .below {
+    grid-row: 3;
+  }
+  /* A window that is narrow too, such as one at 400 % zoom, scrolls as a whole. */
   @media (width < 1024px) and (height < 560px) {
-    main {
-      grid-template-rows: none;
+    main:not(.sideways) {
+      display: block;
+      overflow-y: auto;
     }
-    .picture,
-    .inspecting .picture {
-      grid-template-rows: auto;
+    main:not(.sideways) .picture {
       max-height: none;
-    }
-    .stage {
-      scale: none;
-    }
-    .above-fold {
-      min-height: 0;
     }
   }
 </style>

@@ -240,13 +240,8 @@
     overflow: auto;
     overflow-wrap: anywhere;
   }
-  h2,
-  p {
-    margin: 0;
-  }
   h2 {
     font-size: var(--heading-s);
-    font-weight: 600;
     line-height: 1.3;
   }
   h2.long {
@@ -275,7 +270,6 @@
     padding: 0 var(--space-5) 18px 0;
   }
   .buttons {
-    --legend-font-size: var(--text-m);
     display: flex;
     justify-content: flex-end;
     gap: var(--space-2);
@@ -292,11 +286,7 @@
     font-size: var(--text-m);
     white-space: nowrap;
   }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink2);
-    cursor: default;
-  }
+
   .alert {
     display: block;
     width: 100%;
@@ -374,9 +364,8 @@
       display: none;
     }
   }
-  @media (width < 420px) {
+  @media (width < 700px), (height < 560px) {
     .buttons {
-      --legend-font-size: var(--text-s);
       gap: 6px;
     }
     #why-button {
@@ -389,7 +378,7 @@
       white-space: normal;
     }
   }
-  @media (width < 1024px) and (height >= 560px) {
+  @media (width < 1024px) {
     /* The buttons must not cover a choice, or the rule of a Try it. */
     .caption:not(.whole) .controls {
       position: sticky;
