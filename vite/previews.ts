@@ -32,11 +32,9 @@ export async function previewPainter(stylesheet: string): Promise<(svg: string) 
   };
 }
 
-/** The light theme comes first in the stylesheet. */
+/** The first value of each custom property, because the light theme comes first in the stylesheet. */
 function lightValues(stylesheet: string): ReadonlyMap<string, string> {
-  const start = stylesheet.lastIndexOf('{', stylesheet.indexOf('--surface:'));
-  const block = stylesheet.slice(start, stylesheet.indexOf('}', start));
-  const declarations = [...block.matchAll(/(--[\w-]+):([^;]+)/g)];
+  const declarations = [...stylesheet.matchAll(/[{;]\s*(--[\w-]+):([^;}]+)/g)].reverse();
   return new Map(declarations.map(([, name = '', value = '']) => [name, value.trim()]));
 }
 

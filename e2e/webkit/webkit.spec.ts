@@ -27,6 +27,8 @@ const PAGES: Record<ContentRoute['page'], Visit> = {
   glossary: ['#/glossary', 'main dt'],
   transcript: ['#/transcript', byId('lines')],
   handout: ['#/handout', `main ${STAGE}`],
+  teach: ['#/teach', byId('my-lessons')],
+  'your-cluster': ['#/your-cluster', byId('your-cluster')],
   playlists: ['#/playlists', byId('talks')],
   rules: ['#/rules', 'main h4'],
   drills: ['#/drills/paged-again', byId('chart')],

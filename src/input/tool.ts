@@ -12,15 +12,17 @@ export interface Tool {
   /** The first is the tool's main page, to which the menus link. */
   readonly routes: readonly [ToolRoute, ...ToolRoute[]];
   readonly fileKinds?: readonly ToolFileKind[];
-  /** A tool for a real cluster is in the top bar. One for practice is the first thing to do after the course. */
+  /** A tool for a real cluster is listed under Your cluster. One for practice has its own place in the top bar. */
   readonly purpose: 'cluster' | 'practice';
-  /** The question and the link of its card on the home page, and its sentence in the course's recap. */
-  readonly texts: () => Readonly<Record<'question' | 'invitation' | 'summary', string>>;
+  /** The text of a link to it, and a sentence about it. */
+  readonly texts: () => Readonly<Record<'invitation' | 'summary', string>>;
 }
 
 export interface ToolRoute {
   readonly page: keyof ToolPages;
   readonly title: () => string;
+  /** The entry of the top bar under which it is found. */
+  readonly section: 'teach' | 'your-cluster' | keyof ToolPages;
   readonly link?: {
     /** `#/PAGE?a=1` carries settings, and `#/PAGE/z.CODE` a file of the tool's kind. */
     readonly carries: 'settings' | 'file';
@@ -71,5 +73,10 @@ export function toolFileKinds(): readonly ToolFileKind[] {
 export function toolLinks(wanted?: Tool['purpose']) {
   return registered
     .filter(({ purpose }) => wanted === undefined || purpose === wanted)
-    .map(({ routes: [{ page, title }], texts }) => ({ ...texts(), page, title: title() }));
+    .map(({ routes: [{ page, title }], texts }) => ({
+      ...texts(),
+      page,
+      href: `#/${page}`,
+      title: title(),
+    }));
 }

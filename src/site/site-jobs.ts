@@ -181,7 +181,7 @@ async function otherPages(reader: Reader, editions: readonly Edition[]): Promise
     const home = { path: '', title: t().homeTitle, description: t().homeDescription };
     pages.push(
       referencePage('questions', t().questionsDescription, await reader.known()),
-      pageOf({ ...home, isTranslated: false }, StillHome, { lessons, stills }),
+      pageOf({ ...home, isTranslated: false }, StillHome, { stills }),
     );
   }
   return { pages, previews: {}, charts: {} };

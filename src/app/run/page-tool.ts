@@ -15,6 +15,8 @@ export interface PageTool extends Tool {
   readonly Banner?: Component<{ exercise: ActiveExercise }>;
   /** Shown directly above the stage. */
   readonly StageNotice?: Component;
+  /** What it lists in a section of the site, apart from its main page. */
+  readonly listings?: () => readonly Listing[];
   readonly search?: Chunk<ToolSearch>;
   readonly loadOpener?: () => Promise<ToolOpener>;
   readonly loadTalkEnding?: () => Promise<TalkEnding>;
@@ -24,6 +26,16 @@ export interface PageTool extends Tool {
   ) => Promise<{ default: Component<{ route: ContentRoute }> }> | null;
   /** The tool's page from which the user opened this one; null if they came another way. */
   readonly originOf?: (route: ContentRoute) => ContentRoute | null;
+}
+
+interface Listing {
+  readonly section: 'teach' | 'your-cluster';
+  readonly href: string;
+  readonly title: string;
+  readonly summary: string;
+  /** The label of its button, where it gets one. */
+  readonly action?: string;
+  readonly related?: { readonly href: string; readonly title: string };
 }
 
 export interface ToolPageProps {
@@ -60,4 +72,10 @@ export function registerPageTools(tools: readonly PageTool[]): void {
 
 export function pageTools(): readonly PageTool[] {
   return registered;
+}
+
+export function listingsIn(section: Listing['section']): readonly Listing[] {
+  return registered
+    .flatMap(({ listings }) => listings?.() ?? [])
+    .filter((each) => each.section === section);
 }

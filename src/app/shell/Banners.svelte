@@ -18,7 +18,7 @@
 {#if failure !== null}
   {@const { unopenedRunId: runId } = failure}
   <div
-    class="banner"
+    class="banner inline"
     class:bad={failure.kind !== 'cancelled' && runId === undefined}
     role="alert"
     data-testid="failure"
@@ -31,7 +31,7 @@
       {failure.advice}
     </p>
     {#if runId !== undefined}
-      <span class="actions">
+      <span class="inline">
         <button
           type="button"
           onclick={() => {
@@ -80,7 +80,7 @@
   </div>
 {/if}
 {#if trouble !== null}
-  <div class="banner" role="status" data-testid="storage">
+  <div class="banner inline" role="status" data-testid="storage">
     <p>
       {trouble.sentence}
     </p>
@@ -95,7 +95,7 @@
   </div>
 {/if}
 {#if offer !== 'none'}
-  <div class="banner" role="status" data-testid="update">
+  <div class="banner inline" role="status" data-testid="update">
     <p>
       {offer === 'ready' ? t().updateReady : t().updatedInAnotherTab}
     </p>
@@ -105,7 +105,7 @@
   </div>
 {/if}
 {#if run?.role === 'reader'}
-  <div class="banner" role="status" data-testid="reader">
+  <div class="banner inline" role="status" data-testid="reader">
     <p>
       {t().openInAnotherTab}
     </p>
@@ -114,38 +114,16 @@
 
 <style>
   .banner {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    padding: 6px var(--space-4);
+    padding: var(--space-1) var(--space-4);
     background: var(--isr);
     border-bottom: 1px solid var(--line2);
-    font-size: var(--text-xs);
   }
   .bad {
     background: var(--bad-bg);
-    border-bottom-color: var(--bad);
+    border-color: var(--bad);
   }
   p {
-    margin: 0;
-    flex: 1;
+    flex: 1 1 220px;
     overflow-wrap: anywhere;
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-  }
-  @media (width < 700px) {
-    .banner:has(.actions) {
-      flex-wrap: wrap;
-    }
-    .actions {
-      order: 1;
-      width: 100%;
-    }
-  }
-  code {
-    font: var(--text-xs) var(--mono);
   }
 </style>

@@ -1,15 +1,48 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { siteSections } from '../ui/routes/content-pages';
   import { shell as t } from './messages/shell';
 
   /** The bar at the top of the application and of every article. */
-  const { home, navigation, children }: { home: string; navigation: Snippet; children: Snippet } =
-    $props();
+  interface Props {
+    readonly home: string;
+    /** The section that is open. */
+    readonly current: string | null;
+    /** Where a stage needs the room, a narrow window has the links behind a button. */
+    readonly folds?: boolean;
+    readonly children: Snippet;
+  }
+  const { home, current, folds = false, children }: Props = $props();
+  let isOpen = $state(false);
+  const close = (): void => {
+    isOpen = false;
+  };
 </script>
 
-<header>
+<header class:folds class:open={isOpen}>
+  {#if folds}
+    <button
+      type="button"
+      aria-label={t().sections}
+      aria-expanded={isOpen}
+      onclick={() => (isOpen = !isOpen)}
+    >
+      <svg width="18" height="18" aria-hidden="true"><path d="M1 4h16M1 9h16M1 14h16" /></svg>
+    </button>
+  {/if}
   <a class="name" href={home}>isrscope</a>
-  <nav aria-label={t().mainNavigation}>{@render navigation()}</nav>
+  <nav aria-label={t().mainNavigation}>
+    {#each siteSections() as { page, title } (page)}
+      <a href="#/{page}" aria-current={page === current ? 'true' : undefined} onclick={close}>
+        {title}
+      </a>
+    {/each}
+    <a href="#/library/search" aria-label={t().search} title={t().search}>
+      <svg width="18" height="18" aria-hidden="true">
+        <circle cx="7.5" cy="7.5" r="5.5" /><path d="M12 12l5 5" />
+      </svg>
+    </a>
+  </nav>
   {@render children()}
 </header>
 
@@ -20,81 +53,80 @@
     z-index: 4;
     flex: none;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
-    height: 52px;
-    padding: 0 20px 0 var(--space-5);
+    gap: 0 var(--space-2);
+    padding-inline: var(--space-4);
     background: var(--surface);
     border-bottom: 1px solid var(--line);
     white-space: nowrap;
+  }
+  a {
+    display: grid;
+    place-items: center;
+    height: 51px;
+    text-decoration: none;
+    outline-offset: -3px;
   }
   .name {
     color: var(--ink);
     font-size: var(--text-xl);
     font-weight: 700;
-    text-decoration: none;
-    letter-spacing: -0.01em;
   }
   nav {
     display: flex;
-    align-self: stretch;
   }
-  nav > :global(:is(a, button)) {
-    display: grid;
-    place-items: center;
-    padding: 3px 10px 0;
-    border: 0;
+  nav a {
+    flex: auto;
+    padding: 3px var(--space-2) 0;
     border-bottom: 3px solid transparent;
-    border-radius: 0;
-    background: none;
     color: var(--ink2);
     font-size: var(--text-m);
-    text-decoration: none;
     forced-color-adjust: none;
-    outline-offset: -3px;
   }
-  nav > :global(:is(a, button):hover) {
-    color: var(--ink);
-  }
-  nav > :global(:is(a, button)[aria-current]) {
-    border-bottom-color: var(--accent);
+  nav a:is(:hover, [aria-current]) {
+    border-color: var(--accent);
     color: var(--accent);
-    font-weight: 600;
   }
-  /* Leaves room for the longest title of a scenario at 1366 px. */
-  @media (width < 1440px) {
-    header {
-      gap: 6px;
-      padding-inline: var(--space-4);
-    }
-    nav > :global(:is(a, button)) {
-      padding-inline: 7px;
-    }
+  svg {
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 2;
   }
-  @media (width < 1200px) {
-    header {
-      gap: var(--space-1);
-      padding: 0 6px 0 2px;
+  button {
+    display: none;
+    place-items: center;
+    width: 44px;
+    margin-block: 3px 4px;
+  }
+  @media (width < 1024px) {
+    .folds {
+      padding-inline: var(--space-1);
     }
-    .name {
-      padding: 0 var(--space-2) 0 var(--space-3);
+    button {
+      display: grid;
+    }
+    .folds:not(.open) :is(.name, nav) {
+      display: none;
     }
   }
   @media (width < 700px) {
-    header:global(:has(.title)) .name,
-    nav > :global(a.tool) {
-      display: none;
+    header:not(.folds) {
+      padding-inline: var(--space-2);
     }
-    nav > :global(:is(a, button)) {
-      min-width: 44px;
-      padding-inline: 5px;
+    nav {
+      order: 1;
+      width: 100%;
+    }
+    a {
+      height: 44px;
+    }
+    nav a {
+      padding-inline: 2px;
       font-size: var(--text-s);
     }
-  }
-  @media (width < 360px) {
-    .name {
-      padding-inline: var(--space-2) 2px;
-      font-size: var(--text-l);
+    nav a:last-child {
+      min-width: 36px;
     }
   }
 </style>

@@ -6,4 +6,4 @@
   const { progress }: SitePageProps = $props();
 </script>
 
-<SitePage page="chapter"><Chapter {progress} /></SitePage>
+<SitePage page="chapter" layout="text"><Chapter {progress} /></SitePage>

@@ -17,7 +17,6 @@
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { contentTitle } from '../ui/routes/content-pages';
   import type { ContentRoute } from '../ui/routes/content-route';
-  import ReferenceTabs from './ReferenceTabs.svelte';
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 
@@ -47,8 +46,6 @@
   const source = $derived(sourceOf({ page: name, id }));
 </script>
 
-<!-- A comparison needs the room for its two stages, and links to its overview itself. -->
-{#if source === null}<ReferenceTabs current={name} />{/if}
 {#key source ?? name}
   <SitePage page={name} {id} layout={source === null ? 'text' : 'full'}>
     {#if source !== null}
@@ -73,17 +70,3 @@
     {/if}
   </SitePage>
 {/key}
-
-<style>
-  h1 {
-    margin-block: 0 var(--space-3);
-    font-size: var(--heading-m);
-    line-height: 1.25;
-    letter-spacing: -0.01em;
-  }
-  @media (width < 900px) {
-    h1 {
-      font-size: var(--heading-s);
-    }
-  }
-</style>

@@ -110,7 +110,7 @@
         {t().deleteOpenRun}
       {/if}
     </p>
-    <p class="buttons">
+    <p class="inline">
       <button
         type="button"
         onclick={() => {
@@ -134,10 +134,3 @@
     </p>
   </Dialog>
 {/if}
-
-<style>
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-  }
-</style>

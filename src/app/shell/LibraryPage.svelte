@@ -3,17 +3,18 @@
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 
-  const { router, progress, onpresent }: SitePageProps = $props();
+  const { router, route, progress }: SitePageProps = $props();
+  // Derived, so that typing does not count as navigation.
+  const id = $derived(route.id);
 </script>
 
-<SitePage page="library">
+<SitePage page="library" {id}>
   <Library
     {progress}
-    {onpresent}
     bind:query={
       () => router.content?.query ?? '',
       (query: string) => {
-        router.content = { page: 'library', id: null, at: null, query };
+        router.content = { page: 'library', id, at: null, query };
       }
     }
   />

@@ -1,13 +1,10 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { chosen } from '../../i18n/messages';
-  import { contentsPath } from '../../input/article-path';
-  import { toolLinks } from '../../input/tool';
   import { editActionName, startEditing } from '../features/editor/start-editing';
   import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import { contentPages } from '../ui/routes/content-pages';
+  import { contentTitle } from '../ui/routes/content-pages';
   import { common } from '../ui/messages/common';
   import { openVideoExport, switchLanguage } from './actions';
   import { shell as t } from './messages/shell';
@@ -18,7 +15,7 @@
     readonly perform: () => void;
   }
   interface Props {
-    /** Whether a run is on screen. Without one, the menu has only settings and pages. */
+    /** Whether a run is on screen. Without one, the menu has only settings. */
     readonly showsRun: boolean;
     readonly inSandbox: boolean;
     /** The top bar has no button for it in the sandbox, or on a phone. */
@@ -33,8 +30,6 @@
   const { commands, view } = context;
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
-  const narrow = new MediaQuery('width < 1360px');
-  const tools = $derived(narrow.current ? toolLinks() : toolLinks('practice'));
   const article = $derived(currentSectionLink(context));
 
   let isOpen = $state(false);
@@ -96,6 +91,7 @@
 {#snippet item({ name, key, perform }: Item)}
   <button
     type="button"
+    class="item"
     aria-keyshortcuts={key}
     onclick={() => {
       close();
@@ -129,25 +125,19 @@
     </svg>
   </button>
   {#if isOpen}
-    <div class="menu" data-testid="more-menu">
+    <div class="popup divided" data-testid="more-menu">
       {#if showsRun}
         <div class="group">
           {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}
-          {#if article !== null}<a href={article} onclick={close}>{t().readArticle}</a>{/if}
+          <a class="item" href="#/transcript" onclick={close}>{contentTitle('transcript')}</a>
+          {#if article !== null}<a class="item" href={article} onclick={close}>
+              {t().readArticle}
+            </a>{/if}
         </div>
       {/if}
       <div class="group">
-        {#each tools as { page, title } (page)}
-          <a href={`#/${page}`} onclick={close}>{title}</a>
-        {/each}
-        <a href={contentsPath(chosen().language)} onclick={close}>{t().allArticles}</a>
-        {#each contentPages() as { page, title } (page)}
-          <a href={`#/${page}`} onclick={close}>{title}</a>
-        {/each}
-      </div>
-      <div class="group">
-        <button type="button" onclick={theme.next}>{t().theme(theme.current)}</button>
-        <button type="button" onclick={() => switchLanguage(context)}>
+        <button type="button" class="item" onclick={theme.next}>{t().theme(theme.current)}</button>
+        <button type="button" class="item" onclick={() => switchLanguage(context)}>
           {t().languageItem}
           <span lang={t().otherLanguageTag}>{t().otherLanguageName}</span>
         </button>
@@ -166,43 +156,21 @@
     display: grid;
     place-items: center;
     width: 44px;
-    height: 34px;
   }
-  .menu {
+  .popup {
     position: absolute;
-    top: calc(100% - 2px);
-    right: 8px;
+    top: 50px;
+    right: var(--space-2);
     width: min(280px, 100vw - 16px);
     max-height: calc(100dvh - 60px);
     overflow-y: auto;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    box-shadow: 0 6px 24px rgb(10 16 24 / 22%);
+    white-space: normal;
   }
   .group {
-    padding: 6px;
+    padding: var(--space-1);
   }
-  .group + .group {
-    border-top: 1px solid var(--line);
-  }
-  .group > :is(button, a) {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    width: 100%;
-    min-height: var(--row-height);
-    padding: var(--space-1) 10px;
-    border: 0;
-    border-radius: var(--radius-m);
-    color: var(--ink);
-    font-size: var(--text-s);
-    text-align: left;
-    text-decoration: none;
-    white-space: normal;
-    outline-offset: -2px;
-  }
-  .group > :is(button, a):hover {
-    background: var(--isr);
+  kbd,
+  span {
+    float: right;
   }
 </style>

@@ -71,7 +71,6 @@
     display: flex;
     align-items: center;
     gap: var(--space-2);
-    box-sizing: border-box;
     width: min(480px, calc(100vw - 24px));
     margin: 0 auto;
     height: 48px;
@@ -82,7 +81,6 @@
     color: var(--ink);
   }
   p {
-    margin: 0;
     font-weight: 600;
     overflow: hidden;
     text-overflow: ellipsis;

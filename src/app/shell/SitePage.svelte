@@ -16,7 +16,7 @@
 </script>
 
 <main class={layout} data-testid={page} {@attach keepScrollPosition({ page, id })}>
-  <div>{@render children()}</div>
+  <div class:flow={layout !== 'full'}>{@render children()}</div>
 </main>
 
 <style>
@@ -26,12 +26,12 @@
     min-height: 0;
     overflow-y: auto;
   }
-  .wide {
-    padding: 28px var(--space-5) var(--space-6);
-    font-size: var(--text-m);
-  }
+  .wide,
   .text {
-    padding: 14px var(--space-5) var(--space-6);
+    --section-heading: var(--heading-s);
+    --subsection-heading: var(--text-l);
+    padding: var(--space-5) var(--space-5) var(--space-6);
+    font-size: var(--text-m);
   }
   .full {
     /* Keeps a focused element clear of a comparison's sticky controls. */
@@ -47,16 +47,14 @@
   .full > div {
     display: contents;
   }
-  main :global(h1) {
-    outline: none;
-  }
+
   main :global(:is(h2, h3)) {
     scroll-margin-top: 14px;
   }
   @media (width < 700px) {
     .wide,
     .text {
-      padding: 18px 14px var(--space-6);
+      padding: var(--space-4) var(--space-4) var(--space-6);
     }
   }
   /* Prints the whole page without the bars above it, in black on white in any theme. */

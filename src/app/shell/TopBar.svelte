@@ -1,14 +1,13 @@
 <script lang="ts">
   import { COURSE } from '../../content/course/order';
-  import { toolLinks } from '../../input/tool';
   import { modelOf } from '../../models';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
   import { getUiContext } from '../ui/context';
-  import { contentTitle } from '../ui/routes/content-pages';
+  import { contentTitle, sectionOf } from '../ui/routes/content-pages';
   import { formatContentRoute } from '../ui/routes/content-route';
-  import { openPicture, openSandbox } from './actions';
+  import { openPicture } from './actions';
   import type { PresentationMode } from '../../present/mode.svelte';
   import { shell as t } from './messages/shell';
   import Bar from './Bar.svelte';
@@ -27,6 +26,7 @@
   const page = $derived(router.content?.page ?? null);
   const showsRun = $derived(page === null);
   const inSandbox = $derived(showsRun && run?.scenarioId === null);
+  const section = $derived(page === null ? (inSandbox ? 'sandbox' : 'library') : sectionOf(page));
   /** Its rules are not Kafka's, so its name stays in view on any screen. */
   const isTeachingModel = $derived(run?.modelId === 'minikafka');
   const title = $derived.by(() => {
@@ -65,42 +65,25 @@
   ]);
 </script>
 
-<Bar home="#/">
-  {#snippet navigation()}
-    <a href="#/" aria-current={page === 'home' ? 'page' : undefined}>{t().learn}</a>
-    <button
-      type="button"
-      aria-current={inSandbox ? 'page' : undefined}
-      onclick={() => void openSandbox(context)}
-    >
-      {t().sandbox}
-    </button>
-    <a href="#/library" aria-current={page === 'library' ? 'page' : undefined}>
-      {contentTitle('library')}
-    </a>
-    {#each toolLinks('cluster') as tool (tool.page)}
-      <a
-        class="tool"
-        class:beside-run={showsRun}
-        href={`#/${tool.page}`}
-        aria-current={page === tool.page ? 'page' : undefined}
+<Bar home="#/" current={section} folds={showsRun}>
+  <div class="place">
+    {#if showsRun}
+      <h1 class="title" data-testid="title" {title}>{title}</h1>
+      <span
+        class="model fine"
+        class:badge={isTeachingModel && model !== ''}
+        data-testid="run-model"
       >
-        {tool.title}
+        {model}
+      </span>
+    {:else if back !== null}
+      <a class="title" href={back.href}>
+        <span aria-hidden="true">‹</span>
+        {t().backTo(back.title)}
       </a>
-    {/each}
-  {/snippet}
-  {#if showsRun}
-    <h1 class="title" data-testid="title" {title}>{title}</h1>
-    <span class="model" class:teaching={isTeachingModel && model !== ''} data-testid="run-model">
-      {model}
-    </span>
-  {:else if back !== null}
-    <a class="title" href={back.href}>
-      <span aria-hidden="true">‹</span>
-      {t().backTo(back.title)}
-    </a>
-  {/if}
-  <div class="actions">
+    {/if}
+  </div>
+  <div class="inline">
     {#if showsRun && !inSandbox}
       <button
         type="button"
@@ -132,83 +115,48 @@
 </Bar>
 
 <style>
-  .title {
+  .place {
+    flex: 1 1 0;
+    display: flex;
+    align-items: baseline;
+    gap: var(--space-2);
     min-width: 0;
-    margin: 0;
-    padding: 2px 0 2px 18px;
-    border-left: 1px solid var(--line2);
+  }
+  .title,
+  .model {
     overflow: hidden;
-    font-size: var(--text-m);
-    font-weight: 600;
     text-overflow: ellipsis;
   }
-  a.title {
-    color: var(--accent);
+  .title {
+    padding: 2px 0 2px var(--space-3);
+    border-left: 1px solid var(--line2);
+    font-size: var(--text-m);
+    font-weight: 600;
+    line-height: 1.4;
     text-decoration: none;
   }
-  .model {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .teaching {
-    flex: none;
-    padding: 1px 6px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    color: var(--ink);
-    font-weight: 600;
-  }
-  .actions {
-    display: flex;
-    gap: var(--space-2);
-    margin-left: auto;
-  }
-  .run-action {
-    padding: 6px 14px;
-    font-size: var(--text-s);
+  .model:not(.badge) {
+    flex: 1 1 0;
   }
   .icon svg {
     display: block;
-    margin-inline: -5px;
-  }
-  @media (width < 1440px) {
-    .title {
-      padding-left: 10px;
-    }
-  }
-  @media (width < 1200px) {
-    .model:not(.teaching) {
-      display: none;
-    }
-    a.title {
-      padding-block: var(--space-3);
-    }
-  }
-  /* The menu offers the tools where the bar has no room for them. */
-  @media (width < 1360px) {
-    .tool.beside-run {
-      display: none;
-    }
-  }
-  @media (width < 1024px) {
-    :global(header:has(.title)) .tool:not([aria-current]) {
-      display: none;
-    }
   }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
-    .run-action {
+    .run-action,
+    .model:not(.badge) {
       display: none;
     }
     h1.title {
       display: -webkit-box;
-      padding: 0 0 0 var(--space-2);
-      font-size: var(--text-xs);
+      padding: 0;
+      border: 0;
+      font-size: var(--text-s);
       line-height: 1.2;
       white-space: normal;
       -webkit-box-orient: vertical;
-      -webkit-line-clamp: 3;
-      line-clamp: 3;
+      -webkit-line-clamp: 2;
+      line-clamp: 2;
     }
   }
 </style>

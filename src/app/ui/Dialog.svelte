@@ -26,6 +26,7 @@
 
 <dialog
   {@attach modal}
+  class="popup"
   class:wide={isWide}
   aria-labelledby="dialog-title"
   oncancel={(event) => {
@@ -36,8 +37,8 @@
     if (event.target === event.currentTarget) onclose();
   }}
 >
-  <div class="body flow">
-    <header>
+  <div class="flow">
+    <header class="inline">
       <h2 id="dialog-title">{title}</h2>
       <button type="button" aria-label={t().close} onclick={onclose}>×</button>
     </header>
@@ -47,37 +48,26 @@
 
 <style>
   dialog {
-    width: min(560px, calc(100vw - 24px));
+    width: min(560px, 100vw - 24px);
     max-height: calc(100vh - 24px);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    color: var(--ink);
     padding: 0;
-    overflow: auto;
+    color: var(--ink);
   }
   .wide {
-    width: min(1040px, calc(100vw - 24px));
+    width: min(1040px, 100vw - 24px);
   }
   dialog::backdrop {
     background: rgb(10 16 24 / 45%);
   }
-  .body {
-    padding: 14px 18px 18px;
-  }
-  header {
-    display: flex;
-    justify-content: space-between;
-    align-items: center;
-    margin-bottom: 10px;
+  .flow {
+    padding: var(--space-4);
   }
   h2 {
+    flex: 1;
+    min-width: 0;
     font-size: var(--text-l);
-    margin: 0;
   }
-  header button {
-    min-width: 32px;
-    font-size: var(--text-xl);
-    line-height: 1;
+  button {
+    min-width: var(--row-height);
   }
 </style>

@@ -17,10 +17,3 @@
 >
   {common().legend}
 </button>
-
-<style>
-  button {
-    flex: none;
-    font-size: var(--legend-font-size, 13px);
-  }
-</style>

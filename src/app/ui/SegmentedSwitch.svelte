@@ -26,9 +26,7 @@
     display: flex;
   }
   button {
-    min-height: 32px;
-    padding: 2px var(--space-4);
-    font-size: var(--text-s);
+    padding-inline: var(--space-4);
     white-space: nowrap;
   }
   button:not(:first-child) {
@@ -39,15 +37,5 @@
   button:not(:last-child) {
     border-start-end-radius: 0;
     border-end-end-radius: 0;
-  }
-  button[aria-pressed='true'] {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--surface);
-  }
-  @media (width < 1024px) {
-    button {
-      min-height: 44px;
-    }
   }
 </style>

@@ -14,32 +14,5 @@
 
 <Layout {root} {translation}>
   <p class="place"><a href={root + parent.path}>{parent.title}</a></p>
-  <div>{@render children()}</div>
+  {@render children()}
 </Layout>
-
-<style>
-  .place {
-    margin: 0 0 6px;
-    font-size: var(--text-m);
-  }
-  .place a {
-    color: var(--ink2);
-  }
-  div :global(h2) {
-    margin: var(--space-6) 0 6px;
-    font-size: var(--heading-m);
-    line-height: 1.25;
-  }
-  div :global(:where(p)) {
-    margin: 0 0 var(--space-3);
-  }
-  div :global(ul) {
-    margin: 0;
-    padding: 0;
-    font-size: var(--text-l);
-    list-style: none;
-  }
-  div :global(li) {
-    margin-bottom: 10px;
-  }
-</style>

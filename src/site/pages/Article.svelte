@@ -85,7 +85,7 @@
       : t().lessonOf(entry.number, group.length)}
   </p>
   <h1>{entry.title}</h1>
-  <a class="player" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a>
+  <p><a class="button" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a></p>
   <Outline {sections} />
   {#if problem === ''}<p>{withUnitsJoined(entry.summary)}</p>{/if}
   {#if entry.group === 'minikafka'}<p class="aside">{library().minikafkaDescription}</p>{/if}
@@ -140,11 +140,11 @@
 
   {#if related.length > 0}
     <h2>{t().related}</h2>
-    <ul>
+    <ul class="bare">
       {#each related as other (other.id)}
         <li lang={foreign(other.language)}>
           <a href={root + articleOfEntry(other)}>{other.title}</a>
-          <span class="aside">{other.summary}</span>
+          <div class="aside">{other.summary}</div>
         </li>
       {/each}
     </ul>
@@ -152,88 +152,28 @@
 </Layout>
 
 <style>
-  p {
-    margin: 0 0 var(--space-3);
-  }
-  h2 {
-    margin: var(--space-6) 0 6px;
-    font-size: var(--heading-m);
-    line-height: 1.25;
-    break-after: avoid;
-  }
   section {
-    scroll-margin-top: 16px;
     break-inside: avoid;
   }
-  .place {
-    margin-bottom: 6px;
-  }
-  .place,
-  .aside {
-    color: var(--ink2);
-    font-size: var(--text-m);
-  }
-  .place a,
   .term {
     color: inherit;
-  }
-  .term {
     text-decoration: underline dotted var(--ink3);
     text-underline-offset: 3px;
-  }
-  .player {
-    position: absolute;
-    top: 62px;
-    left: calc(100% + 64px);
-    padding: var(--space-2) 20px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    color: var(--ink);
-    font-size: var(--text-s);
-    font-weight: 600;
-    text-decoration: none;
-    white-space: nowrap;
-  }
-  .player:hover {
-    border-color: var(--accent);
   }
   .today {
     padding-left: var(--space-4);
     border-left: 4px solid var(--line2);
-    overflow-wrap: anywhere;
   }
   .caption {
-    margin-top: var(--space-5);
     font-weight: 600;
   }
+  .caption,
   .after {
-    margin-top: 20px;
+    margin-top: var(--space-5);
   }
   @media screen {
     :global([data-script] figure:not([data-discovered], [data-state='failed'])) + .rule {
       visibility: hidden;
-    }
-  }
-  .takeaway {
-    padding-left: var(--space-4);
-    border-left: 4px solid var(--accent);
-    font-weight: 600;
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    font-size: var(--text-l);
-    list-style: none;
-  }
-  li {
-    display: grid;
-    justify-items: start;
-    margin-bottom: 10px;
-  }
-  /* Every figure has the same link. */
-  @media print, (width < 1260px) {
-    .player {
-      display: none;
     }
   }
 </style>

@@ -9,13 +9,18 @@
   const { choices, right, corrects } = $derived(question);
 </script>
 
-<div class="prediction">
+<div class="prediction card">
   <p><b>{t().predictLead}</b> {question.ask}</p>
-  <ul>
+  <ul class="inline">
     {#each choices as { label }, index (index)}<li>
-        <button type="button" aria-pressed="false" data-choice="{question.step}-{index}">
+        <button
+          type="button"
+          class="large"
+          aria-pressed="false"
+          data-choice="{question.step}-{index}"
+        >
           <BreakableName text={label} />
-        </button><span><BreakableName text={label} /></span>
+        </button><span class="badge"><BreakableName text={label} /></span>
       </li>{/each}
   </ul>
   <details>
@@ -32,50 +37,17 @@
 <style>
   .prediction {
     margin-top: var(--space-6);
-    padding: 14px 18px 6px;
-    border-radius: var(--radius-l);
     background: var(--isr);
-    font-size: 0.94em;
+    font-size: var(--text-l);
     break-inside: avoid;
-  }
-  p,
-  ul {
-    margin: 0 0 var(--space-2);
-  }
-  ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-bottom: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li button {
-    min-width: 64px;
-    padding: 6px 14px;
-    border-color: var(--accent);
-    color: var(--ink);
-    font-size: var(--text-m);
-    font-weight: 600;
-  }
-  li > span {
-    display: block;
-    padding: 2px var(--space-3);
-    border-radius: var(--radius-m);
-    background: var(--surface);
   }
   :global(html:not([data-script])) button,
   :global([data-script]) li > span {
     display: none;
   }
-  li :global([aria-pressed='true']) {
-    outline: 2px dashed var(--ink);
-  }
   summary {
-    padding-block: 9px;
+    margin-top: var(--space-2);
     color: var(--accent);
-    font-weight: 600;
-    cursor: pointer;
   }
   @media print {
     summary {

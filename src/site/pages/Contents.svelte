@@ -34,7 +34,7 @@
       {#each entries.filter(({ id }) => partOf(id) === part) as entry (entry.id)}
         <li value={Number(entry.number)}>
           <a href={root + articleOfEntry(entry)}>{entry.title}</a>
-          <span>{entry.summary}</span>
+          <div class="aside">{entry.summary}</div>
         </li>
       {/each}
     </ol>
@@ -67,41 +67,3 @@
     {/if}
   {/each}
 </Layout>
-
-<style>
-  p {
-    margin: 0 0 var(--space-3);
-  }
-  h2 {
-    margin: var(--space-6) 0 var(--space-2);
-    font-size: var(--heading-m);
-    line-height: 1.25;
-  }
-  h3 {
-    margin: 20px 0 var(--space-1);
-    font-size: var(--text-l);
-  }
-  ol,
-  ul {
-    margin: 0;
-    padding-left: 34px;
-  }
-  ol li {
-    margin-bottom: var(--space-3);
-  }
-  ol a {
-    font-weight: 600;
-  }
-  ul {
-    font-size: var(--text-l);
-  }
-  ul li {
-    margin-bottom: 6px;
-  }
-  span {
-    display: block;
-    color: var(--ink2);
-    font-size: var(--text-m);
-    line-height: 1.45;
-  }
-</style>

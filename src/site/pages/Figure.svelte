@@ -100,7 +100,6 @@
     padding: 0;
     border: 0;
     background: none;
-    accent-color: var(--accent);
     cursor: ew-resize;
   }
   .controls button {
@@ -114,7 +113,7 @@
     color: var(--bad);
     font-size: var(--text-s);
   }
-  @media (width < 760px) {
+  @media (width < 700px) {
     figure {
       margin-inline: calc(-1 * var(--margin));
       padding: 10px 6px;

@@ -12,7 +12,7 @@
 </script>
 
 <div class="page">
-  <SiteBar {root} {translation} />
+  <SiteBar {root} section="library" {translation} />
   <main>{@render children()}</main>
 </div>
 
@@ -23,29 +23,44 @@
   }
   main {
     --column: 720px;
-    --margin: 16px;
+    --margin: var(--space-4);
+    --section-heading: var(--heading-m);
+    --subsection-heading: var(--text-xl);
     position: relative;
     max-width: calc(var(--column) + 2 * var(--margin));
     margin-inline: auto;
-    padding: 32px var(--margin) 64px;
+    padding: var(--space-5) var(--margin) var(--space-6);
     font-size: var(--text-xl);
     line-height: 1.6;
-    overflow-wrap: break-word;
   }
   main :global(h1) {
-    margin: 0 0 var(--space-3);
+    margin-bottom: var(--space-3);
     font-size: var(--heading-xl);
-    line-height: 1.15;
-    letter-spacing: -0.02em;
   }
-  :where(main) :global(:where(a)) {
-    color: var(--accent);
+  /* Running text, which leaves the figures alone. */
+  :where(main) :global(:where(p, li):where(:not(figure *, nav *, .stack *, .inline *))) {
+    margin-bottom: var(--space-3);
   }
-  @media (width < 760px) {
+  :where(main) :global(:where(h2, h3):where(:not(figure *, .stack *, [role='status'] *))) {
+    margin: 1.6em 0 var(--space-2);
+    line-height: 1.25;
+    break-after: avoid;
+  }
+  main :global(.takeaway) {
+    padding-left: var(--space-4);
+    border-left: 4px solid var(--accent);
+    font-weight: 600;
+  }
+  main :global(:is(.place, .aside)) {
+    color: var(--ink2);
+    font-size: var(--text-m);
+  }
+  main :global(section) {
+    scroll-margin-top: var(--space-4);
+  }
+  @media (width < 700px) {
     main {
-      padding-top: 18px;
       font-size: var(--text-l);
-      line-height: 1.5;
     }
     main :global(h1) {
       font-size: var(--heading-l);
@@ -55,9 +70,10 @@
     main {
       max-width: none;
       padding: 0 12mm;
-      font-size: 11pt;
+      font-size: var(--text-m);
     }
-    .page > :global(header) {
+    .page > :global(header),
+    main :global(:is(nav, .button)) {
       display: none;
     }
   }

@@ -15,13 +15,13 @@
   nav {
     position: absolute;
     inset: 196px calc(100% + 92px) 0 auto;
-    width: min(220px, 50vw - 492px);
+    width: clamp(0px, 50vw - 492px, 220px);
+    container-type: inline-size;
   }
   ol {
     position: sticky;
     top: 24px;
     max-height: calc(100dvh - 48px);
-    margin: 0;
     padding: var(--space-1);
     overflow-y: auto;
     font-size: var(--text-s);
@@ -40,8 +40,9 @@
     border-color: var(--accent);
     color: var(--accent);
   }
-  @media print, (width < 1260px) {
-    nav {
+  /* It shows only where the margin has room for it. */
+  @container (width < 138px) {
+    ol {
       display: none;
     }
   }

@@ -29,14 +29,14 @@
   parent={{ path: questionPath(null), title: contentTitle('questions') }}
 >
   <h1><BreakableName text={question.ask} /></h1>
-  <p class="answer">{question.exact}</p>
+  <p class="takeaway">{question.exact}</p>
   {#each question.sections ?? [] as section (section.title)}
     {@const { title, text, shown } = section}
     {@const messages = tools.flatMap(({ messageLinks }) => messageLinks?.(section) ?? [])}
     <h2>{title}</h2>
     <p>{text}</p>
     {#if messages.length + shown.length > 0}
-      <ul>
+      <ul class="bare aside">
         {#each messages as message (message.path)}
           <li>{t().messageLinkLabel} <a href={root + message.path}>{message.title}</a></li>
         {/each}
@@ -47,22 +47,7 @@
     {/if}
   {/each}
   {#if question.next !== undefined && toolRoute(question.next.page) !== undefined}
-    <p class="next"><a href="#/{question.next.page}">{question.next.text}</a></p>
+    <p><a class="button large" href="#/{question.next.page}">{question.next.text}</a></p>
   {/if}
   <ArticleExcerpt {root} {excerpt} />
 </AnswerLayout>
-
-<style>
-  .answer {
-    padding-left: var(--space-4);
-    border-left: 4px solid var(--accent);
-    font-weight: 600;
-  }
-  .next {
-    margin-top: 32px;
-    font-weight: 600;
-  }
-  li {
-    color: var(--ink2);
-  }
-</style>

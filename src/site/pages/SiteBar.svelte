@@ -1,24 +1,17 @@
 <script lang="ts">
   import Bar from '../../app/shell/Bar.svelte';
   import { shell as t } from '../../app/shell/messages/shell';
-  import { contentTitle } from '../../app/ui/routes/content-pages';
-  import { SANDBOX_HASH } from '../../app/ui/routes/route';
-  import { toolLinks } from '../../input/tool';
-  import { contents, inPlayer } from '../links';
+  import { inPlayer } from '../links';
 
   /** The top bar of a page that works without a script. */
-  const { root, translation }: { root: string; translation: string | null } = $props();
+  const {
+    root,
+    translation,
+    section,
+  }: { root: string; translation: string | null; section: string | null } = $props();
 </script>
 
-<Bar home={root + inPlayer('')}>
-  {#snippet navigation()}
-    <a href={root + contents()} aria-current="true">{t().learn}</a>
-    <a href={SANDBOX_HASH}>{t().sandbox}</a>
-    <a href="#/library">{contentTitle('library')}</a>
-    {#each toolLinks('cluster') as { page, title } (page)}
-      <a class="tool" href="#/{page}">{title}</a>
-    {/each}
-  {/snippet}
+<Bar home={root + inPlayer('')} current={section}>
   {#if translation !== null}
     {@const tag = t().otherLanguageTag}
     <a class="language" href={root + translation} lang={tag} hreflang={tag}>

@@ -31,7 +31,7 @@
       display: block;
     }
   }
-  @media screen and (width < 760px) {
+  @media screen and (width < 700px) {
     .wide {
       display: none;
     }

@@ -49,12 +49,11 @@
 
 <style>
   section {
-    scroll-margin-top: 16px;
     break-inside: avoid;
   }
   .problem {
     margin: 0;
-    font-size: 1.15em;
+    font-size: var(--heading-s);
     font-weight: 600;
   }
   .verdicts {

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import CourseCards from '../../app/features/home/CourseCards.svelte';
   import Hero from '../../app/features/home/Hero.svelte';
   import OneMinute from '../../app/features/home/OneMinute.svelte';
+  import Sections from '../../app/features/home/Sections.svelte';
   import { home } from '../../app/features/home/messages/home';
   import { OrderPlayer } from '../../app/features/home/order-player.svelte';
   import { startHash } from '../../app/features/library/entries.svelte';
@@ -10,17 +10,16 @@
   import { COURSE } from '../../content/course/order';
   import { contentsPath } from '../../input/article-path';
   import type { OrderStill } from '../../worker/protocol/home';
-  import type { LibraryEntry } from '../../worker/protocol/library';
   import { site as t } from '../messages/site';
   import SiteBar from './SiteBar.svelte';
 
   /** The home page until the application has drawn its own, which looks the same. */
   interface Props {
     readonly root: string;
-    readonly lessons: readonly LibraryEntry[];
+
     readonly stills: readonly OrderStill[];
   }
-  const { root, lessons, stills }: Props = $props();
+  const { root, stills }: Props = $props();
   setUiContext(createUiContext());
   const player = new OrderPlayer(() => ({ 1: stills, all: [] }));
   const course = {
@@ -30,12 +29,13 @@
 </script>
 
 <div id="still-home">
-  <SiteBar {root} translation={contentsPath('zh')} />
+  <SiteBar {root} section={null} translation={contentsPath('zh')} />
   <SitePage page="home">
     <Hero {player} {course} isStill />
     <noscript><p>{t().needsScript}</p></noscript>
     <OneMinute />
-    <CourseCards {lessons} />
+    <p><a href={root + contentsPath('en')}>{home().readArticles}</a></p>
+    <Sections />
   </SitePage>
 </div>
 

@@ -55,7 +55,6 @@
     min-height: 0;
   }
   p {
-    margin: 0;
     color: var(--ink2);
     font-size: var(--text-s);
   }

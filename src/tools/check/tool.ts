@@ -13,6 +13,7 @@ export const tool: Tool = {
     {
       page: 'check',
       title: () => t().title,
+      section: 'your-cluster',
       link: { carries: 'settings', advice: 'This link has settings to check. Use isrscope check.' },
     },
   ],

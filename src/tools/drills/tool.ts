@@ -19,10 +19,10 @@ export const DRILL_MINUTES = 3;
 
 export const tool: Tool = {
   routes: [
-    { page: 'drills', title: () => t().title, minutesInTalk: DRILL_MINUTES },
-    { page: 'homework', title: () => t().homeworkTitle },
-    { page: 'submission', title: () => t().submissionTitle },
-    { page: 'grade', title: () => t().gradeTitle },
+    { page: 'drills', title: () => t().title, section: 'drills', minutesInTalk: DRILL_MINUTES },
+    { page: 'homework', title: () => t().homeworkTitle, section: 'teach' },
+    { page: 'submission', title: () => t().submissionTitle, section: 'teach' },
+    { page: 'grade', title: () => t().gradeTitle, section: 'teach' },
   ],
   purpose: 'practice',
   texts: t,

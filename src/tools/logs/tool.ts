@@ -25,6 +25,7 @@ export const tool: Tool = {
     {
       page: 'logs',
       title: () => t().title,
+      section: 'your-cluster',
       link: { carries: 'file', advice: 'This link carries an incident. Use isrscope read.' },
     },
   ],

@@ -97,9 +97,9 @@
 </script>
 
 <svg width="0" height="0" aria-hidden="true"><defs><Hatches /></defs></svg>
-<ul data-testid="marks">
+<ul class="cards" data-testid="marks">
   {#each new Set([...found, ...names]) as name (name)}
-    <li>
+    <li class="option">
       <span inert aria-hidden="true">
         <svg width="64" height="42" stroke-linecap="round">
           {#if name === 'ok' || name === 'warn' || name === 'bad'}
@@ -278,18 +278,11 @@
 
 <style>
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(290px, 100%), 1fr));
-    gap: var(--space-1) 14px;
-    list-style: none;
-    margin: 0;
-    padding: 0;
+    row-gap: var(--space-1);
     font-size: var(--text-s);
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: 10px;
+    margin: 0;
     line-height: 1.25;
     overflow-wrap: anywhere;
   }

@@ -24,18 +24,18 @@
 </script>
 
 <Dialog title={bar.label} {onclose}>
-  <form onsubmit={submit}>
-    <label>
+  <form class="stack" onsubmit={submit}>
+    <label class="field">
       {t().startField}
       <input type="number" required min="0" step="any" bind:value={from} />
     </label>
     {#if bar.hasLength}
-      <label>
+      <label class="field">
         {t().repairField}
         <input type="number" min={from} step="any" bind:value={to} />
       </label>
     {/if}
-    <div>
+    <div class="inline spread">
       <button
         type="button"
         onclick={() => {
@@ -51,18 +51,8 @@
 
 <style>
   form {
-    display: grid;
-    gap: var(--space-3);
     forced-color-adjust: auto;
     user-select: text;
     -webkit-user-select: text;
-  }
-  label {
-    display: grid;
-    gap: var(--space-1);
-  }
-  div {
-    display: flex;
-    justify-content: space-between;
   }
 </style>

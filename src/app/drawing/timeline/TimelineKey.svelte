@@ -7,9 +7,9 @@
   const MARKS = ['highWatermark', 'isrShrank', 'isrGrew', 'elected', 'refused'] as const;
 </script>
 
-<ul aria-label={t().keyName}>
+<ul class="inline fine" aria-label={t().keyName}>
   {#each MARKS as mark (mark)}
-    <li>
+    <li class="inline">
       <svg width="16" height="16" aria-hidden="true">
         <EventGlyphs
           marks={[{ mark, frame: 0, importance: IMPORTANCE.isr, x: 8 }]}
@@ -24,19 +24,8 @@
 
 <style>
   ul {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: center;
     gap: 0 var(--space-4);
-    margin: 0;
-    padding: 2px var(--space-2) var(--space-2);
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    list-style: none;
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1);
+    margin: 2px var(--space-2) var(--space-2);
   }
 </style>

@@ -161,7 +161,6 @@
     position: absolute;
     top: -3px;
     left: -9px;
-    box-sizing: border-box;
     width: 20px;
     height: 20px;
     border: 2px solid var(--ink);

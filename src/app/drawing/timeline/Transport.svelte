@@ -164,7 +164,6 @@
     grid-template-rows: 21px 19px;
     width: 108px;
     height: 40px;
-    margin: 0;
     font-size: var(--text-s);
     white-space: nowrap;
     contain: strict;

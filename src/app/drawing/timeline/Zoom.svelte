@@ -66,7 +66,6 @@
   p {
     position: absolute;
     top: 3px;
-    margin: 0;
     color: var(--accent);
     font-weight: 600;
     line-height: 16px;

@@ -39,9 +39,6 @@
     align-self: center;
     margin: 0 var(--space-2);
   }
-  b {
-    font-weight: 600;
-  }
   .panel {
     grid-area: panel;
     display: grid;
@@ -55,12 +52,12 @@
     display: none;
   }
   /* The stage stays in view while a finger is on the slider. */
-  @media (width < 760px) {
+  @media (width < 700px) {
     .picture :global(svg.stage) {
       max-height: max(300px, 100svh - 370px);
     }
   }
-  @media (width >= 760px) {
+  @media (width >= 700px) {
     .layout {
       grid-template: 'picture panel' auto 'headline headline' 3.4em / minmax(0, 5fr) minmax(0, 6fr);
       font-size: var(--text-xl);

@@ -5,7 +5,7 @@ import { phoneStageHeight, stageColumns } from '../../drawing/layout';
 export type FigureForm = 'wide' | 'narrow';
 
 /** Where the wide form is shown. The styles of the site's figures have the same width. */
-export const WIDE_FIGURES = 'width >= 760px';
+export const WIDE_FIGURES = 'width >= 700px';
 
 export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions' | 'capabilities'>;
 

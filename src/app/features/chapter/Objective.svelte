@@ -14,8 +14,8 @@
   );
 </script>
 
-<a href={startHash({ modelId: 'minikafka', id })} {@attach picture.load}>
-  <div>
+<a class="card" href={startHash({ modelId: 'minikafka', id })} {@attach picture.load}>
+  <div class="stack">
     <h3>{name}</h3>
     <p>{firstSentence(picture.value?.steps[0]?.text ?? '')}</p>
     <ProgressMark progress={progress.progressOf(id)} />
@@ -38,27 +38,10 @@
     display: grid;
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     align-items: center;
-    gap: var(--space-2) 20px;
-    padding: 10px 10px 10px 18px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    color: var(--ink);
-    text-decoration: none;
-    overflow-wrap: anywhere;
-  }
-  a:hover {
-    border-color: var(--accent);
+    gap: var(--space-2) var(--space-5);
   }
   h3 {
-    margin: 0;
     color: var(--accent);
-    font-size: var(--text-l);
-    line-height: 1.3;
-  }
-  p {
-    margin: 6px 0;
-    line-height: 1.4;
   }
   .picture {
     aspect-ratio: 860 / 320;
@@ -73,7 +56,6 @@
   @media (width < 700px) {
     a {
       grid-template-columns: 100%;
-      padding: 10px;
     }
   }
 </style>

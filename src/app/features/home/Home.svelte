@@ -4,23 +4,20 @@
   import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
   import { Chunk } from '../../ui/chunk.svelte';
   import { scenarioHash } from '../../ui/routes/route';
-  import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
+  import { requestLocalized, startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
-  import CourseCards from './CourseCards.svelte';
   import Hero from './Hero.svelte';
-  import LessonPicture from './LessonPicture.svelte';
   import OneMinute from './OneMinute.svelte';
+  import Sections from './Sections.svelte';
   import { home as t } from './messages/home';
   import { OrderPlayer } from './order-player.svelte';
   import { positionText } from './position';
-  import Tools from './Tools.svelte';
 
   interface Props {
     readonly progress: LessonProgress;
     readonly onresume: () => void;
-    readonly onsandbox: () => void;
   }
-  const { progress, onresume, onsandbox }: Props = $props();
+  const { progress, onresume }: Props = $props();
   const { session } = getRunContext();
 
   const runs = requestLocalized(session, async () => {
@@ -32,7 +29,7 @@
   });
   const oneMinuteChunk = new Chunk(() => import('./OneMinutePlayer.svelte'));
   const player = new OrderPlayer(() => runs.value);
-  const lessons = libraryEntries(session, COURSE);
+
   const stored = requestLocalized(
     session,
     async () => (await session.request({ type: 'lastVisit' })).visit,
@@ -57,44 +54,18 @@
 <Hero {player} course={main} />
 <OneMinute>
   <!-- The first screen has the network and the worker to itself. -->
-  {#if runs.value !== null && lessons.value !== null}
+  {#if runs.value !== null}
     <ChunkOutlet chunk={oneMinuteChunk}>
       {#snippet children({ default: OneMinutePlayer })}<OneMinutePlayer />{/snippet}
     </ChunkOutlet>
   {/if}
 </OneMinute>
-<div {@attach runs.load} {@attach lessons.load} {@attach stored.load}>
+<div {@attach runs.load} {@attach stored.load}>
   {#if visit !== null}
-    <button type="button" class="resume" data-testid="resume" onclick={onresume}>
-      <span class="label">{t().resume} <span aria-hidden="true">›</span></span>
+    <button type="button" class="large" data-testid="resume" onclick={onresume}>
+      <span class="muted">{t().resume} <span aria-hidden="true">›</span></span>
       <span><b>{visit.title}</b> · {positionText(visit)}</span>
     </button>
   {/if}
-  <CourseCards lessons={lessons.value ?? []} {progress}>
-    {#snippet picture(scenarioId: string)}<LessonPicture {scenarioId} />{/snippet}
-  </CourseCards>
 </div>
-<Tools {onsandbox} />
-
-<style>
-  .resume {
-    display: grid;
-    gap: 2px;
-    width: 100%;
-    margin-bottom: 48px;
-    padding: 9px 14px;
-    border-color: transparent;
-    border-radius: var(--radius-l);
-    background: var(--isr);
-    font-size: var(--text-s);
-    text-align: left;
-    overflow-wrap: anywhere;
-  }
-  .label {
-    color: var(--accent);
-    font-weight: 600;
-  }
-  b {
-    font-weight: 600;
-  }
-</style>
+<Sections />

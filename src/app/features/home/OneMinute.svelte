@@ -10,50 +10,31 @@
 </script>
 
 <section aria-labelledby="one-minute-heading" data-testid="one-minute">
-  <div>
+  <div class="inline spread">
     <h2 id="one-minute-heading">{t().oneMinuteHeading}</h2>
     <a href="./{articlePath(ONE_MINUTE, chosen().language)}">
       {t().oneMinuteArticle} <span aria-hidden="true">›</span>
     </a>
   </div>
-  <figure class:empty={children === undefined}>{@render children?.()}</figure>
+  <figure class="card flush" class:empty={children === undefined}>{@render children?.()}</figure>
 </section>
 
 <style>
-  section {
-    margin-bottom: 48px;
-  }
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 0 var(--space-3);
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--heading-m);
-  }
   a {
-    color: var(--accent);
-    font-size: var(--text-s);
     line-height: 44px;
   }
   figure {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    height: clamp(360px, 100dvh - 100px, 650px);
-    margin: 0;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
+    height: clamp(300px, 100dvh - 100px, 650px);
     contain: strict;
   }
   :global(html:not([data-script])) .empty {
     display: none;
   }
-  @media (width < 720px) and (orientation: portrait) {
+  @media (width < 700px) and (orientation: portrait) {
     figure {
-      height: clamp(600px, 100svh - 60px, 740px);
+      height: clamp(600px, 100svh - 96px, 740px);
       margin-inline: calc(50% - 50vw);
       border-inline: 0;
       border-radius: 0;

@@ -96,7 +96,6 @@
   .caption {
     align-content: center;
     height: 60px;
-    margin: 0;
     padding: 0 var(--space-5);
     border-top: 1px solid var(--line);
     font-size: var(--heading-s);
@@ -116,7 +115,7 @@
       font-size: var(--text-l);
     }
   }
-  @media (height < 500px) {
+  @media (height < 560px) {
     .caption {
       height: 42px;
       font-size: var(--text-m);

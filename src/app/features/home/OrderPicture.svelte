@@ -88,7 +88,6 @@
   figure {
     grid-area: picture;
     align-self: center;
-    margin: 0;
   }
   .ok {
     --tone: var(--ok);
@@ -115,11 +114,10 @@
   b {
     padding: 7px 22px;
     border: 2px solid var(--tone);
-    border-radius: 24px;
+    border-radius: 2em;
     background: var(--tint);
     color: var(--tone);
-    font-size: 1.1em;
-    font-weight: 600;
+    font-size: var(--text-xl);
   }
   rect {
     fill: none;
@@ -127,7 +125,7 @@
     stroke-width: 3;
   }
   .drawing {
-    height: 370px;
+    height: min(370px, 100dvh - 170px);
     contain: strict;
   }
   .legend {
@@ -155,8 +153,11 @@
       min-height: 84px;
       font-size: var(--text-m);
     }
+    b {
+      font-size: var(--text-l);
+    }
     .drawing {
-      height: 246px;
+      height: min(246px, 100dvh - 170px);
     }
   }
 </style>

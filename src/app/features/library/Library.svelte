@@ -8,12 +8,10 @@
   import { glossaryText } from '../../ui/glossary/glossary-text';
   import { pageLanguage } from '../../ui/language.svelte';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import TalkList from '../../../present/playlists/TalkList.svelte';
-  import type { PlaylistPosition } from '../../../lessons/playlist';
+  import CourseCards from './CourseCards.svelte';
   import { libraryEntries, requestLocalized } from './entries.svelte';
   import LibraryGroups from './LibraryGroups.svelte';
   import { library as t } from './messages/library';
-  import MyLessons from './MyLessons.svelte';
   import { OwnLessonList } from './own-lessons.svelte';
   import type { LessonProgress } from './progress.svelte';
   import RunList from './RunList.svelte';
@@ -23,10 +21,10 @@
 
   interface Props {
     readonly progress: LessonProgress;
-    readonly onpresent: (from: PlaylistPosition) => void;
+
     query: string;
   }
-  let { progress, onpresent, query = $bindable() }: Props = $props();
+  let { progress, query = $bindable() }: Props = $props();
   const context = getRunContext();
   const { session, runs } = context;
   const { dialogs } = getUiContext();
@@ -35,13 +33,23 @@
   /** A pasted line may name its error at the end, but only the start of a query is ranked. */
   const QUERY_LENGTH_MAX = 10_000;
   const RANKED_LENGTH_MAX = 200;
+  const REFERENCE = [
+    'questions',
+    'glossary',
+    'kips',
+    'versus',
+    'rules',
+    'fidelity',
+    'transcript',
+  ] as const;
+
   const entries = libraryEntries(session, null);
   const glossary = requestLocalized(session, async () =>
     glossaryParts(await glossaryText(pageLanguage.current)),
   );
   const own = new OwnLessonList(context);
   void own.refresh();
-  const hasOwn = $derived(own.entries.length + own.damaged.length > 0);
+
   const search = $derived(
     new Search({
       entries: [...own.entries, ...(entries.value ?? [])],
@@ -80,10 +88,12 @@
 </script>
 
 <div class="library" {@attach entries.load} {@attach glossary.load}>
-  <div>
+  <div class="flow">
     <h1 tabindex="-1">{contentTitle('library')}</h1>
     <div role="search">
       <input
+        id="search"
+        class="large"
         type="search"
         aria-label={t().searchLabel}
         placeholder={t().searchPlaceholder}
@@ -91,14 +101,16 @@
         bind:value={query}
         bind:this={input}
       />
-      <p class="examples">
+      <p class="examples inline fine">
         {t().searchExamples}
         {#each examples as example (example)}
-          <button type="button" onclick={searchFor.bind(null, example)}>{example}</button>
+          <button type="button" class="text-button" onclick={searchFor.bind(null, example)}>
+            {example}
+          </button>
         {/each}
       </p>
     </div>
-    <p class="status" role="status">
+    <p role="status">
       {#if isLoading}
         {session.failure === null ? t().loading : ''}
       {:else if results !== null}
@@ -107,16 +119,21 @@
     </p>
     {#if entries.value !== null && !isLoading}
       {#if results === null}
-        {#if hasOwn}<MyLessons list={own} />{/if}
+        <nav class="inline" aria-label={t().partsOfPage}>
+          <a class="button" href="#/library/course">{t().courseHeading}</a>
+          <a class="button" href="#/chapter">{t().minikafkaHeading}</a>
+          <a class="button" href="#/library/scenarios">{t().furtherHeading}</a>
+          <a class="button" href="#/library/reference">{t().referenceHeading}</a>
+        </nav>
+        <CourseCards lessons={entries.value.filter(({ group }) => group === 'course')} {progress} />
         <LibraryGroups entries={entries.value} {progress} />
-        {#if !hasOwn}<MyLessons list={own} />{/if}
       {:else if count > 0}
-        <div class="card" data-testid="search-results">
+        <div class="card flush" data-testid="search-results">
           <SearchResults {query} tools={answering} {results} {progress} />
         </div>
       {:else}
         <p>{t().noResultsAdvice}</p>
-        <ul>
+        <ul class="stack">
           {#each ['glossary', 'questions', 'kips', 'fidelity'] as const as page (page)}
             <li><a href="#/{page}">{contentTitle(page)}</a></li>
           {/each}
@@ -128,9 +145,24 @@
       {/if}
     {/if}
   </div>
-  {#if catalogue !== null}
-    <div class="side">
-      <div class="card">
+  {#if catalogue !== null && entries.value !== null}
+    {@const { exercises } = catalogue}
+    <div class="flow">
+      <h2>{t().minikafkaHeading}</h2>
+      <p class="muted">{t().minikafkaDescription}</p>
+      <p>
+        <a href="#/chapter">
+          {t().chapterLink(
+            exercises.filter(({ solvedBy }) => solvedBy !== null).length,
+            exercises.length,
+          )}
+        </a>
+      </p>
+      <h2 id="reference" tabindex="-1">{t().referenceHeading}</h2>
+      <ul class="stack" data-testid="reference">
+        {#each REFERENCE as page (page)}<li><a href="#/{page}">{contentTitle(page)}</a></li>{/each}
+      </ul>
+      <section class="card flush divided">
         <RunList
           runs={catalogue.runs}
           openId={run?.runId ?? null}
@@ -140,9 +172,8 @@
             dialogs.open({ kind: 'confirm-delete', runId });
           }}
         />
-      </div>
-      <TalkList {catalogue} {onpresent} />
-      <p class="footnote">{t().progressIsLocal}</p>
+      </section>
+      <p class="fine">{t().progressIsLocal}</p>
     </div>
   {/if}
 </div>
@@ -151,71 +182,19 @@
   .library {
     display: grid;
     grid-template-columns: 100%;
-    gap: 28px 36px;
-  }
-  h1 {
-    margin: 0 0 var(--space-3);
-    font-size: var(--heading-l);
-    letter-spacing: -0.01em;
+    gap: var(--space-5) var(--space-6);
   }
   input {
     width: 100%;
-    padding: 10px 14px;
-    border-radius: var(--radius-l);
     font-size: var(--text-l);
-  }
-  input::placeholder {
-    color: var(--ink2);
+    scroll-margin-top: 100px;
   }
   .examples {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: 0 var(--space-1);
-    margin: 6px 0 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .examples button {
-    padding-inline: 6px;
-    border-color: transparent;
-    background: none;
-    color: var(--accent);
-  }
-  .status {
-    margin: 14px 0 10px;
-    font-weight: 600;
-    overflow-wrap: anywhere;
-  }
-  .card {
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    overflow: clip;
-  }
-  li a {
-    display: inline-block;
-    padding-block: var(--space-1);
-    color: var(--accent);
-  }
-  .side {
-    display: grid;
-    grid-template-columns: 100%;
-    align-content: start;
-    gap: var(--space-5);
-    font-size: var(--text-s);
-  }
-  .footnote {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
   @media (width >= 1024px) {
     .library {
       grid-template-columns: minmax(0, 1fr) 300px;
-    }
-    .side {
-      padding-top: 52px;
     }
   }
 </style>

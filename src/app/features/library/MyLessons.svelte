@@ -37,17 +37,23 @@
   <button type="button" onclick={() => list.delete(id, title)}>{t().delete}</button>
 {/snippet}
 
-<section aria-labelledby="my-lessons" data-testid="my-lessons" tabindex="-1" {@attach keepFocus}>
+<section
+  class="stack"
+  aria-labelledby="my-lessons"
+  data-testid="my-lessons"
+  tabindex="-1"
+  {@attach keepFocus}
+>
   <h2 id="my-lessons">{t().heading}</h2>
   {#if list.entries.length + list.damaged.length === 0}
-    <p>{t().empty}</p>
+    <p class="muted">{t().empty}</p>
   {:else}
-    <ul>
+    <ul class="card flush divided">
       {#each list.entries as entry (entry.id)}
         {@const { id, title, summary, language } = entry}
-        <li>
+        <li class="inline">
           {#if renaming?.id === id}
-            <form onsubmit={rename}>
+            <form class="inline" onsubmit={rename}>
               <input
                 type="text"
                 aria-label={t().titleLabel}
@@ -66,10 +72,10 @@
           {:else}
             <a href={startHash(entry)}>
               <b lang={foreign(language)}>{title}</b>
-              <span lang={foreign(language)}>{summary}</span>
-              <span>{t().facts(entry.minutes, modelOf(entry.modelId).name)}</span>
+              <small lang={foreign(language)}>{summary}</small>
+              <small>{t().facts(entry.minutes, modelOf(entry.modelId).name)}</small>
             </a>
-            <div role="group" aria-label={t().actionsFor(title)}>
+            <div class="inline" role="group" aria-label={t().actionsFor(title)}>
               <button type="button" onclick={edit.bind(null, id)}>{t().edit}</button>
               <button type="button" onclick={() => (renaming = { id, title })}>{t().rename}</button>
               <button type="button" onclick={() => list.duplicate(id)}>{t().duplicate}</button>
@@ -79,9 +85,11 @@
         </li>
       {/each}
       {#each list.damaged as { id, problem } (id)}
-        <li>
+        <li class="inline">
           <p class="damaged">{t().damaged(id, problem)}</p>
-          <div role="group" aria-label={t().actionsFor(id)}>{@render fileActions(id, id)}</div>
+          <div class="inline" role="group" aria-label={t().actionsFor(id)}>
+            {@render fileActions(id, id)}
+          </div>
         </li>
       {/each}
     </ul>
@@ -89,70 +97,17 @@
 </section>
 
 <style>
-  section {
-    margin-block: 28px;
-    outline: none;
-  }
-  section:has(ul) {
-    margin-top: 0;
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--heading-s);
-  }
-  p {
-    margin: 2px 0;
-    color: var(--ink2);
-  }
-  ul {
-    list-style: none;
-    margin: var(--space-2) 0 0;
-    padding: 0;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
   li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-3);
-    padding: 10px var(--space-4);
+    padding: var(--space-3) var(--space-4);
     overflow-wrap: anywhere;
-  }
-  li + li {
-    border-top: 1px solid var(--line);
   }
   a,
   .damaged {
     flex: 1 1 260px;
     display: grid;
-    color: var(--ink);
     text-decoration: none;
   }
-  a:hover b {
-    text-decoration: underline;
-  }
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    margin-inline: -7px;
-  }
-  div button {
-    padding-inline: 6px;
-    border-color: transparent;
-    background: none;
-    color: var(--accent);
-  }
-  form {
-    flex: 1;
-    display: flex;
-    gap: 6px;
-  }
+  form,
   input {
     flex: 1;
   }

@@ -2,8 +2,6 @@
   import { library as t } from './messages/library';
   import type { RunSummary } from '../../../worker/protocol';
   import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
-  import ListSection from '../../ui/ListSection.svelte';
-  import ListRow from '../../ui/ListRow.svelte';
 
   const {
     runs,
@@ -24,22 +22,24 @@
 </script>
 
 {#snippet list(listed: readonly RunSummary[])}
-  <ol>
+  <ol class="bare">
     {#each listed as own (own.runId)}
       <li class="own">
-        <ListRow
-          current={openId === own.runId}
+        <button
+          type="button"
+          class="item"
+          aria-current={openId === own.runId ? 'true' : undefined}
           title={own.problem ?? t().commandCount(own.steps)}
           onclick={() => {
             onrun(own.runId);
           }}
         >
-          <span class="tick" aria-hidden="true">{own.problem === null ? '↳' : '!'}</span>
-          <span class="wide">{own.title}</span>
-        </ListRow>
+          {#if own.problem !== null}<b class="error" aria-hidden="true">!</b>{/if}
+          {own.title}
+        </button>
         <button
           type="button"
-          class="small"
+          class="text-button"
           aria-label={t().saveRun(own.title)}
           title={t().saveTooltip}
           onclick={() => {
@@ -50,7 +50,7 @@
         </button>
         <button
           type="button"
-          class="small"
+          class="text-button"
           aria-label={t().deleteRun(own.title)}
           title={t().deleteTooltip}
           onclick={() => {
@@ -61,14 +61,15 @@
         </button>
       </li>
     {:else}
-      <li class="quiet">{t().noRuns}</li>
+      <li class="muted">{t().noRuns}</li>
     {/each}
   </ol>
 {/snippet}
 
-<ListSection title={t().myRuns} count={String(saved.length)} open>
+<details open>
+  <summary><b>{t().myRuns}</b> <span class="badge">{saved.length}</span></summary>
   {@render list(saved)}
-  <label class="file">
+  <label class="field muted">
     <span>{t().openFile}</span>
     <input
       type="file"
@@ -79,47 +80,21 @@
       }}
     />
   </label>
-</ListSection>
+</details>
 {#if attempts.length > 0}
-  <ListSection title={t().attempts} count={String(attempts.length)} open={false}>
+  <details>
+    <summary><b>{t().attempts}</b> <span class="badge">{attempts.length}</span></summary>
     {@render list(attempts)}
-  </ListSection>
+  </details>
 {/if}
 
 <style>
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0 0 6px;
-  }
-  .wide {
-    grid-column: 2 / -1;
-    overflow-wrap: anywhere;
-  }
   .own {
     display: grid;
-    grid-template-columns: 1fr auto auto;
+    grid-template-columns: minmax(0, 1fr) 28px 28px;
   }
-  .small {
-    border: 0;
-    background: none;
-    min-width: 26px;
-    padding: 0 var(--space-1);
-    color: var(--ink2);
-  }
-  .quiet {
-    padding: 2px 14px var(--space-2);
-    color: var(--ink2);
-  }
-  .file {
-    display: block;
-    padding: 0 14px 10px;
-    color: var(--ink2);
-  }
-  .file input {
-    display: block;
-    max-width: 100%;
-    font-size: var(--text-xs);
-    margin-top: 2px;
+  summary,
+  .muted {
+    padding: var(--space-2) var(--space-3);
   }
 </style>

@@ -10,19 +10,8 @@
   const { entries, progress }: Props = $props();
 </script>
 
-<ol>
+<ol class="divided">
   {#each entries as entry (entry.id)}
     <li><ScenarioRow {entry} {progress} /></li>
   {/each}
 </ol>
-
-<style>
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-</style>

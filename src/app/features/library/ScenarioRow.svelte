@@ -33,24 +33,24 @@
 </script>
 
 <a
-  class="row"
+  class="item"
   href={startHash(entry)}
   aria-current={isOpen ? 'true' : undefined}
   data-scenario={entry.id}
 >
-  <span class="number">{entry.number}</span>
-  <span class="text">
+  <span class="fine">{entry.number}</span>
+  <span>
     <b lang={foreign(entry.language)}>{entry.title}</b>
     <ProgressMark progress={progress.progressOf(entry.id)} />
-    <span class="summary" lang={foreign(entry.language)}>{entry.summary}</span>
-    {#if excerpt !== null}<span class="note">{t().excerpt(excerpt)}</span>{/if}
+    <span class="summary muted" lang={foreign(entry.language)}>{entry.summary}</span>
+    {#if excerpt !== null}<span class="note fine">{t().excerpt(excerpt)}</span>{/if}
     {#if open !== null && isOpen}
-      <span class="note" data-testid="current-step">
+      <span class="note fine" data-testid="current-step">
         {t().currentStep((reachedStep(open.beats, session.index) ?? 0) + 1, open.beats.length)}
       </span>
     {/if}
   </span>
-  <span class="facts">
+  <span class="facts fine">
     <span>{entry.level === null ? '' : `${t()[entry.level]} · `}{t().minutes(entry.minutes)}</span>
     <span data-testid="model">{versionOf(entry)}</span>
   </span>
@@ -61,74 +61,34 @@
 {/if}
 
 <style>
-  .row {
+  .item {
     display: grid;
-    grid-template-columns: 44px minmax(0, 1fr) 176px;
+    grid-template-columns: 44px minmax(0, 1fr) auto;
     gap: 2px var(--space-3);
     align-items: baseline;
-    padding: 10px var(--space-4);
-    color: var(--ink);
-    text-decoration: none;
-    outline-offset: -2px;
-    /* Error names can be wider than a phone. */
+    padding: var(--space-3) var(--space-4);
     overflow-wrap: anywhere;
   }
-  .row:hover {
-    background: var(--bg);
-  }
-  .row:hover b {
-    color: var(--accent);
-  }
-  .row[aria-current] {
-    background: var(--isr);
-    box-shadow: inset 3px 0 0 var(--accent);
-  }
-  b {
-    margin-right: var(--space-1);
-    font-weight: 600;
-  }
-  .number,
-  .facts,
-  .note {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .summary {
+  .summary,
+  .note,
+  .facts span {
     display: block;
-    color: var(--ink2);
-    font-size: var(--text-s);
   }
   .note {
-    display: block;
     margin-top: var(--space-1);
     padding-left: var(--space-2);
     border-left: 2px solid var(--line2);
   }
   .facts {
-    display: flex;
-    flex-direction: column;
     text-align: right;
   }
   .comparison {
     display: inline-block;
-    margin: 0 var(--space-4) var(--space-2) 72px;
-    padding-block: 3px;
-    color: var(--accent);
-    font-size: var(--text-s);
+    margin: var(--space-1) var(--space-4) var(--space-2) 72px;
   }
   @media (width < 700px) {
-    .comparison {
-      margin-left: 56px;
-    }
-    .row {
-      grid-template-columns: 38px minmax(0, 1fr);
-      column-gap: 6px;
-      padding-inline: var(--space-3);
-    }
     .facts {
       grid-column: 2;
-      flex-flow: row wrap;
-      column-gap: var(--space-3);
       text-align: left;
     }
   }

@@ -25,7 +25,7 @@
     formatContentRoute({ page, id, at: null });
 </script>
 
-<ol>
+<ol class="divided">
   {#each tools as { Answer } (Answer)}<li><Answer {query} /></li>{/each}
   {#each results as result, position (position)}
     <li>
@@ -75,21 +75,7 @@
 </ol>
 
 <style>
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
   .legend {
-    padding: 10px var(--space-4);
-  }
-  p {
-    margin: 2px 0 0;
-  }
-  b {
-    font-weight: 600;
+    padding: var(--space-3) var(--space-4);
   }
 </style>

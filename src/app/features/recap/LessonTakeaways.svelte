@@ -8,14 +8,14 @@
     $props();
 </script>
 
-<ol data-testid="recap-lessons">
+<ol class="card flush divided" data-testid="recap-lessons">
   {#each lessons as lesson (lesson.id)}
     {@const reached = progress.progressOf(lesson.id)}
     {@const isSolved = progress.hasSolvedChallenge(lesson.id)}
     <li>
-      <div>
+      <div class="inline spread">
         <a href={startHash(lesson)}>{t().lessonTitle(lesson.number, lesson.title)}</a>
-        <span class="status">
+        <span class="fine">
           <span class:done={reached === 'finished'}>{t()[reached]}</span> ·
           <span class:done={isSolved}>
             {isSolved ? t().challengeSolved : t().challengeNotSolved}
@@ -28,41 +28,11 @@
 </ol>
 
 <style>
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
   li {
-    padding: 10px 14px;
-  }
-  li + li {
-    border-top: 1px solid var(--line);
-  }
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 0 var(--space-3);
-  }
-  a {
-    padding-block: 2px;
-    color: var(--accent);
-    font-weight: 600;
-  }
-  .status {
-    color: var(--ink2);
-    font-size: var(--text-xs);
+    padding: var(--space-3) var(--space-4);
   }
   .done {
     color: var(--ok);
     font-weight: 600;
-  }
-  p {
-    margin: 2px 0 0;
   }
 </style>

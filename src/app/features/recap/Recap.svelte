@@ -3,12 +3,12 @@
   import { COURSE_PARTS, lessonNumberOf } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
+  import Sections from '../home/Sections.svelte';
   import { libraryEntries, startHash } from '../library/entries.svelte';
   import { courseParts } from '../library/messages/course-parts';
   import type { LessonProgress } from '../library/progress.svelte';
   import LessonTakeaways from './LessonTakeaways.svelte';
   import { recap as t } from './messages/recap';
-  import NextSteps from './NextSteps.svelte';
   import WrongPredictions from './WrongPredictions.svelte';
 
   interface Props {
@@ -33,76 +33,44 @@
 </script>
 
 <h1 tabindex="-1" {@attach lessons.load}>{contentTitle('recap')}</h1>
-<p class="parts">
+<p class="inline loose">
   {#each COURSE_PARTS as { number, subject, recap } (number)}
     <a href={recap} aria-current={number === part.number ? 'page' : undefined}>
       {courseParts()[subject]}
     </a>
   {/each}
 </p>
-<p class="summary">
+<p>
   {t().summary(ids.length - unfinished.length, solved, ids.length)}
   {#if next !== undefined}
     <a href={startHash({ modelId: 'kafka', id: next })}>{t().goToLesson(lessonNumberOf(next))}</a>
   {/if}
 </p>
 {#if lessons.value !== null}
-  <div class="columns">
-    <section>
+  <div class="cards">
+    <section class="stack">
       <h2>{t().lessonsHeading}</h2>
       <LessonTakeaways lessons={lessons.value} {progress} />
     </section>
-    <div>
-      <section>
+    <div class="flow">
+      <section class="stack">
         <h2>{t().predictionsHeading}</h2>
         <WrongPredictions lessons={lessons.value} />
       </section>
-      <section>
-        <h2>{t().nextHeading}</h2>
-        <NextSteps />
-      </section>
+      <Sections />
     </div>
   </div>
 {/if}
 
 <style>
-  h1 {
-    margin: 0;
-    font-size: var(--heading-l);
-    letter-spacing: -0.01em;
-  }
-  .parts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 20px;
-    margin: var(--space-1) 0 0;
-    line-height: 28px;
-  }
   a[aria-current] {
     color: var(--ink);
     font-weight: 600;
     text-decoration: none;
   }
-  .summary {
-    margin: 6px 0 0;
-    font-size: var(--text-l);
-  }
-  a {
-    color: var(--accent);
-  }
-  .columns {
-    display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    gap: 0 32px;
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    margin: 22px 0 var(--space-2);
-    font-size: var(--heading-s);
-  }
-  @media (width < 900px) {
-    .columns {
-      grid-template-columns: 100%;
-    }
+  .cards {
+    --card-width: 440px;
+    gap: var(--space-5);
+    margin-top: var(--space-5);
   }
 </style>

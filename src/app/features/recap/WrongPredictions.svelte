@@ -17,15 +17,15 @@
     : t().predictionsSummary(answered.length, count, answered.length - wrong.length)}
 </p>
 {#if wrong.length > 0}
-  <ul data-testid="wrong-predictions">
+  <ul class="stack" data-testid="wrong-predictions">
     {#each wrong as { lesson, ask, given, right, href }, index (index)}
-      <li>
+      <li class="card stack">
         <p>{ask}</p>
         <dl>
           <dt>{t().rightAnswer}</dt>
           <dd class="right">{right}</dd>
           <dt>{t().givenAnswer}</dt>
-          <dd class="given">{given}</dd>
+          <dd class="error">{given}</dd>
         </dl>
         <a {href}>{t().reviewQuestion(lesson.number)}</a>
       </li>
@@ -34,42 +34,12 @@
 {/if}
 
 <style>
-  p {
-    margin: 0;
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    margin-top: var(--space-2);
-    padding: 10px 14px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
   dl {
     display: grid;
-    grid-template-columns: max-content 1fr;
+    grid-template-columns: max-content minmax(0, 1fr);
     gap: 2px var(--space-3);
-    margin: 6px 0;
-    font-size: var(--text-s);
-  }
-  dt {
-    color: var(--ink2);
-  }
-  dd {
-    margin: 0;
-    font-weight: 600;
-  }
-  .given {
-    color: var(--bad);
   }
   .right {
     color: var(--ok);
-  }
-  a {
-    color: var(--accent);
   }
 </style>

@@ -273,12 +273,10 @@
   }
   .loading {
     flex: 1;
-    margin: 0;
     padding: var(--space-5) var(--space-4);
     color: var(--ink2);
   }
   ul {
-    margin: 0;
     padding: 0;
     list-style: none;
   }

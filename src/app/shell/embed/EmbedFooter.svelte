@@ -63,7 +63,6 @@
   }
   h1 {
     grid-area: title;
-    margin: 0;
     color: var(--ink2);
     font-size: var(--text-xs);
     font-weight: 400;
@@ -95,7 +94,6 @@
     grid-area: link;
     margin-left: var(--space-3);
     padding: var(--space-1) 0;
-    color: var(--accent);
   }
   @media (width < 560px) {
     .foot {

@@ -49,7 +49,6 @@
     margin: 0;
     padding: 0;
     border: 0;
-    accent-color: var(--accent);
     cursor: ew-resize;
   }
   @media (width >= 560px) {

@@ -130,12 +130,9 @@
   .ruler {
     visibility: hidden;
   }
-  p {
-    margin: 0;
-  }
   .frame {
     margin-bottom: 2px;
-    font-size: clamp(15px, 1.8vw, 20px);
+    font-size: clamp(var(--text-m), 1.8vw, var(--heading-s));
     font-weight: 600;
     line-height: 1.3;
   }
@@ -145,7 +142,7 @@
   }
   .narration {
     color: var(--ink2);
-    font-size: clamp(14px, 1.5vw, 17px);
+    font-size: clamp(var(--text-s), 1.5vw, var(--text-l));
     line-height: 1.35;
   }
 </style>

@@ -70,7 +70,6 @@
     background: var(--surface);
   }
   p {
-    margin: 0;
     color: var(--ink2);
     font-size: var(--text-m);
     font-variant-numeric: tabular-nums;
@@ -82,11 +81,7 @@
     font-size: var(--text-m);
     white-space: nowrap;
   }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink2);
-    cursor: default;
-  }
+
   /* In a frame that is too low for everything, the buttons stay in view. */
   @media (width < 860px) and (height >= 400px) {
     .steps {

@@ -35,7 +35,6 @@ export const shellDialogs = messages('shell-dialogs', {
   escape: 'Close a dialog, clear the selection or close the inspector',
   title: 'Keyboard shortcuts',
   titleWithLegend: 'Keyboard shortcuts and legend',
-  referencePages: 'Reference pages:',
   comparisonKeys: 'The arrow keys, Home and End also step through a comparison.',
   commandContinuesRun: 'The command continues this run.',
   commandStartsBranch: 'The command starts a branch. This run stays as it is.',

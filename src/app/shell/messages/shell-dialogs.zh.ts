@@ -35,7 +35,6 @@ export const shellDialogs: Translation<typeof english> = {
   escape: '关闭对话框、取消选择，或关闭检查器',
   title: '快捷键',
   titleWithLegend: '快捷键与图例',
-  referencePages: '参考页面：',
   comparisonKeys: '方向键、Home 和 End 也可用于在比较页中逐步移动。',
   commandContinuesRun: '它会接着这次运行。',
   commandStartsBranch: '它会开出分支。这次运行保持不变。',

@@ -2,7 +2,6 @@ import { messages, type Value } from '../../../i18n/messages';
 
 /** The top bar, the banners, the layout and errors in a URL. */
 export const shell = messages('shell', {
-  learn: 'Learn',
   moreActions: 'More actions',
   branchHere: 'Branch here',
   picture: 'Picture',
@@ -40,8 +39,6 @@ export const shell = messages('shell', {
   configTab: 'Configuration',
   notesTab: 'Notes',
   mainNavigation: 'Main',
-  sandbox: 'Sandbox',
-  referencePages: 'Reference pages',
   showSpaceTime: 'Space-time view',
   showStage: 'Stage view',
   undoCommand: (name: string) => `Undo: ${name}`,
@@ -51,7 +48,6 @@ export const shell = messages('shell', {
   exportVideo: 'Export a video…',
   tour: 'Tour of the page',
   readArticle: 'Read as an article',
-  allArticles: 'All articles',
   internalsLevel: 'Internals',
   inspector: 'Inspector',
   inspectorPanels: 'Inspector panels',
@@ -61,4 +57,6 @@ export const shell = messages('shell', {
   languageItem: 'Switch to Chinese',
   otherLanguageName: '中文',
   clickToAct: 'Click a broker or the controller to crash, pause or disconnect it.',
+  search: 'Search',
+  sections: 'Sections of the site',
 });

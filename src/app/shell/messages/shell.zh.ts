@@ -2,7 +2,6 @@ import type { Translation } from '../../../i18n/messages';
 import type { shell as english } from './shell';
 
 export const shell: Translation<typeof english> = {
-  learn: '学习',
   moreActions: '更多操作',
   branchHere: '从这里分支',
   picture: '图片',
@@ -39,8 +38,6 @@ export const shell: Translation<typeof english> = {
   configTab: '配置',
   notesTab: '备注',
   mainNavigation: '主导航',
-  sandbox: '沙盒',
-  referencePages: '参考页面',
   showSpaceTime: '时空图',
   showStage: '舞台视图',
   undoCommand: (name) => `撤销：${name}`,
@@ -50,7 +47,6 @@ export const shell: Translation<typeof english> = {
   exportVideo: '导出视频…',
   tour: '页面导览',
   readArticle: '以文章形式阅读',
-  allArticles: '全部文章',
   internalsLevel: '内部细节',
   inspector: '检查器',
   inspectorPanels: '检查器面板',
@@ -60,4 +56,6 @@ export const shell: Translation<typeof english> = {
   languageItem: '切换到英文',
   otherLanguageName: 'English',
   clickToAct: '点击 broker 或 controller，让它崩溃、暂停或断开连接。',
+  search: '搜索',
+  sections: '网站栏目',
 };

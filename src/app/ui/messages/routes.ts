@@ -17,7 +17,10 @@ export const routes = messages('routes', {
   handout: 'Handout',
   transcript: 'Transcript',
   home: 'See how Kafka replication works',
-  library: 'Library',
   recap: 'Course recap',
   chapter: 'MiniKafka, chapter 6: ISR and fencing',
+  library: 'Learn',
+  sandbox: 'Sandbox',
+  teach: 'Teach',
+  'your-cluster': 'Your cluster',
 });

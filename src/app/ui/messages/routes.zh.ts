@@ -17,7 +17,10 @@ export const routes: Translation<typeof english> = {
   handout: '讲义',
   transcript: '文字稿',
   home: '看懂 Kafka 的副本复制',
-  library: '场景库',
   recap: '课程回顾',
   chapter: 'MiniKafka 第 6 章：ISR 与隔离',
+  library: '学习',
+  sandbox: '沙盒',
+  teach: '教学',
+  'your-cluster': '你的集群',
 };

@@ -1,19 +1,23 @@
-import { toolRoute, type ToolPages } from '../../../input/tool';
+import { toolLinks, toolRoute, type ToolPages } from '../../../input/tool';
 import type { ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
 
-/** The pages beside the runs, in the order of their menu. */
-export const contentPages = () =>
-  [
-    { page: 'kips', title: t().kips },
-    { page: 'versus', title: t().versus },
-    { page: 'questions', title: t().questions },
-    { page: 'glossary', title: t().glossary },
-    { page: 'transcript', title: t().transcript },
-    { page: 'fidelity', title: t().fidelity },
-    { page: 'rules', title: t().rules },
-    { page: 'playlists', title: t().playlists },
-  ] as const satisfies readonly { readonly page: ContentRoute['page']; readonly title: string }[];
+/** The sections of the site, in the order of the top bar. Each is named by the first part of its hash. */
+export function siteSections() {
+  return [
+    ...(['library', 'sandbox'] as const).map((page) => ({ page, title: t()[page] })),
+    ...toolLinks('practice'),
+    ...(['teach', 'your-cluster'] as const).map((page) => ({ page, title: t()[page] })),
+  ];
+}
+
+/** The section in which a page is found. */
+export function sectionOf(page: ContentRoute['page']): string | null {
+  if (page === 'home') return null;
+  if (page === 'teach' || page === 'your-cluster') return page;
+  if (page === 'playlists' || page === 'handout') return 'teach';
+  return toolRoute(page)?.section ?? 'library';
+}
 
 /** The title of a page. */
 export function contentTitle(name: ContentRoute['page']): string {

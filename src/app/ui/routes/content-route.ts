@@ -8,8 +8,12 @@ import { carriesSettings, type ToolPages } from '../../../input/tool';
 export interface ContentRoute {
   readonly page:
     | 'home'
-    /** `#/library`, `#/library?q=data+loss`: The library, optionally with a search. */
+    /** `#/library`, `#/library?q=data+loss`: Learn, optionally with a search. */
     | 'library'
+    /** `#/teach`: Talks, videos, your own lessons, embeds and homework. */
+    | 'teach'
+    /** `#/your-cluster`: The tools for a real cluster. */
+    | 'your-cluster'
     /** `#/chapter`: MiniKafka's experiment, exercises and scenarios. */
     | 'chapter'
     /** `#/recap`, `#/recap/2`: The recap of a part of the course. */

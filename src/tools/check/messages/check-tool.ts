@@ -3,7 +3,6 @@ import { messages } from '../../../i18n/messages';
 /** How the rest of the site names the check. */
 export const checkTool = messages('check-tool', {
   title: 'Check a config',
-  question: 'Running Kafka?',
   invitation: 'Check whether your configuration can lose data',
   summary: 'Find out whether your own settings can lose data.',
 });

@@ -3,7 +3,6 @@ import type { checkTool as english } from './check-tool';
 
 export const checkTool: Translation<typeof english> = {
   title: '检查配置',
-  question: '正在运维 Kafka？',
   invitation: '检查你的配置会不会丢数据',
   summary: '看看你自己的配置会不会丢数据。',
 };

@@ -1,5 +1,6 @@
 import type { PageTool } from '../../../app/run/page-tool';
 import { Chunk } from '../../../app/ui/chunk.svelte';
+import { drillsTool as t } from '../messages/drills-tool';
 import { tool } from '../tool';
 import AssignedChallenge from './homework/AssignedChallenge.svelte';
 
@@ -13,6 +14,16 @@ export const drills: PageTool = {
     submission: homework,
     grade: homework,
   },
+  listings: () => [
+    {
+      section: 'teach',
+      href: '#/homework',
+      title: t().homeworkTitle,
+      summary: t().homeworkSummary,
+      action: t().setHomework,
+      related: { href: '#/grade', title: t().gradeTitle },
+    },
+  ],
   Banner: AssignedChallenge,
   loadTalkEnding: async () => (await import('../content/drill-slide')).drillSlides,
   loadEmbed: ({ page, id }) =>

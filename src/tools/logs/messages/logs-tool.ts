@@ -3,7 +3,8 @@ import { messages } from '../../../i18n/messages';
 /** How the rest of the site names the log reader. */
 export const logsTool = messages('logs-tool', {
   title: 'Read your logs',
-  question: 'Had an incident?',
   invitation: 'See what your broker logs say happened',
   summary: 'See what your broker logs say happened in an incident.',
+  messagesTitle: 'Errors and log messages',
+  messagesSummary: 'Look up what an error or a log line means, and what to do about it.',
 });

@@ -3,7 +3,8 @@ import type { logsTool as english } from './logs-tool';
 
 export const logsTool: Translation<typeof english> = {
   title: '解读日志',
-  question: '遇到了故障？',
   invitation: '从 broker 日志看看发生了什么',
   summary: '从 broker 日志看看故障中发生了什么。',
+  messagesTitle: '错误与日志消息',
+  messagesSummary: '查询某个错误或某行日志的含义，以及该怎么处理。',
 };

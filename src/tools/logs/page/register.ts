@@ -1,5 +1,7 @@
 import type { PageTool } from '../../../app/run/page-tool';
 import { Chunk } from '../../../app/ui/chunk.svelte';
+import { messagePath } from '../known-messages/path';
+import { logsTool as t } from '../messages/logs-tool';
 import { tool } from '../tool';
 import ReproductionNotice from './reproduce/ReproductionNotice.svelte';
 
@@ -7,6 +9,14 @@ export const logs: PageTool = {
   ...tool,
   pages: { logs: new Chunk(() => import('./LogsPage.svelte')) },
   StageNotice: ReproductionNotice,
+  listings: () => [
+    {
+      section: 'your-cluster',
+      href: `./${messagePath(null)}`,
+      title: t().messagesTitle,
+      summary: t().messagesSummary,
+    },
+  ],
   search: new Chunk(async () => (await import('./message-search')).messageSearch),
   loadOpener: async () => (await import('./opener')).opener,
 };

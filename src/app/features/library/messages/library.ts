@@ -59,4 +59,10 @@ export const library = messages('library', {
   noRuns: 'Open the sandbox, or act on a lesson’s stage, to start a run of your own.',
   openFile: 'Open a file',
   attempts: 'Attempts at challenges',
+  courseLength: (count: Value, minutes: Value) => `${count} lessons, about ${minutes} minutes`,
+  clusterLink: 'Try a whole cluster',
+  articles: 'Read as articles',
+  furtherHeading: 'Further scenarios',
+  referenceHeading: 'Reference',
+  partsOfPage: 'On this page',
 });

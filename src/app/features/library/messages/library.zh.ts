@@ -56,4 +56,10 @@ export const library: Translation<typeof english> = {
   noRuns: '打开沙盒，或在课程的舞台上操作，就会开始你自己的运行。',
   openFile: '打开文件',
   attempts: '挑战的尝试记录',
+  courseLength: (count, minutes) => `共 ${count} 课，约 ${minutes} 分钟`,
+  clusterLink: '试试整个集群',
+  articles: '以文章形式阅读',
+  furtherHeading: '更多场景',
+  referenceHeading: '参考资料',
+  partsOfPage: '本页内容',
 };

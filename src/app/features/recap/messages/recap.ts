@@ -19,9 +19,4 @@ export const recap = messages('recap', {
   givenAnswer: 'Your answer',
   rightAnswer: 'Correct answer',
   reviewQuestion: (number: Value) => `Review this question in lesson ${number}`,
-  nextHeading: 'Where to go next',
-  sandboxTitle: 'Sandbox',
-  sandbox: 'Break a running cluster and see what survives.',
-  library: 'Study harder cases and bugs of earlier Kafka releases.',
-  playlists: 'Teach replication to your team with a ready-made talk.',
 });

@@ -19,9 +19,4 @@ export const recap: Translation<typeof english> = {
   givenAnswer: '你的回答',
   rightAnswer: '正确答案',
   reviewQuestion: (number) => `到第 ${number} 课重看这道题`,
-  nextHeading: '接下来去哪里',
-  sandboxTitle: '沙盒',
-  sandbox: '给运行中的集群制造故障，看看哪些数据能保住。',
-  library: '研究更难的场景，以及 Kafka 早期版本的缺陷。',
-  playlists: '用现成的讲座给团队讲解副本复制。',
 };

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PlainStage, Stage } from '../../drawing';
   import { getRunContext } from '../../run/context';
-  import { requestLocalized } from '../library/entries.svelte';
+  import { requestLocalized } from './entries.svelte';
 
   /** A lesson's symptom. The lesson is replayed only once its picture scrolls into view. */
   const { scenarioId }: { scenarioId: string } = $props();

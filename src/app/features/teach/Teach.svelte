@@ -1,0 +1,66 @@
+<script lang="ts">
+  import { COURSE } from '../../../content/course/order';
+  import { getRunContext } from '../../run/context';
+  import { listingsIn } from '../../run/page-tool';
+  import { getUiContext } from '../../ui/context';
+  import { contentTitle } from '../../ui/routes/content-pages';
+  import { startEditing } from '../editor/start-editing';
+  import { libraryEntries } from '../library/entries.svelte';
+  import MyLessons from '../library/MyLessons.svelte';
+  import { OwnLessonList } from '../library/own-lessons.svelte';
+  import { teach as t } from './messages/teach';
+  import UseCard from './UseCard.svelte';
+
+  /** `onopen` leaves this page for the open run. */
+  const { onopen }: { onopen: () => void } = $props();
+  const context = getRunContext();
+  const { session } = context;
+  const { dialogs } = getUiContext();
+
+  const lessons = libraryEntries(session, COURSE);
+  const own = new OwnLessonList(context);
+  void own.refresh();
+  const chosen = $state({
+    video: 'follower-leaves-the-isr',
+    lesson: 'how-a-record-is-committed',
+    embed: 'log-truncation',
+  });
+
+  async function begin(use: keyof typeof chosen): Promise<void> {
+    if (!(await session.open({ type: 'openScenario', scenarioId: chosen[use], at: 0 }))) return;
+    onopen();
+    if (use === 'lesson') await startEditing(context);
+    else dialogs.open({ kind: use === 'video' ? 'export' : 'embed' });
+  }
+</script>
+
+<h1 tabindex="-1">{contentTitle('teach')}</h1>
+<p class="muted">{t().lead}</p>
+<ul class="cards" style:--card-width="230px" {@attach lessons.load}>
+  <UseCard
+    use="talk"
+    scenarioId="deposed-leader-is-fenced"
+    title={t().talks}
+    summary={t().talksSummary}
+  >
+    <a href="#/handout/talk-15">{t().handout}</a>
+    <a class="button large primary" href="#/playlists">{t().talksAction}</a>
+  </UseCard>
+  {#each ['video', 'lesson', 'embed'] as const as use (use)}
+    <UseCard {use} scenarioId={chosen[use]} title={t()[use]} summary={t()[`${use}Summary`]}>
+      <select aria-label={t().lessonFor(t()[use])} bind:value={chosen[use]}>
+        {#each lessons.value ?? [] as { id, number, title } (id)}<option value={id}>
+            {number}. {title}
+          </option>{/each}
+      </select>
+      <button type="button" class="large" onclick={() => begin(use)}>{t()[`${use}Action`]}</button>
+    </UseCard>
+  {/each}
+  {#each listingsIn('teach') as { href, title, summary, action, related } (href)}
+    <UseCard use="tasks" scenarioId="leader-failover" {title} {summary}>
+      {#if related !== undefined}<a href={related.href}>{related.title}</a>{/if}
+      <a class="button large" {href}>{action ?? title}</a>
+    </UseCard>
+  {/each}
+</ul>
+<MyLessons list={own} />

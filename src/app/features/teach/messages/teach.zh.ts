@@ -1,0 +1,20 @@
+import type { Translation } from '../../../../i18n/messages';
+import type { teach as english } from './teach';
+
+export const teach: Translation<typeof english> = {
+  lead: '这里的一切都不需要账号或服务器。',
+  talks: '演讲',
+  talksSummary: '放映 5 到 45 分钟的现成演讲（附讲者备注），或自己编排一场。',
+  talksAction: '选择演讲',
+  handout: '查看讲义',
+  video: '视频',
+  videoSummary: '把一节课做成带字幕的视频。',
+  videoAction: '制作视频',
+  lesson: '自己的课',
+  lessonSummary: '复制一节课，修改它的步骤和问题。',
+  lessonAction: '编辑副本',
+  embed: '嵌入',
+  embedSummary: '让一节课在你的博客或 wiki 里播放。',
+  embedAction: '获取 HTML',
+  lessonFor: (use) => `用于“${use}”的课`,
+};
