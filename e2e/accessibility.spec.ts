@@ -29,7 +29,7 @@ test('axe finds nothing at a question, on the stage, on any tab or in the dialog
   expect(await violationsInBothThemes(page, INSPECTOR), 'Events').toEqual([]);
   for (const [place, tabs] of [
     [`${EXPERIMENT}/fence`, ['Invariants', 'Notes']],
-    ['#/kafka/leader-crash/36', ['Metrics', 'Client']],
+    ['#/kafka/leader-crash/36', ['Metrics', 'Client view']],
   ] as const) {
     await simulator.open(place);
     for (const tab of tabs) {
@@ -81,7 +81,7 @@ test('axe finds nothing on a phone, at a violated invariant or in the inspector'
   await expect(page.getByTestId('caption-alert')).toBeVisible();
   expect(await violationsInBothThemes(page)).toEqual([]);
   await simulator.open('#/kafka/leader-crash/36');
-  for (const tab of ['Metrics', 'Client']) {
+  for (const tab of ['Metrics', 'Client view']) {
     await simulator.tab(tab);
     expect(await violations(page, INSPECTOR), tab).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth), tab).toBe(390);
@@ -91,10 +91,10 @@ test('axe finds nothing on a phone, at a violated invariant or in the inspector'
 test('a whole scenario can be learned with the keyboard alone @rest', async ({ simulator }) => {
   const { page } = simulator;
   await simulator.open();
-  await simulator.press('Tab', 4);
-  await expect(page.getByRole('banner').getByRole('link', { name: 'Library' })).toBeFocused();
+  await page.getByRole('link', { name: 'isrscope' }).press('Tab');
+  await expect(page.getByRole('banner').getByRole('link', { name: 'Learn' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('heading', { name: 'Library', level: 1 })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Learn', level: 1 })).toBeFocused();
   await expect(page.locator('a[data-scenario]').first()).toBeVisible();
   // Through the library by Tab, with a visible ring on each stop.
   for (let stop = 0; stop < 60; stop += 1) {

@@ -61,7 +61,7 @@ async function expectRunsAndPlaylist(simulator: SimulatorPage, release: Release)
   await expect(listed).toHaveCount(items);
   await expect(withNote).toContainText(note);
   await simulator.open('#/playlists');
-  await page.getByLabel('Open a playlist file').setInputFiles(release.path(file));
+  await page.getByLabel('Open a talk file').setInputFiles(release.path(file));
   await expectEditor();
 }
 
@@ -85,7 +85,7 @@ for (const release of RELEASES_SINCE_0_2) {
   }) => {
     const { lesson, course } = release.expected;
     await restore(simulator, release);
-    await simulator.open('');
+    await simulator.open('#/library');
     const cards = page.getByTestId('course');
     await expect(cards.getByRole('img', { name: /^Finished/ })).toHaveCount(course.finished.length);
     const solved = await page.evaluate(() => localStorage.getItem('isrscope.challenges/1'));

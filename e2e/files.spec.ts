@@ -33,7 +33,7 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   const { page } = simulator;
   await simulator.open('#/kafka/slow-follower');
   const run = Buffer.from(`\ufeff${TYPED_RUN}`, 'utf16le');
-  const hint = page.getByText('Drop a run, a lesson, a playlist or Kafka logs');
+  const hint = page.getByText('Drop a run, a lesson, a talk or Kafka logs');
   await drag(page, 'dragenter', 'dropped.json', run);
   await expect(hint).toBeVisible();
   await drag(page, 'drop', 'dropped.json', run);
@@ -55,9 +55,9 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   );
   const file = { mimeType: 'application/json', name: 'picked.json' };
   await page.getByLabel('Open a file').setInputFiles({ ...file, buffer: Buffer.from(PLAYLIST) });
-  await page.getByRole('link', { name: 'All playlists' }).click();
+  await page.getByRole('link', { name: 'All talks' }).click();
   await expect(page.getByRole('link', { name: 'Monday’s talk' })).toBeVisible();
-  await page.getByLabel('Open a playlist file').setInputFiles({ ...file, buffer: run });
+  await page.getByLabel('Open a talk file').setInputFiles({ ...file, buffer: run });
   await expect(simulator.title).toContainText('picked');
 
   // The text that was pasted into the search field opened nothing.

@@ -14,7 +14,6 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   });
   await simulator.open('');
   await expect(page).toHaveTitle('See how Kafka replication works · isrscope');
-  await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(17);
   await expect(page.getByTestId('home-cluster').locator('svg.stage')).toBeVisible();
   expect(scenarioChunks).not.toEqual([]);
   expect(scenarioChunks.filter((url) => !/kafka-(course|k0)-/.test(url))).toEqual([]);
@@ -24,6 +23,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
 
   // Neither the run on the home page nor a look at the library counts as a visit.
   await simulator.library();
+  await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(17);
   expect(await violationsInBothThemes(page), 'library').toEqual([]);
   await goBack(page);
   await page.reload();
@@ -37,7 +37,6 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   const frame = await simulator.frame();
   await goBack(page);
   await expect(page.getByTestId('resume')).toContainText('Leader and followers · Step 2 of');
-  await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
   await goForward(page);
   await expect(simulator.title).toContainText('Leader and followers');
 
@@ -47,6 +46,8 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await expect(page.getByTestId('resume')).toContainText('Step 2 of');
   await simulator.resume();
   expect(await simulator.frame()).toBe(frame);
+  await simulator.library();
+  await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
 });
 
 test('a search is kept in the URL, and Back returns to its results', async ({
@@ -73,13 +74,13 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(results.nth(4)).toBeFocused();
 });
 
-test('the home page pictures each lesson, and leads to the chapter and the sandbox', async ({
+test('the home page leads to the chapter, and Learn pictures each lesson', async ({
   simulator,
   page,
 }) => {
   await test.step('the chapter page leads to the experiment', async () => {
     await simulator.open('');
-    await page.getByRole('link', { name: /^Chapter 6/ }).click();
+    await page.getByRole('link', { name: /chapter 6/ }).click();
     await expect(page.getByTestId('exercises').getByRole('button')).toHaveCount(3);
     await expect(page.locator('a[data-scenario="captured-set"]')).toBeVisible();
     expect(await violationsInBothThemes(page)).toEqual([]);
@@ -88,7 +89,7 @@ test('the home page pictures each lesson, and leads to the chapter and the sandb
   });
 
   await test.step('a picture is drawn once it is in view', async () => {
-    await simulator.open('');
+    await simulator.open('#/library');
     const pictures = page.getByTestId('lesson-picture');
     await expect(pictures).toHaveCount(17);
     await expect(pictures.last().locator('svg')).toHaveCount(0);
@@ -96,7 +97,7 @@ test('the home page pictures each lesson, and leads to the chapter and the sandb
       await picture.scrollIntoViewIfNeeded();
       await expect(picture.locator('svg.stage')).toBeVisible();
     }
-    await page.getByRole('button', { name: 'Open the sandbox' }).click();
+    await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
     await expect(page.getByTestId('sandbox-bar')).toBeVisible();
   });
 });
@@ -124,7 +125,7 @@ test('the first screen has the whole experiment and at most 70 words @rest', asy
   page,
 }) => {
   await simulator.open('');
-  await expect(page.getByTestId('lesson-picture')).toHaveCount(17);
+  await expect(page.getByTestId('one-minute').locator('svg.stage')).toBeAttached();
   for (const size of [
     { width: 1920, height: 1080 },
     { width: 1366, height: 768 },

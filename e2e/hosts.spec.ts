@@ -172,7 +172,7 @@ test.describe('on plain HTTP', () => {
     const first = insecure(page);
     await first.open('#/playlists');
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
-    await page.getByRole('button', { name: 'New playlist' }).click();
+    await page.getByRole('button', { name: 'New talk' }).click();
     await expect(page.getByLabel('Title')).toBeVisible();
     await page.reload();
     await expect(page.getByLabel('Title')).toBeVisible();

@@ -24,12 +24,12 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
 
   await test.step('a reference page has a language switch', async () => {
     await simulator.open('#/playlists');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks');
     await simulator.more('中文');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/\p{Script=Han}/u);
     await simulator.more('English');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks and playlists');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Talks');
   });
 
   await test.step('the URL can select the language', async () => {

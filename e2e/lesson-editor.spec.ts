@@ -63,18 +63,18 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await expect(audienceCaption(student.page)).toContainText('<b>leader</b>');
   await student.page.close();
 
-  const library = await simulator.library();
-  const own = library.getByTestId('my-lessons');
+  await simulator.open('#/teach');
+  const own = page.getByTestId('my-lessons');
   await expect(own).toContainText('My failover');
   await simulator.open('#/playlists');
-  await page.getByRole('button', { name: 'New playlist' }).click();
+  await page.getByRole('button', { name: 'New talk' }).click();
   await page.getByRole('checkbox').first().check();
   await page.getByRole('button', { name: 'Add selected steps' }).click();
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('denied'));
   });
   await page.getByRole('button', { name: /^Copy (the )?link/ }).click();
-  const link = await page.getByLabel(/^Link (of|to) this playlist/).inputValue();
+  const link = await page.getByLabel(/^Link (of|to) this talk/).inputValue();
 
   const recipient = new SimulatorPage(await browser.newPage());
   await recipient.page.goto(link);

@@ -17,7 +17,7 @@ const stepNames = (page: Page): Promise<readonly string[]> =>
 async function make(simulator: SimulatorPage): Promise<void> {
   const { page } = simulator;
   await simulator.open('#/playlists');
-  await page.getByRole('button', { name: 'New playlist' }).click();
+  await page.getByRole('button', { name: 'New talk' }).click();
   // By keys: for Firefox a value that is filled in is no change.
   await page.getByLabel('Title').clear();
   await page.getByLabel('Title').pressSequentially('Monday’s talk');
@@ -131,6 +131,6 @@ test('a playlist and the list are accessible, and a double click removes one ite
     await page.setViewportSize({ width: 390, height: 844 });
     expect(await violations(page), `${place} on a phone`).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth), place).toBe(390);
-    if (place === 'a playlist') await page.getByRole('link', { name: 'All playlists' }).click();
+    if (place === 'a playlist') await page.getByRole('link', { name: 'All talks' }).click();
   }
 });

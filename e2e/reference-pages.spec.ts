@@ -120,7 +120,7 @@ test('reference pages lead to runs and back', async ({ simulator, page, browserN
         .locator('main')
         .evaluate((main) => main.scrollWidth - main.clientWidth);
       expect(overflow, hash).toBeLessThanOrEqual(0);
-      await expect(page.getByRole('banner').getByRole('link', { name: 'Library' })).toBeInViewport({
+      await expect(page.getByRole('banner').getByRole('link', { name: 'Learn' })).toBeInViewport({
         ratio: 1,
       });
       const small = await page
@@ -132,7 +132,7 @@ test('reference pages lead to runs and back', async ({ simulator, page, browserN
     }
     await expect(page.getByTestId('compared')).toHaveCount(2);
     await simulator.open('#/kafka/slow-follower/proposed');
-    await simulator.more('Questions');
+    await (await simulator.library()).getByRole('link', { name: 'Questions', exact: true }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');
   });
 });

@@ -47,7 +47,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
   await test.step('the whole timeline and the way to the sandbox are in view', async () => {
     await simulator.open('#/kafka/follower-leaves-the-isr/14');
     await expect(page.getByTestId('timeline-area')).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('banner').getByRole('button', { name: 'Sandbox' })).toBeInViewport({
+    await expect(page.getByRole('button', { name: 'Sections of the site' })).toBeInViewport({
       ratio: 1,
     });
   });
@@ -142,4 +142,32 @@ test('a presentation’s toolbar is clear of the stage and the steps', async ({
   expect(toolbar.left).toBeGreaterThanOrEqual(
     (await boxOf(page.getByRole('list', { name: 'Steps' }))).right,
   );
+});
+
+test('at every size, the stage is in view with its control, and Next is within five Tabs @rest', async ({
+  simulator,
+  page,
+}) => {
+  const next = page.locator('#next-button');
+  const lesson = '#/kafka/follower-leaves-the-isr';
+  await simulator.open(`${lesson}/lagging`);
+  await simulator.press('Tab', 4);
+  await expect(next).toBeFocused();
+  for (const [place, control] of [
+    ['lagging', next],
+    ['try', page.locator('.try input[type="range"]')],
+  ] as const) {
+    await simulator.open(`${lesson}/${place}`);
+    for (const [width, height] of [
+      [390, 844],
+      [844, 390],
+      [640, 360],
+      [768, 1024],
+      [1200, 1920],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      for (const part of [simulator.stage, control])
+        await expect(part, `${place} at ${width}`).toBeInViewport({ ratio: 0.99 });
+    }
+  }
 });

@@ -1,4 +1,5 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { TAB_OF } from '../src/app/testing/folded-panels';
 import { goTo } from './history';
 import { INSECURE_HOST } from './insecure-host';
 import { reduceMotionInFirefox, setAnimation } from './motion';
@@ -110,7 +111,12 @@ export class SimulatorPage {
   /** Shows a panel of the inspector, which it opens first if necessary. */
   async tab(name: string): Promise<void> {
     if (!(await this.inspector.isVisible())) await this.page.locator('#why-button').click();
-    await this.page.getByRole('tab', { name }).click();
+    const place = TAB_OF[name];
+    if (place === undefined) await this.page.getByRole('tab', { name }).click();
+    else {
+      await this.page.getByRole('tab').nth(place).click();
+      await this.inspector.locator('summary', { hasText: name }).click();
+    }
     await this.idle();
   }
 
@@ -125,8 +131,11 @@ export class SimulatorPage {
   /** Goes to the library of scenarios and own runs, and returns it. */
   async library(): Promise<Locator> {
     const library = this.page.getByTestId('library');
-    if (!(await library.isVisible()))
+    if (!(await library.isVisible())) {
+      const unfold = this.page.locator('header > button[aria-expanded="false"]');
+      if (await unfold.isVisible()) await unfold.click();
       await this.page.locator('header nav a[href="#/library"]').click();
+    }
     await expect(library).toBeVisible();
     await this.idle();
     return library;

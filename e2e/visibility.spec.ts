@@ -92,16 +92,6 @@ test('on a phone nothing covers the stage or leaves the screen', async ({ simula
       expect(right).toBeLessThanOrEqual(390);
     }
   });
-
-  await test.step('on a phone the links to the reference pages form two even rows', async () => {
-    await simulator.open('#/questions');
-    const links = page.getByRole('navigation', { name: 'Reference pages' }).getByRole('link');
-    await expect(links).toHaveCount(8);
-    const tops = await links.evaluateAll((all) =>
-      all.map((link) => link.getBoundingClientRect().top),
-    );
-    expect(tops.filter((top) => top === tops.at(-1))).toHaveLength(4);
-  });
 });
 
 test('bars and messages leave the stage and the branches in view', async ({ simulator, page }) => {
@@ -159,7 +149,7 @@ test('long texts fit the top bar and the inspector', async ({ simulator, page })
 
   await test.step('describe has two lines, which scroll or wrap in the panel', async () => {
     await simulator.open('#/kafka/two-rounds/76');
-    await simulator.tab('Client');
+    await simulator.tab('Client view');
     const lines = page.getByTestId('describe');
     expect(await cutOff(lines)).toBe(0);
     await page.getByLabel('Wrap lines').uncheck();

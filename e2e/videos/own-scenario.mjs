@@ -68,7 +68,7 @@ export default {
     await tour.say('In this branch broker 3 fetches “b” in time, and the ISR does not shrink.');
 
     await tour.chapter('Save it');
-    await tour.click(page.getByRole('link', { name: 'Library' }), '“Library”');
+    await tour.click(page.getByRole('link', { name: 'Learn' }), '“Learn”');
     await tour.click(
       page.getByRole('button', { name: /^Save Sandbox.* as a file$/ }).first(),
       '“Save as a file”',

@@ -58,14 +58,14 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
   await reload();
   await expectText('caption-text', CAPTION);
   const [lesson, at] = [await sharedLink(), frame()];
-  await library();
+  await open('#/teach');
   await expectText('my-lessons', 'My failover');
   await open('#/playlists');
-  await click(button('New playlist'));
+  await click(button('New talk'));
   await click(byRole('checkbox'));
   await click(button(/^Add selected steps/));
   await click(button('Copy the link'));
-  const playlist = await valueOf(field('Link to this playlist'));
+  const playlist = await valueOf(field('Link to this talk'));
 
   await emptyProfile();
   await load(lesson);

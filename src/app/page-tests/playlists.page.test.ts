@@ -38,7 +38,7 @@ const note = () => field(`Note for 2, ${SHRINK}`);
 /** Creates a playlist with three steps of one scenario and two of another, a title and a note. */
 async function make(): Promise<void> {
   await open('#/playlists');
-  await click(button('New playlist'));
+  await click(button('New talk'));
   await fill(field('Title'), TITLE);
   for (const [scenarioId, names] of [
     ['shrink-recover-fence', ORDER.slice(0, 3)],
@@ -70,7 +70,7 @@ test('items are removed, restored and reordered with the focus kept, and survive
   await expect.poll(stepNames).toEqual([REJECT, SHRINK, COMMITTED, WAITING]);
   expect(await field('Title')).toHaveValue(TITLE);
   expect(await note()).toHaveValue(NOTE);
-  await click(link(/All playlists/));
+  await click(link(/All talks/));
   await link(new RegExp(TITLE));
 });
 
@@ -79,12 +79,12 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
   const text = await savedFile(button('Save as a file'));
   await click(button('Delete…'));
   await click(button('Delete permanently'));
-  await screen.findByText('You have no playlists yet.');
-  await upload(field('Open a playlist file'), 'talk.json', text);
+  await screen.findByText('You have no talks yet.');
+  await upload(field('Open a talk file'), 'talk.json', text);
   await expect.poll(stepNames).toEqual(ORDER);
   expect(await note()).toHaveValue(NOTE);
 
-  await click(link(/All playlists/));
+  await click(link(/All talks/));
   for (const [damaged, problem] of [
     [text.replace('"healthy"', '[]'), /line 8.*items\[3\]\.beat.*a string/],
     [text.slice(0, -20), /Cannot open talk\.json \(line \d+, column \d+\): /],
@@ -93,7 +93,7 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
       '“isrscope-playlist/9” needs a newer version of isrscope',
     ],
   ] as const) {
-    await upload(field('Open a playlist file'), 'talk.json', damaged);
+    await upload(field('Open a talk file'), 'talk.json', damaged);
     await expect.poll(() => textOf(screen.getByRole('alert'))).toMatch(problem);
   }
   localStorage.setItem('isrscope.playlist/1/p-old', '{"format":"isrscope-playlist/1"}');
@@ -105,7 +105,7 @@ test('a playlist is saved as a file, deleted and opened again; a damaged one los
 test('a link opens a playlist in another browser; a damaged link says what is wrong', async () => {
   await make();
   await click(button('Copy the link'));
-  const address = await valueOf(field('Link to this playlist'));
+  const address = await valueOf(field('Link to this talk'));
   await emptyProfile();
   await load(address);
   await expectText('playlist-title', TITLE);
@@ -116,7 +116,7 @@ test('a link opens a playlist in another browser; a damaged link says what is wr
   expect(await field('Title')).toHaveValue(TITLE);
   await load(address.slice(0, -10));
   await expectText(byRole('alert'), 'The link is incomplete or damaged');
-  await click(link('Go to my playlists'));
+  await click(link('Go to my talks'));
   await link(new RegExp(TITLE));
 });
 
@@ -146,7 +146,7 @@ test('slides are added and edited, travel in a link, and stay plain text @full',
   await fill(field('Heading of slide 7'), '<i>Sum</i>');
   await fill(field('Text of slide 7'), '**One**\n<img src=x>');
   await click(button('Copy the link'));
-  const address = await valueOf(field('Link to this playlist'));
+  const address = await valueOf(field('Link to this talk'));
   await emptyProfile();
   await load(address);
   await expect.poll(stepNames).toEqual([TITLE, ...ORDER, '<i>Sum</i>']);

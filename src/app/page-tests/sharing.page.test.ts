@@ -69,16 +69,16 @@ test('the menu links to the article at the current step, in Chinese if there is 
     return links.map((each) => each.getAttribute('href'));
   };
   await open('#/kafka/watermark-goes-back/latest%3F');
-  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F', 'learn/']);
+  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F']);
   await command('produce', { Records: 'mine', acks: '1' });
-  expect(await articleLinks()).toEqual(['learn/']);
+  expect(await articleLinks()).toEqual([]);
 
   onTestFinished(() => pageLanguage.show('en'));
   await pageLanguage.show('zh');
   await open('#/kafka/watermark-goes-back/latest%3F');
-  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F', 'zh/learn/']);
+  expect(await articleLinks()).toEqual(['learn/watermark-goes-back/#step-latest%3F']);
   await open('#/kafka/leader-failover/0');
-  expect(await articleLinks()).toEqual(['zh/learn/leader-failover/#step-start', 'zh/learn/']);
+  expect(await articleLinks()).toEqual(['zh/learn/leader-failover/#step-start']);
 });
 
 test('a run that is too large for a link is offered as a file', async () => {

@@ -22,10 +22,10 @@ async function menuText(): Promise<string> {
   return text;
 }
 
-test('the sandbox’s top bar has at most 9 controls, and names the model once', async () => {
+test('the sandbox’s top bar has at most 4 controls beside the navigation, and names the model once', async () => {
   await open('#/sandbox');
   const bar = await topBar();
-  expect(bar.querySelectorAll('a, button').length).toBeLessThanOrEqual(9);
+  expect(bar.querySelectorAll('a:not(nav a), :scope > div button').length).toBeLessThanOrEqual(4);
   expect(textOf(bar)).toContain('Sandbox, Apache Kafka 4.4');
   expect(within(bar).queryByRole('button', { name: 'Picture' })).toBeNull();
   expect(await menuText()).toContain('Picture');
@@ -45,11 +45,11 @@ test('the menu undoes and redoes a command, and offers each only when it is poss
 });
 
 test.each(['glossary', 'playlists', 'transcript', 'handout', 'kips/lost-record'])(
-  '#/%s has the top bar, which leads to the library in one click',
+  '#/%s has the top bar, which leads to Learn in one click',
   async (page) => {
     await open(`#/${page}`);
     await link('isrscope', topBar());
-    await click(link('Library', topBar()));
-    await byRole('heading', 'Library');
+    await click(link('Learn', topBar()));
+    await byRole('heading', 'Learn');
   },
 );

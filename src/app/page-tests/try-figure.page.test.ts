@@ -29,7 +29,7 @@ test('a playlist’s handout shows a Try it among the lesson’s steps', async (
     beat,
   }));
   await open('#/playlists');
-  await upload(field('Open a playlist file'), 'talk.json', JSON.stringify({ items }));
+  await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));
   await click(button('Handout'));
   await expect.poll(() => document.querySelectorAll('figure').length).toBe(3);
   expect(all('try-figure').map(textOf)).toEqual([expect.stringMatching(/Acknowledged\s*Rejected/)]);

@@ -114,19 +114,21 @@
     header:not(.folds) {
       padding-inline: var(--space-2);
     }
-    nav {
-      order: 1;
-      width: 100%;
-    }
     a {
       height: 44px;
     }
     nav a {
-      padding-inline: 2px;
+      padding-inline: var(--space-1);
       font-size: var(--text-s);
     }
     nav a:last-child {
       min-width: 36px;
+    }
+  }
+  @media (width < 700px) and (orientation: portrait) {
+    nav {
+      order: 1;
+      width: 100%;
     }
   }
 </style>

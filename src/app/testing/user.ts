@@ -3,6 +3,7 @@ import { fireEvent, screen, waitFor, within, type ByRoleMatcher } from '@testing
 import { userEvent } from '@testing-library/user-event';
 import { expect, vi } from 'vitest';
 import { waitUntil } from '../../testing/wait-until';
+import { TAB_OF } from './folded-panels';
 import { idle } from './window';
 
 export { emptyProfile, idle, load, open, reload } from './window';
@@ -145,7 +146,11 @@ export async function sharedLink(): Promise<string> {
 /** Shows a panel of the inspector, which it opens first if necessary. */
 export async function tab(name: string): Promise<void> {
   if (all('inspector').length === 0) await click(button(/^(Why\?|Events)$/, 'caption'));
-  await click(byRole('tab', new RegExp(`^${name}`), 'inspector'));
+  const place = TAB_OF[name];
+  if (place === undefined) return click(byRole('tab', new RegExp(`^${name}`), 'inspector'));
+  const inspector = within(await find('inspector'));
+  await click(first((await inspector.findAllByRole('tab')).slice(place), name));
+  await click(inspector.findByText(name, { selector: 'summary' }));
 }
 
 /** Presses a button or follows a link in the top bar's menu. */
@@ -155,7 +160,7 @@ export async function more(name: string): Promise<void> {
 }
 
 export async function library(): Promise<HTMLElement> {
-  if (all('library').length === 0) await click(link('Library', byRole('navigation', 'Main')));
+  if (all('library').length === 0) await click(link('Learn', byRole('navigation', 'Main')));
   return await find('library');
 }
 

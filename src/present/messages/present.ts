@@ -59,6 +59,6 @@ export const present = messages('present', {
   presenting: 'Presenting',
   stepCount: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'}`,
   zoomedOnBroker: (zoom: Value) => `zoom on broker ${zoom}`,
-  openFailed: 'This step could not be opened. Skip it, or remove it from the playlist.',
+  openFailed: 'This step could not be opened. Skip it, or remove it from the talk.',
   blackedOut: 'screen blacked out',
 });

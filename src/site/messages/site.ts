@@ -5,7 +5,7 @@ export const site = messages('site', {
   homeTitle: 'See how Kafka replication works',
   homeDescription:
     'An animated course and simulator for Kafka replication: the ISR, the high watermark, leader epochs and failover.',
-  needsScript: 'The simulator needs JavaScript. The lessons below can be read without it.',
+  needsScript: 'The simulator needs JavaScript. The articles can be read without it.',
   bookTitle: 'How Kafka replication works',
   bookLead:
     'Kafka says that your record is saved. These illustrated lessons show what that guarantees, how the brokers keep that guarantee, and when a saved record can still be lost.',

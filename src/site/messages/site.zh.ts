@@ -4,7 +4,7 @@ import type { site as english } from './site';
 export const site: Translation<typeof english> = {
   homeTitle: '看懂 Kafka 的复制机制',
   homeDescription: '关于 Kafka 复制的动画课程和模拟器：ISR、高水位、leader epoch 和故障转移。',
-  needsScript: '模拟器需要 JavaScript。下面的课程不需要它也能阅读。',
+  needsScript: '模拟器需要 JavaScript。文章不需要它也能阅读。',
   bookTitle: '图解 Kafka 复制机制',
   bookLead:
     'Kafka 说你的记录已经保存。这些图解课程说明这句话保证了什么、broker 如何做到，以及已保存的记录何时仍会丢失。',

@@ -26,7 +26,7 @@
     <h2 id="course" tabindex="-1">{t().courseHeading}</h2>
     <a href="./{contentsPath(chosen().language)}">{t().articles}</a>
   </div>
-  <p class="muted">{t().courseDescription} {t().courseLength(lessons.length, minutes)}</p>
+  <p class="muted">{t().courseLength(lessons.length, minutes)} · {t().courseDescription}</p>
   {#each COURSE_PARTS as { number, subject, recap } (number)}
     <div class="inline loose">
       <h3>{courseParts()[subject]}</h3>

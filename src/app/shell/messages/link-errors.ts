@@ -10,7 +10,7 @@ export const linkErrors = messages('link-errors', {
   shownWithModel: (modelTitle: string) => `The scenario is shown with ${modelTitle}.`,
   openedAtStart: 'The start of this scenario is open instead.',
   openedInstead: (title: string) =>
-    `“${title}” is open instead. You can choose another scenario in the library.`,
+    `“${title}” is open instead. You can choose another scenario on the Learn page.`,
   runIsElsewhere: 'This URL works only in the browser that made the run, until the run is deleted.',
   askForSharedLink: 'Ask the sender for a link from the Share button.',
 });

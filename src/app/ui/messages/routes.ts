@@ -12,7 +12,7 @@ export const routes = messages('routes', {
   questions: 'Questions',
   fidelity: 'How accurate is this?',
   rules: 'Rules',
-  playlists: 'Talks and playlists',
+  playlists: 'Talks',
   glossary: 'Glossary',
   handout: 'Handout',
   transcript: 'Transcript',

@@ -12,7 +12,7 @@ export const routes: Translation<typeof english> = {
   questions: '问答',
   fidelity: '模拟有多准确？',
   rules: '规则',
-  playlists: '讲座与播放列表',
+  playlists: '讲座',
   glossary: '词汇表',
   handout: '讲义',
   transcript: '文字稿',

@@ -6,7 +6,7 @@ export const alertMethod = messages('alert-method', {
   belief: 'The broker that raises the alert is the one at fault.',
   summary:
     'Leaders report the followers that are missing from their ISRs, so an alert often comes from a healthy broker. Before you restart anything, look for a silent broker, a recent restart, an offline log directory, a pattern in the under-replicated partitions, and then a setting.',
-  practice: 'Practise the method in the on-call drills',
+  practice: 'Practise the method in the drills',
   silentQuestion: 'Does every broker report metrics?',
   silentAdvice:
     'Look for a gap in Uptime. A broker that is down or paused reports nothing, so the alert always comes from the others. Then run systemctl status. The status “failed” means a crash. A process that is inactive was stopped on purpose, so ask what else has been restarted. One that is running but silent is paused, and usually resumes by itself. If no machine of a zone can be reached, the zone is down.',

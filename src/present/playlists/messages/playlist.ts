@@ -17,7 +17,7 @@ export const playlist = messages('playlist', {
   stepWithQuestion: (step: Value) => `${step} (with a question)`,
   addSelected: 'Add selected steps',
   addAll: (count: Value) => `Add all ${count}`,
-  remainingCapacity: (count: Value) => `The playlist has room for ${count} more.`,
+  remainingCapacity: (count: Value) => `The talk has room for ${count} more.`,
 
   addSlide: 'Add a slide',
   titleSlide: 'Title slide',
@@ -41,7 +41,7 @@ export const playlist = messages('playlist', {
   pictureHint: (size: Value) => `PNG, JPEG, GIF, WebP or SVG, up to ${size} MiB`,
   pictureRejected: (name: Value, reason: Value) => `“${name}” was not added: ${reason}.`,
   noRoomForPicture:
-    'the playlist would be too large for a file. Remove another picture, or use smaller ones',
+    'the talk would be too large for a file. Remove another picture, or use smaller ones',
   descriptionField: 'Description of the picture',
   descriptionLabel: (number: Value) => `Description of the picture of slide ${number}`,
   descriptionPlaceholder: 'What the picture shows, for screen readers.',
@@ -64,25 +64,25 @@ export const playlist = messages('playlist', {
   handout: 'Handout',
 
   tooLargeForFile: (count: Value, size: Value) =>
-    `A playlist file can carry at most ${count} of your own lessons and ${size} MiB.`,
+    `A talk file can carry at most ${count} of your own lessons and ${size} MiB.`,
   tooLargeForLink: (size: Value) =>
-    `This playlist is too large for a link, which can carry ${size} MiB.`,
+    `This talk is too large for a link, which can carry ${size} MiB.`,
   sendFile: 'Save it as a file, and send that instead.',
   unsaved: 'Not saved in this browser',
-  splitPlaylist: 'Split this playlist into two.',
+  splitPlaylist: 'Split this talk into two.',
   longLinkWarning: 'Some apps truncate links this long, so a file is safer.',
-  linkCopied: 'The link to this playlist was copied.',
+  linkCopied: 'The link to this talk was copied.',
   copyLinkManually: 'Copy the link below.',
-  allPlaylists: '‹ All playlists',
+  allPlaylists: '‹ All talks',
   title: 'Title',
   saveFailed:
-    'This change could not be saved, because the browser’s storage is full or disabled. Save the playlist as a file.',
+    'This change could not be saved, because the browser’s storage is full or disabled. Save the talk as a file.',
   copyLink: 'Copy the link',
   saveAsFile: 'Save as a file',
   confirmDelete: 'Delete permanently',
   cancelDelete: 'Keep it',
   askToDelete: 'Delete…',
-  linkLabel: 'Link to this playlist',
+  linkLabel: 'Link to this talk',
 
   item: (number: Value, step: Value) => `${number}, ${step}`,
   moveUp: (item: Value) => `Move ${item} up`,
@@ -95,30 +95,30 @@ export const playlist = messages('playlist', {
   presentFromHere: 'Present from here',
   noteLabel: (item: Value) => `Note for ${item}`,
   notePlaceholder: 'Speaker note. Leave it empty to use the step’s caption.',
-  emptyPlaylist: 'This playlist has no steps yet. Add some below.',
+  emptyPlaylist: 'This talk has no steps yet. Add some below.',
 
-  newTitle: (number: Value) => `Playlist ${number}`,
+  newTitle: (number: Value) => `Talk ${number}`,
   loading: 'Loading…',
   notFound: (id: Value) =>
-    `This browser has no playlist “${id}”. It was deleted, or it was created in another browser.`,
-  ownHeading: 'My playlists',
+    `This browser has no talk “${id}”. It was deleted, or it was created in another browser.`,
+  ownHeading: 'My talks',
   introduction:
-    'A playlist is a sequence of steps from any scenarios, with your own slides and speaker notes. Playlists are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save yours as a file before a talk.',
+    'A talk is a sequence of steps from any scenarios, with your own slides and speaker notes. Talks are stored only in this browser, which may delete them. Safari does so after seven days without a visit. Save yours as a file before a talk.',
   unreadable: (name: Value, problem: Value) =>
     `${name} cannot be read. ${problem}. It has not been changed.`,
   delete: 'Delete',
-  noPlaylists: 'You have no playlists yet.',
-  newPlaylist: 'New playlist',
-  openFile: 'Open a playlist file',
+  noPlaylists: 'You have no talks yet.',
+  newPlaylist: 'New talk',
+  openFile: 'Open a talk file',
 
   present: 'Present',
-  addStepFirst: 'Add a step from a lesson to present your playlist.',
+  addStepFirst: 'Add a step from a lesson to present your talk.',
   fixStepFirst: (number: Value, problem: Value) =>
     `Step ${number} cannot be presented: ${problem}.`,
   linkInvalid: (problem: Value) =>
-    `The playlist in this link cannot be opened. ${problem}. Ask for the link again, or for a file.`,
-  ownPlaylistsLink: 'Go to my playlists',
-  fromLink: 'This playlist came from a link and is not saved in this browser.',
+    `The talk in this link cannot be opened. ${problem}. Ask for the link again, or for a file.`,
+  ownPlaylistsLink: 'Go to my talks',
+  fromLink: 'This talk came from a link and is not saved in this browser.',
   saveInBrowser: 'Save in this browser',
 
   problem: (field: Value, reason: Value) => `${field}: ${reason}`,

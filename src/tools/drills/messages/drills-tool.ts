@@ -5,7 +5,7 @@ export const drillsTool = messages('drills-tool', {
   homeworkTitle: 'Homework',
   submissionTitle: 'Handed-in homework',
   gradeTitle: 'Grade homework',
-  invitation: 'Find the hidden fault in an on-call drill',
+  invitation: 'Find the hidden fault in a drill',
   summary: 'An alert fires, and the fault is hidden. Find it and fix it.',
   title: 'Drills',
   homeworkSummary:

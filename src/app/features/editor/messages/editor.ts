@@ -6,9 +6,9 @@ export const editor = messages('editor', {
   saved: 'Saved in this browser',
   notStored: 'Not saved',
   notStoredAdvice: 'This browser could not store the lesson. Download it before you close the tab.',
-  savedInLibrary: 'The lesson is in your library, under “My lessons”.',
+  savedInLibrary: 'The lesson is on the Teach page, under “My lessons”.',
   changedInAnotherTab:
-    'Another tab changed this lesson, so your edits continue in a copy. The library has both.',
+    'Another tab changed this lesson, so your edits continue in a copy. “My lessons” has both.',
   undo: 'Undo',
   redo: 'Redo',
   done: 'Done',
@@ -100,7 +100,7 @@ export const editor = messages('editor', {
   moveToTime: 'Move to this time',
 
   titleLabel: 'Title',
-  summaryLabel: 'Summary for the library',
+  summaryLabel: 'Summary',
   internalsLabel: 'Internals to show on the stage',
   metadataLog: 'Metadata log',
   partitionEpoch: 'Partition epoch',

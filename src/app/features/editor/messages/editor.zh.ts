@@ -6,7 +6,7 @@ export const editor: Translation<typeof english> = {
   saved: '已保存在此浏览器中',
   notStored: '未保存',
   notStoredAdvice: '此浏览器无法存储该课程。请在关闭标签页之前下载。',
-  savedInLibrary: '该课程已在你的课程库中，位于“我的课程”下。',
+  savedInLibrary: '这节课在“教学”页面的“我的课程”中。',
   changedInAnotherTab: '另一个标签页修改了该课程，因此你的编辑将在副本中继续。两者都在课程库中。',
   undo: '撤销',
   redo: '重做',
@@ -97,7 +97,7 @@ export const editor: Translation<typeof english> = {
   moveToTime: '移到此时间',
 
   titleLabel: '标题',
-  summaryLabel: '课程库中的摘要',
+  summaryLabel: '摘要',
   internalsLabel: '在舞台上显示的内部细节',
   metadataLog: '元数据日志',
   partitionEpoch: 'Partition epoch 的值',

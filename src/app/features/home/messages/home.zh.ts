@@ -36,7 +36,7 @@ export const home: Translation<typeof english> = {
   chapterLink: '在读 MiniKafka 一书？跟着第 6 章学',
   sectionsHeading: '接下来去哪里',
   library: '学习课程、跟随 MiniKafka，或查阅参考资料。',
-  teach: '做演讲、制作视频、编写一节课或布置作业。',
+  teach: '做讲座、制作视频、编写一节课或布置作业。',
   'your-cluster': '检查配置、解读日志，或查询错误。',
   readArticles: '以文章形式阅读课程',
 };

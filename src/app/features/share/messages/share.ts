@@ -9,7 +9,7 @@ export const share = messages('share', {
   runTooLarge: 'This run is too large for a link. Send it as a file instead.',
   lessonTooLarge: 'This lesson is too large for a link. Send it as a file instead.',
   comparisonTooLarge:
-    'A run in this comparison is too large for a link. Save it as a file in the library instead.',
+    'A run in this comparison is too large for a link. Save it as a file under “My runs” instead.',
   saveAsFile: 'Save as a file',
   dialogTitle: 'Share',
   linkLabel: 'Link to this frame',

@@ -11,7 +11,7 @@ export const teach = messages('teach', {
   video: 'Videos',
   videoSummary: 'Turn a lesson into a video with captions.',
   videoAction: 'Make a video',
-  lesson: 'Your own lessons',
+  lesson: 'Lessons',
   lessonSummary: 'Copy a lesson, and change its steps and questions.',
   lessonAction: 'Edit a copy',
   embed: 'Embeds',

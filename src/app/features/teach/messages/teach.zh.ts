@@ -3,14 +3,14 @@ import type { teach as english } from './teach';
 
 export const teach: Translation<typeof english> = {
   lead: '这里的一切都不需要账号或服务器。',
-  talks: '演讲',
-  talksSummary: '放映 5 到 45 分钟的现成演讲（附讲者备注），或自己编排一场。',
-  talksAction: '选择演讲',
+  talks: '讲座',
+  talksSummary: '放映 5 到 45 分钟的现成讲座（附讲者备注），或自己编排一场。',
+  talksAction: '选择讲座',
   handout: '查看讲义',
   video: '视频',
   videoSummary: '把一节课做成带字幕的视频。',
   videoAction: '制作视频',
-  lesson: '自己的课',
+  lesson: '课程',
   lessonSummary: '复制一节课，修改它的步骤和问题。',
   lessonAction: '编辑副本',
   embed: '嵌入',

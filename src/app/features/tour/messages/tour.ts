@@ -24,5 +24,5 @@ export const tour = messages('tour', {
     'Drag the playhead to any moment. Space plays and pauses, and ← and → move by one event. Going back changes nothing.',
   libraryTitle: 'More to explore',
   libraryText:
-    'Learn leads to the course, and the sandbox gives you a cluster of your own. The library has every scenario and your own runs. The other tools are in the menu at the top right.',
+    'Learn leads to the course, and the sandbox gives you a cluster of your own. Teach has talks and videos, and Your cluster checks your own settings and logs.',
 });

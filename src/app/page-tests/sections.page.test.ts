@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import {
+  button,
+  byRole,
+  click,
+  dialog,
+  expectText,
+  field,
+  fill,
+  find,
+  link,
+  open,
+  tab,
+  textOf,
+} from '../testing/user';
+
+const navigation = () => byRole('navigation', 'Main');
+const targetsIn = (part: Element) =>
+  [...part.querySelectorAll('a')].map((each) => each.getAttribute('href'));
+
+test.each([
+  [
+    'Learn',
+    'chapter recap questions glossary kips versus rules fidelity transcript kafka/slow-follower/0',
+  ],
+  ['Teach', 'playlists handout/talk-15 homework grade'],
+  ['Your cluster', 'check logs'],
+])('%s leads to its pages, and stays marked there', async (section, pages) => {
+  const hashes = pages.split(' ').map((page) => `#/${page}`);
+  await open('#/glossary');
+  await click(link(section, navigation()));
+  const main = await byRole('main');
+  await expect.poll(() => targetsIn(main)).toEqual(expect.arrayContaining(hashes));
+  await open(hashes.at(-1));
+  expect(await link(section, navigation())).toHaveAttribute('aria-current');
+});
+
+test('the search takes the focus, and keeps it while one types', async () => {
+  await open('#/glossary');
+  await click(link('Search', navigation()));
+  const search = await byRole('searchbox');
+  await fill(search, 'ISR');
+  await find('search-results');
+  expect(search).toHaveFocus();
+});
+
+test('Teach embeds the chosen lesson, and edits a copy', async () => {
+  await open('#/teach');
+  await byRole('option', /Leader failover/);
+  await fill(field('Lesson for: Embeds'), 'leader-failover');
+  await click(button('Get the HTML'));
+  await expectText(dialog(), /embed/i);
+  await expectText('title', 'Leader failover');
+  await open('#/teach');
+  await click(button('Edit a copy'));
+  await find('editor');
+});
+
+test('the inspector has four tabs, and the menu links only to forms of the open run', async () => {
+  await open('#/kafka/slow-follower/proposed');
+  await click(button('Internals'));
+  await tab('Why');
+  expect([...document.querySelectorAll('[role="tab"]')].map(textOf)).toEqual([
+    'Why',
+    'Events',
+    'Metrics',
+    'Configuration',
+  ]);
+  await click('more');
+  expect(targetsIn(await find('more-menu'))).toEqual([
+    '#/transcript',
+    'learn/slow-follower/#step-proposed',
+  ]);
+});
