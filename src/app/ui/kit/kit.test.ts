@@ -22,7 +22,7 @@ test('outside the drawings, font sizes come from the tokens', () => {
 });
 
 test('the site has three breakpoints', () => {
-  // An embed keeps its own, because the height in a published snippet was computed from them.
+  // An embed keeps its own, so that it still fits the frames that people have published.
   const site = files.filter(({ path }) => !path.startsWith('app/shell/embed/'));
   const queries = matches(/(@media|MediaQuery\().*/g, site);
   const allowed = /width (<|>=) (700|1024)px|height (<|>=) 560px/g;

@@ -9,7 +9,7 @@ export const share: Translation<typeof english> = {
   embed: '嵌入…',
   runTooLarge: '这个运行太大，放不进链接。请改用文件发送。',
   lessonTooLarge: '这节课太大，放不进链接。请改用文件发送。',
-  comparisonTooLarge: '对比中有一个运行太大，放不进链接。请在场景库中把它存为文件。',
+  comparisonTooLarge: '对比中有一个运行太大，放不进链接。请在“我的运行”中把它存为文件。',
   saveAsFile: '存为文件',
   dialogTitle: '分享',
   linkLabel: '这一帧的链接',
