@@ -8,6 +8,7 @@ import {
   type QuestionGroup,
 } from './entry';
 import { METHOD_STEPS, textsOf, type MethodStep } from './method';
+import { replaceABroker } from './replace-a-broker';
 
 const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'>> = {
   silent: {
@@ -71,6 +72,7 @@ export const operatingQuestions: readonly QuestionGroup[] = [
     title: 'Symptoms and settings',
     questions: [
       method,
+      replaceABroker,
       {
         id: 'why-did-my-consumers-stop',
         ask: 'Why did my consumers stop?',

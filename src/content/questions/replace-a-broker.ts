@@ -1,0 +1,44 @@
+import { beat, type AskedQuestion } from './entry';
+
+export const replaceABroker: AskedQuestion = {
+  id: 'how-do-i-replace-a-dead-broker',
+  ask: 'How do I replace a dead broker?',
+  belief: 'Kafka copies a dead broker’s replicas to the other brokers.',
+  verdict: 'wrong',
+  exact:
+    'Kafka elects new leaders, but it never moves a replica by itself. Start the new machine with the same node.id, and it fetches its replicas from their leaders. With a new id, you have to reassign every partition of the old broker. First make sure that each partition has a leader.',
+  covers: [],
+  shown: [beat('moving-a-replica', 'copying')],
+  sections: [
+    {
+      title: 'First, look for offline partitions',
+      text: 'Run kafka-topics.sh --describe --unavailable-partitions. If it lists a partition of the dead broker, that broker may have had the only complete log. Do not start its id with an empty disk: it can be elected, and the other replicas then truncate their logs to match. Recover the disk if you can, and copy the partition’s directory on every other replica before you go on.',
+      messages: ['OFFLINE_PARTITIONS'],
+      shown: [beat('trusted-and-empty', 'read')],
+    },
+    {
+      title: 'With the same id',
+      text: 'Make sure that the old process cannot come back. Give the new machine the same node.id and broker.rack, run kafka-storage.sh format with the existing cluster’s id, and start it. The controller accepts it once the old broker’s session has expired. It fetches each log from its leader, and rejoins each ISR when it has caught up.',
+      messages: ['DUPLICATE_BROKER_REGISTRATION'],
+      shown: [],
+    },
+    {
+      title: 'With a new id',
+      text: 'A new broker gets no existing partitions. Write a plan that replaces the old id in every list of replicas, including those of __consumer_offsets, and run kafka-reassign-partitions.sh --execute. A throttle must be above the rate of writes, and --verify removes it at the end. Then remove the old id with kafka-cluster.sh unregister.',
+      messages: [],
+      shown: [beat('moving-a-replica', 'complete'), beat('throttle-too-low', 'behind')],
+    },
+    {
+      title: 'Wait until every ISR is complete',
+      text: 'Stop no other broker until kafka-topics.sh --describe --under-replicated-partitions lists nothing. The new broker leads its share of the partitions after the next preferred leader election.',
+      messages: [],
+      shown: [beat('leader-imbalance', 'waiting')],
+    },
+    {
+      title: 'If the machine was also a controller',
+      text: 'Do not format or start its replacement until a majority of the controllers has all committed metadata, which kafka-metadata-quorum.sh describe --replication shows. Follow the KRaft documentation of your release, because isrscope does not model changes to the quorum.',
+      messages: [],
+      shown: [],
+    },
+  ],
+};
