@@ -31,7 +31,7 @@ test.each([
   await click(link(section, navigation()));
   const main = await byRole('main');
   await expect.poll(() => targetsIn(main)).toEqual(expect.arrayContaining(hashes));
-  await open(hashes.at(-1));
+  await open(String(hashes.at(-1)));
   expect(await link(section, navigation())).toHaveAttribute('aria-current');
 });
 
@@ -71,4 +71,13 @@ test('the inspector has four tabs, and the menu links only to forms of the open 
     '#/transcript',
     'learn/slow-follower/#step-proposed',
   ]);
+});
+
+test.each([
+  ['how to fix under replicated partitions', './messages/UNDER_REPLICATED_PARTITIONS/'],
+  ['what happens when a broker goes down', '#/kafka/leader-failover/0'],
+  ['replace a failed broker', './learn/questions/how-do-i-replace-a-dead-broker/'],
+])('“%s” first finds %s', async (query, target) => {
+  await open(`#/library?q=${encodeURIComponent(query)}`);
+  expect(targetsIn(await find('search-results'))[0]).toBe(target);
 });

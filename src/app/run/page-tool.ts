@@ -44,12 +44,24 @@ export interface ToolPageProps {
   readonly exercise: ActiveExercise;
 }
 
-/** A tool's entries in the library's search. Its answer comes before all other results. */
+/** A tool's entries in the search. Its answer comes before all other results. */
 export interface ToolSearch {
   readonly hasAnswer: (query: string) => boolean;
   readonly Answer: Component<{ query: string }>;
+  /** Its pages, which are ranked with everything else unless it has an answer. */
+  readonly pages: () => readonly AdvicePage[];
   /** The page that lists all of its entries. */
   readonly index: () => { readonly href: string; readonly title: string };
+}
+
+export interface AdvicePage {
+  readonly href: string;
+  /** What kind of page it is. */
+  readonly label: string;
+  /** In English. */
+  readonly title: string;
+  readonly summary: string;
+  readonly advice: string;
 }
 
 export interface ToolOpener {

@@ -50,20 +50,26 @@
   const own = new OwnLessonList(context);
   void own.refresh();
 
+  const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
+  // The tools' entries are loaded with the first query.
+  const chunks = pageTools().flatMap((tool) => tool.search ?? []);
+  const hasQuery = $derived(wanted !== '');
+  const tools = $derived(hasQuery ? chunks.flatMap((chunk) => chunk.load().module ?? []) : []);
+  const answering = $derived(tools.filter(({ hasAnswer }) => hasAnswer(query)));
   const search = $derived(
     new Search({
       entries: [...own.entries, ...(entries.value ?? [])],
       glossary: glossary.value ?? [],
       questions: questionGroups,
+      pages: tools.flatMap(({ pages }) => pages()),
       leftOut: leftOutSubjects(fidelity),
     }),
   );
-  const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
-  const results = $derived(wanted === '' ? null : search.find(wanted));
-  // The tools' entries are loaded with the first query.
-  const chunks = pageTools().flatMap((tool) => tool.search ?? []);
-  const tools = $derived(wanted === '' ? [] : chunks.flatMap((chunk) => chunk.load().module ?? []));
-  const answering = $derived(tools.filter(({ hasAnswer }) => hasAnswer(query)));
+  const results = $derived(
+    hasQuery
+      ? search.find(wanted).filter(({ kind }) => kind !== 'page' || answering.length === 0)
+      : null,
+  );
   const count = $derived((results?.length ?? 0) + answering.length);
   // Results would change places under the pointer if the glossary or the tools' entries arrived after them.
   const isLoading = $derived(

@@ -35,6 +35,9 @@
         <div class="legend">
           <b>{common().legend}</b><MarkList modelId="kafka" hasCluster found={result.found} />
         </div>
+      {:else if result.kind === 'page'}
+        {@const { summary, advice, ...link } = result.page}
+        <AnswerRow {...link} lang={foreign('en')}><p>{summary} {advice}</p></AnswerRow>
       {:else if result.kind === 'term'}
         {@const { id, title, meaning } = result.term}
         <AnswerRow label={t().definitionLabel} {title} href={hashOf('glossary', id)}>

@@ -1,5 +1,7 @@
 import type { ToolSearch } from '../../../app/run/page-tool';
+import { allAnswers } from '../known-messages/answer';
 import { messagePath } from '../known-messages/path';
+import { logsTool } from '../messages/logs-tool';
 import FoundMessage from './FoundMessage.svelte';
 import { knownMessageFor } from './known-message';
 import { messageSearch as t } from './messages/message-search';
@@ -7,5 +9,13 @@ import { messageSearch as t } from './messages/message-search';
 export const messageSearch: ToolSearch = {
   hasAnswer: (query) => knownMessageFor(query) !== null,
   Answer: FoundMessage,
-  index: () => ({ href: `./${messagePath(null)}`, title: t().allMessages }),
+  pages: () =>
+    allAnswers().map(({ name, title, meaning, check }) => ({
+      href: `./${messagePath(name)}`,
+      label: t().messageLabel,
+      title,
+      summary: meaning,
+      advice: check,
+    })),
+  index: () => ({ href: `./${messagePath(null)}`, title: logsTool().messagesTitle }),
 };

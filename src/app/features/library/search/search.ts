@@ -1,8 +1,10 @@
 import type { QuestionGroup } from '../../../../content/questions/entry';
 import { METHOD_QUESTION } from '../../../../core/method-question';
 import type { LibraryEntry } from '../../../../worker/protocol/library';
+import type { AdvicePage } from '../../../run/page-tool';
 import type { TermPart } from '../../../ui/glossary/glossary';
 import {
+  pageDocument,
   questionDocuments,
   scenarioDocument,
   termDocuments,
@@ -22,6 +24,7 @@ export interface SearchSources {
   readonly entries: readonly LibraryEntry[];
   readonly glossary: readonly TermPart[];
   readonly questions: readonly QuestionGroup[];
+  readonly pages?: readonly AdvicePage[];
   readonly leftOut: readonly LeftOutSubject[];
 }
 
@@ -42,6 +45,10 @@ const FURTHER_RESULTS_MAX = 3;
 const FURTHER_COVERAGE_MIN = 0.7;
 const ASKS_FOR_DEFINITION =
   /\bwhat(?:['’]?s| is| are| does| do)\b|\b(?:means?|meaning|defin\w+|explain|difference|vs|versus)\b|是什么|什么是|意思|区别/i;
+/** Advice comes first for whoever has something to repair, and a lesson for everybody else. */
+const ASKS_FOR_ADVICE =
+  /\b(?:fix|resolve|repair|replace|troubleshoot|debug|diagnose|what (?:to|should i|do i) do)\b|怎么办|解决|修复|排查|更换/i;
+const ADVICE_FACTORS = { wanted: 1.9, unwanted: 0.9 };
 /** What a question about Kafka or its replication as a whole consists of, apart from stop words. */
 const INTRODUCTORY: ReadonlySet<string> = new Set(
   tokensOf('Apache replication basics intro introduction overview tutorial beginner'),
@@ -63,11 +70,12 @@ export class Search {
   private readonly method: readonly Findable[];
   private readonly leftOut: readonly LeftOutSubject[];
 
-  constructor({ entries, glossary, questions, leftOut }: SearchSources) {
+  constructor({ entries, glossary, questions, pages = [], leftOut }: SearchSources) {
     const documents = [
       ...termDocuments(glossary),
       ...entries.map(scenarioDocument),
       ...questionDocuments(questions),
+      ...pages.map(pageDocument),
     ];
     this.ranking = new Ranking(documents, ({ fields }) => fields);
     this.speller = new Speller([
@@ -90,9 +98,10 @@ export class Search {
     const words = inModelledSense(this.speller.wordsOf(query));
     const tokens = tokensOfWords(words);
     const { named, rest } = namedSubjects(words, this.leftOut);
-    const ranked = this.rank(tokens);
+    const asksForAdvice = ASKS_FOR_ADVICE.test(query);
+    const ranked = this.rank(tokens, asksForAdvice);
     const asksForDefinition = ASKS_FOR_DEFINITION.test(query);
-    const definitions = definitionsOf(ranked, words, asksForDefinition);
+    const definitions = asksForAdvice ? [] : definitionsOf(ranked, words, asksForDefinition);
     const others = ranked.filter((match) => !definitions.includes(match));
     const tagged = others.filter(({ item }) =>
       item.fields.keywords.some((keyword) => isSame(tokensOf(keyword), tokens)),
@@ -134,15 +143,16 @@ export class Search {
     return strongOf(this.rank(tokens), FURTHER_COVERAGE_MIN).slice(0, FURTHER_RESULTS_MAX);
   }
 
-  private rank(tokens: readonly string[]): readonly Match<SearchDocument>[] {
+  private rank(tokens: readonly string[], asksForAdvice = false): readonly Match<SearchDocument>[] {
     const namesProposal = tokens.some((token) => PROPOSAL.test(token));
     return this.ranking
       .matches(tokens)
       .map((match) => {
-        const { found, factor } = match.item;
+        const { found, factor, isAdvice = false } = match.item;
         const isHistory = found.kind === 'scenario' && found.entry.group === 'history';
         const history = namesProposal && isHistory ? HISTORY_FACTOR_FOR_PROPOSAL : 1;
-        return { ...match, score: match.score * factor * history };
+        const advice = isAdvice ? ADVICE_FACTORS[asksForAdvice ? 'wanted' : 'unwanted'] : 1;
+        return { ...match, score: match.score * factor * history * advice };
       })
       .toSorted((one, other) => other.score - one.score);
   }

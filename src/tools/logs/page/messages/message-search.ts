@@ -3,5 +3,4 @@ import { messages } from '../../../../i18n/messages';
 /** The known messages in the library's search. */
 export const messageSearch = messages('message-search', {
   messageLabel: 'Kafka message',
-  allMessages: 'Errors, log messages and alerts',
 });

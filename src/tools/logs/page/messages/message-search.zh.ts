@@ -3,5 +3,4 @@ import type { messageSearch as english } from './message-search';
 
 export const messageSearch: Translation<typeof english> = {
   messageLabel: 'Kafka 消息',
-  allMessages: '错误、日志消息和告警',
 };

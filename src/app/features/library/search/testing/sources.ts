@@ -25,6 +25,8 @@ export function idOf(result: SearchResult): string {
       return `question:${result.question.id}`;
     case 'left-out':
       return `left-out:${result.subject.title}`;
+    case 'page':
+      return result.page.href;
     case 'legend':
       return 'legend';
     default:
