@@ -35,9 +35,9 @@
   }
 </script>
 
-<div class="client" data-testid="client">
+<div class="stack loose" data-testid="client">
   {#if hasNetwork}
-    <label class="choose">
+    <label class="option">
       <span>{t().metadataFrom}</span>
       <select
         value={String(asked)}
@@ -48,7 +48,7 @@
         {#each brokers as id (id)}<option value={String(id)}>{t().broker(id)}</option>{/each}
       </select>
     </label>
-    <section aria-labelledby="client-describe">
+    <section class="stack" aria-labelledby="client-describe">
       <h2 id="client-describe">{t().kafkaTopicsDescribe}</h2>
       {#if described.kind === 'answered'}
         {@const settings = {
@@ -69,8 +69,8 @@
           data-testid="describe">{#each parts as part, place (place)}<span
               class:pair={place % 2 === 0}>{part}</span
             >{/each}</pre>
-        <label class="choose"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
-        <p class="quiet">
+        <label class="option"><input type="checkbox" bind:checked={wraps} />{t().wrapLines}</label>
+        <p class="fine">
           {t().describeNote(
             asked,
             described.description.leaderEpoch,
@@ -83,9 +83,9 @@
         <p data-testid="describe">{described.reason}</p>
       {/if}
     </section>
-    <section aria-labelledby="client-consumer">
+    <section class="stack" aria-labelledby="client-consumer">
       <h2 id="client-consumer">{t().consumerHeading}</h2>
-      <p class="quiet">
+      <p class="fine">
         {epoch === null
           ? t().consumerRequestsWithoutEpoch(frame.readableEnd)
           : t().consumerRequests(frame.readableEnd, epoch)}
@@ -117,12 +117,12 @@
         </tbody>
       </table>
     </section>
-    <section aria-labelledby="client-hidden">
+    <section class="stack" aria-labelledby="client-hidden">
       <h2 id="client-hidden">{t().hiddenStateHeading}</h2>
       {#if facts.length === 0}
-        <p class="quiet">{t().noHiddenState}</p>
+        <p class="fine">{t().noHiddenState}</p>
       {:else}
-        <dl data-testid="hidden">
+        <dl class="stack" data-testid="hidden">
           {#each facts as { what, fact } (fact)}
             <div>
               <dt>{what}</dt>
@@ -133,95 +133,34 @@
       {/if}
     </section>
   {:else}
-    <p class="quiet">
+    <p class="fine">
       {t().minikafkaNote(frame.readableEnd, view.reader)}
     </p>
   {/if}
-  <section aria-labelledby="client-produces">
+  <section class="stack" aria-labelledby="client-produces">
     <h2 id="client-produces">{t().produceRequests}</h2>
     <ClientProduces lines={produces} total={frame.produceRequests.total} />
   </section>
 </div>
 
 <style>
-  .client {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-3);
-  }
-  .choose {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-xs);
-  }
-  .choose select {
-    flex: 1;
-  }
-  h2 {
-    margin: 0 0 var(--space-1);
-    font-size: var(--text-xs);
-  }
-  p {
-    margin: 0;
-    font-size: var(--text-xs);
-  }
-  .quiet {
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  pre {
-    margin: 0 0 var(--space-1);
-    padding: var(--space-2);
-    font: var(--text-xs)/1.5 var(--mono);
-    overflow-x: auto;
-    tab-size: 4;
-    background: var(--bg);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-s);
-  }
-  .wraps {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
   /* A name stays with its value. */
   .wraps .pair {
     display: inline-block;
   }
-  table {
-    border-collapse: collapse;
-    width: 100%;
-    font-size: var(--text-xs);
-    margin-top: var(--space-1);
+  select {
+    flex: 1;
+  }
+  pre {
+    overflow-x: auto;
+    tab-size: 4;
+  }
+  pre:not(.wraps) {
+    white-space: pre;
   }
   th,
   td {
-    text-align: left;
-    font-weight: 400;
-    padding: 3px 6px 3px 0;
-    border-bottom: 1px solid var(--line);
-    vertical-align: baseline;
-  }
-  thead th {
-    color: var(--ink2);
+    padding-inline: 0 var(--space-1);
     font-size: var(--text-xs);
-  }
-  dl {
-    margin: 0;
-    display: flex;
-    flex-direction: column;
-    gap: 6px;
-    font-size: var(--text-xs);
-  }
-  dt {
-    font-weight: 600;
-  }
-  dd {
-    margin: 0;
-  }
-  @media (width < 1024px) {
-    .choose select {
-      min-height: 44px;
-    }
   }
 </style>

@@ -5,13 +5,12 @@
   const { answer }: { answer: ConsumerResponse } = $props();
 </script>
 
-{#if answer.kind === 'error'}<code>
+{#if answer.kind === 'error'}<code class="error">
     <BreakableName text={responseText(answer)} />
   </code>{:else}{responseText(answer)}{/if}
 
 <style>
   code {
-    font: 600 var(--text-xs) var(--mono);
-    color: var(--bad);
+    overflow-wrap: normal;
   }
 </style>

@@ -70,13 +70,14 @@
 </script>
 
 <Dialog title={t().dialogTitle} {onclose}>
-  <p class="note">{t().dialogNote}</p>
+  <p class="muted">{t().dialogNote}</p>
   {#if versions.length > 0}
     <form
+      class="inline"
       aria-label={t().versionLabel}
       onsubmit={(event) => compare(event, { generation: chosenVersion })}
     >
-      <label>
+      <label class="field">
         {t().versionLabel}
         <select bind:value={chosenVersion}>
           {#each versions as choice (choice.value)}<option value={choice.value}>
@@ -88,16 +89,17 @@
     </form>
   {/if}
   <form
+    class="inline"
     aria-label={t().settingLabel}
     onsubmit={(event) => compare(event, { [settingName]: value })}
   >
-    <label>
+    <label class="field">
       {t().settingLabel}
       <select bind:value={settingName}>
         {#each settings as { name, label } (name)}<option value={name}>{label}</option>{/each}
       </select>
     </label>
-    <label class="value">
+    <label class="field">
       {t().valueLabel}
       {#if choices.length > 0}
         <select bind:value>
@@ -119,8 +121,8 @@
     <button type="submit">{t().compareButton}</button>
   </form>
   {#if others.length > 0}
-    <form aria-label={t().runLabel} onsubmit={(event) => compare(event, otherId)}>
-      <label>
+    <form class="inline" aria-label={t().runLabel} onsubmit={(event) => compare(event, otherId)}>
+      <label class="field">
         {t().runLabel}
         <select bind:value={otherId}>
           {#each others as other (other.runId)}<option value={other.runId}>
@@ -131,51 +133,20 @@
       <button type="submit">{t().compareButton}</button>
     </form>
   {:else}
-    <p class="note">{t().noOtherRun}</p>
+    <p class="muted">{t().noOtherRun}</p>
   {/if}
-  {#if isRunning}<p class="note" role="status">{t().loading}</p>{/if}
-  {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
+  {#if isRunning}<p class="muted" role="status">{t().loading}</p>{/if}
+  {#if problem !== null}<p class="error" role="alert">{problem}</p>{/if}
   <p><a href="#/versus">{t().allDifferencesLink}</a></p>
 </Dialog>
 
 <style>
   form {
-    display: flex;
     align-items: end;
-    gap: var(--space-2);
-    margin-top: 14px;
   }
   label {
-    display: grid;
-    flex: 2;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 2px;
-    min-width: 0;
-    font-weight: 600;
-  }
-  label.value {
     flex: 1;
-  }
-  select,
-  input {
-    font-weight: 400;
-  }
-  input::placeholder {
-    color: var(--ink2);
-  }
-  p {
-    margin: 14px 0 0;
-  }
-  p:first-of-type {
-    margin-top: 0;
-  }
-  .note {
-    color: var(--ink2);
-  }
-  .problem {
-    color: var(--bad);
-  }
-  a {
-    color: var(--accent);
+    grid-template-columns: 100%;
+    min-width: 7em;
   }
 </style>

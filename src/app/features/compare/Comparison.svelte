@@ -104,26 +104,26 @@
 <svelte:document {@attach openInLanguage} {@attach followRoute} {@attach nameDocument} />
 
 {#if comparison.problem !== null}
-  <div class="message">
+  <div class="message flow">
     <h1 tabindex="-1">{t().notFoundTitle}</h1>
     <p role="alert">{comparison.problem}</p>
     <p><a href={overview?.href ?? '#/library'}>{overview?.text ?? t().libraryLink}</a></p>
   </div>
 {:else if info === null || moment === null}
-  <p class="message" role="status">{t().loading}</p>
+  <p class="message muted" role="status">{t().loading}</p>
 {:else if presenting}
   <ComparisonPresentation {comparison} {info} {moment} onexit={() => void setPresenting(false)} />
 {:else}
   {@const lang = info.kip === null ? undefined : foreign('en')}
   <div class="screen" bind:this={screen}>
-    <header>
-      <div class="title">
+    <header class="inline">
+      <div class="title inline">
         {#if overview !== null}<a href={overview.href}>{overview.text}</a><span aria-hidden="true">
             ›
           </span>{/if}
         <h1 tabindex="-1" {lang}>{info.title}</h1>
       </div>
-      <div class="actions">
+      <div class="inline">
         <button type="button" onclick={() => shareComparison(context, ui, route)}>
           {t().shareButton}
         </button>
@@ -133,10 +133,10 @@
         <button type="button" onclick={exportVideo}>{t().exportButton}</button>
       </div>
       {#if info.kip !== null}
-        <p {lang}>{info.kip.summary} <Changes ids={info.kip.changes} /></p>
+        <p class="muted" {lang}>{info.kip.summary} <Changes ids={info.kip.changes} /></p>
       {/if}
-      {#if info.differsFromLink}<p class="warning" role="alert">{links().differentResult}</p>{/if}
-      {#if info.hitsOtherMessages}<p class="warning" role="alert">{t().hitsOtherMessages}</p>{/if}
+      {#if info.differsFromLink}<p class="error" role="alert">{links().differentResult}</p>{/if}
+      {#if info.hitsOtherMessages}<p class="error" role="alert">{t().hitsOtherMessages}</p>{/if}
     </header>
     <ComparisonView {comparison} {info} {moment} />
   </div>
@@ -161,54 +161,24 @@
     min-height: 100%;
   }
   .message {
-    padding: 14px var(--space-5);
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 2px var(--space-4);
-    padding: 5px var(--space-4);
-  }
-  .title {
-    display: flex;
-    flex: 1 1 340px;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 var(--space-2);
-    min-width: 0;
+    padding: var(--space-3) var(--space-5);
   }
   .title a {
-    padding-block: 3px;
+    padding-block: 2px;
   }
-  a {
-    color: var(--accent);
+  header {
+    gap: 2px var(--space-4);
+    padding: var(--space-1) var(--space-4);
+  }
+  .title {
+    flex: 1 1 340px;
+    row-gap: 0;
   }
   h1 {
-    margin: 0;
     font-size: var(--text-xl);
-    line-height: 1.25;
     overflow-wrap: anywhere;
   }
-  h1:focus-visible {
-    outline: none;
-  }
-  .actions {
-    display: flex;
-    gap: var(--space-2);
-  }
   header p {
-    flex: 1 0 100%;
-    margin: 0;
-    color: var(--ink2);
-  }
-  header .warning {
-    color: var(--bad);
-  }
-  @media (width < 760px) {
-    header {
-      gap: 6px;
-      padding-inline: var(--space-3);
-    }
+    width: 100%;
   }
 </style>

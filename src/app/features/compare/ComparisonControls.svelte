@@ -148,7 +148,6 @@
     align-content: center;
     /* Two lines, so that the stages keep their size from one difference to the next. */
     min-height: 2.5em;
-    margin: 0;
     color: var(--ink2);
     font-size: var(--text-l);
     line-height: 1.25;
@@ -160,8 +159,6 @@
   }
   small:not(:empty) {
     margin-right: 0.4em;
-    color: var(--ink2);
-    font-size: var(--text-xs);
     font-weight: 600;
   }
   .differences,
@@ -174,25 +171,14 @@
     align-items: stretch;
     --legend-font-size: var(--text-s);
   }
-  .differences button {
-    min-height: max(38px, var(--row-height));
-    padding-inline: 14px;
-    font-size: var(--text-s);
-    white-space: nowrap;
-  }
   .timeline {
     grid-column: 1 / -1;
-  }
-  button[aria-disabled='true'] {
-    opacity: 0.55;
-    cursor: default;
   }
   .icon {
     display: grid;
     flex: none;
     place-items: center;
     width: max(32px, var(--row-height));
-    height: max(32px, var(--row-height));
     padding: 0;
   }
   svg {
@@ -223,7 +209,10 @@
     cursor: pointer;
     touch-action: none;
   }
-  @media (width < 760px) {
+  .differences button {
+    flex: auto;
+  }
+  @media (width < 700px) {
     .controls {
       grid-template-columns: minmax(0, 1fr);
       gap: var(--space-1);
@@ -235,12 +224,6 @@
     }
     small {
       display: block;
-    }
-    .differences button {
-      flex: 1;
-      padding-inline: 6px;
-      line-height: 1.2;
-      white-space: normal;
     }
     .timeline {
       gap: var(--space-1);

@@ -16,7 +16,7 @@
   );
 </script>
 
-<div>
+<div class="flow">
   {#if info.differences.length > 0}
     <details data-testid="difference-list">
       <summary>{t().differenceList(info.differences.length)}</summary>
@@ -25,6 +25,7 @@
           <li>
             <button
               type="button"
+              class="text-button"
               onclick={() => {
                 onseek(at);
               }}
@@ -39,7 +40,7 @@
     </details>
   {/if}
   {#if kip !== null}
-    <p>
+    <p class="fine">
       {#if story !== null}{t().fullScenarioLabel} <a href={story.href}>{story.text}</a>.{/if}
       {#if kip.recordings.length > 0}
         {t().recordedOnRealClusters} <code>{series(kip.recordings)}</code>.
@@ -51,35 +52,9 @@
 
 <style>
   div {
-    padding: 10px var(--space-4) var(--space-5);
-  }
-  summary {
-    align-content: center;
-    padding-block: var(--space-1);
-    cursor: pointer;
-    font-weight: 600;
-  }
-  ol {
-    margin: var(--space-1) 0;
+    padding: var(--space-2) var(--space-4) var(--space-5);
   }
   button {
-    border-color: transparent;
-    background: none;
-    font-size: var(--text-s);
-    text-align: left;
-    vertical-align: baseline;
-    overflow-wrap: anywhere;
-  }
-  p {
-    margin: var(--space-2) 0 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  a {
-    color: var(--accent);
-  }
-  code {
-    font: var(--text-xs) var(--mono);
     overflow-wrap: anywhere;
   }
 </style>

@@ -80,7 +80,7 @@
       showsTitle={false}
       {...size}
     />{/if}
-  <div class="buttons">
+  <div class="buttons inline">
     <button
       type="button"
       onclick={() => {
@@ -113,10 +113,8 @@
   }
   .buttons {
     position: absolute;
-    top: 4px;
-    right: 8px;
-    display: flex;
-    gap: 6px;
+    top: var(--space-1);
+    right: var(--space-2);
   }
   @media (hover: hover) {
     .buttons:not(:hover, :focus-within) {

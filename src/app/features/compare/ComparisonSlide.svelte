@@ -85,7 +85,6 @@
   }
   h2 {
     display: flex;
-    margin: 0;
     padding-inline: calc(14 * var(--u));
     font-size: 1.1em;
   }
@@ -106,7 +105,6 @@
   }
   p {
     flex: 1;
-    margin: 0;
     overflow-wrap: anywhere;
   }
   .headline {

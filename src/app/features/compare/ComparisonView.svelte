@@ -19,7 +19,7 @@
     readonly moment: ComparedMoment;
   }
   const { comparison, info, moment }: Props = $props();
-  const narrow = new MediaQuery('width < 760px');
+  const narrow = new MediaQuery('width < 700px');
   const index = $derived(moment.index);
   const isAtRest = $derived(moment.isAtRest);
   const caption = $derived(captionAt(info, index, isAtRest));
@@ -79,7 +79,7 @@
     flex: 1;
     grid-template: auto minmax(var(--stage-height), 1fr) auto / repeat(2, minmax(0, 1fr));
     column-gap: var(--space-3);
-    padding: 0 var(--space-4) 6px;
+    padding: 0 var(--space-4) var(--space-1);
   }
   section {
     display: grid;
@@ -90,18 +90,16 @@
     border-radius: var(--radius-l);
   }
   header {
-    padding: 3px 14px;
+    padding: 2px var(--space-3);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
   }
   h2 {
-    margin: 0;
     font-size: var(--text-m);
   }
   /* A fixed height, so that the stages keep their size while the runs play. */
   header p {
     height: 2.7em;
-    margin: 0;
     overflow: hidden;
     color: var(--ink2);
     line-height: 1.35;
@@ -114,22 +112,22 @@
     position: sticky;
     bottom: 0;
   }
-  @media (width >= 1200px) {
+  @media (width >= 1024px) {
     .short-names header {
       display: grid;
       grid-template-columns: auto minmax(0, 1fr);
       align-items: center;
-      column-gap: 14px;
+      column-gap: var(--space-3);
     }
     .short-names header p {
       align-content: safe center;
     }
   }
-  @media (width < 760px) {
+  @media (width < 700px) {
     .pair {
       grid-template: none / minmax(0, 1fr);
-      row-gap: 10px;
-      padding-inline: 6px;
+      row-gap: var(--space-2);
+      padding-inline: var(--space-1);
     }
     section {
       grid-row: auto;
@@ -139,7 +137,7 @@
       height: 4.05em;
     }
   }
-  @media (height < 480px) {
+  @media (height < 560px) {
     .bar {
       position: static;
     }

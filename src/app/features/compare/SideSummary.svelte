@@ -15,11 +15,11 @@
 </script>
 
 {#if outcome !== null}
-  <p data-testid="summary">
+  <p class="fine" data-testid="summary">
     <b>{t().outcomeLabel}</b> <span lang={isEnglish ? foreign('en') : undefined}>{outcome}</span>
   </p>
 {:else if score !== null}
-  <p data-testid="summary">
+  <p class="fine" data-testid="summary">
     <b>{t().outcomeLabel}</b>
     {paragraph([
       t().scoreboard(
@@ -37,14 +37,8 @@
 
 <style>
   p {
-    margin: 0;
-    padding: var(--space-1) 14px;
+    padding: var(--space-1) var(--space-3);
     border-top: 1px solid var(--line);
     background: var(--surface);
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  b {
-    color: var(--ink);
   }
 </style>

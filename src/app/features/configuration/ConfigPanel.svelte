@@ -54,8 +54,8 @@
   }
 </script>
 
-<form onsubmit={create} data-testid="config">
-  <p class="quiet">
+<form class="stack" onsubmit={create} data-testid="config">
+  <p class="fine">
     {t().settingsNote}
   </p>
   {#each fields as field, index (field.name)}
@@ -63,7 +63,7 @@
     {#if field.group !== '' && field.group !== fields[index - 1]?.group}
       <h3>{field.group}</h3>
     {/if}
-    <label>
+    <label class="setting">
       <span><BreakableName text={field.label} /></span>
       {#if field.choices.length > 0}
         <select
@@ -90,11 +90,13 @@
           }}
         />
       {/if}
-      <small id={`config-${field.name}`} class:bad={reason !== null}>{reason ?? field.hint}</small>
+      <small id={`config-${field.name}`} class:error={reason !== null}>
+        {reason ?? field.hint}
+      </small>
     </label>
   {/each}
   {#if scenarioId !== null}
-    <label class="check">
+    <label class="option">
       <input
         type="checkbox"
         checked={keepCommands}
@@ -106,7 +108,7 @@
       <span>{t().replayCommands}</span>
     </label>
   {/if}
-  {#if problem !== null}<p class="bad" role="alert">
+  {#if problem !== null}<p class="error" role="alert">
       {fields.find(({ name }) => problem.field?.startsWith(`config.${name}`) === true)?.label ??
         t().wholeRunField}: {problem.reason}
     </p>{/if}
@@ -114,48 +116,14 @@
 </form>
 
 <style>
-  form {
-    display: flex;
-    flex-direction: column;
-    gap: 10px;
-  }
-  label {
+  .setting {
     display: grid;
     grid-template-columns: 1fr 120px;
-    gap: 2px var(--space-2);
     align-items: center;
-    font-size: var(--text-xs);
+    column-gap: var(--space-2);
     overflow-wrap: anywhere;
   }
-  label small {
+  small {
     grid-column: 1 / -1;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .check {
-    grid-template-columns: auto 1fr;
-    justify-content: start;
-  }
-  label small:empty {
-    display: none;
-  }
-  h3 {
-    margin: 6px 0 0;
-    font-size: var(--text-xs);
-    font-weight: 600;
-    color: var(--ink2);
-  }
-  .quiet {
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  .bad,
-  label small.bad {
-    color: var(--bad);
-  }
-  p.bad {
-    margin: 0;
-    font-size: var(--text-xs);
   }
 </style>

@@ -8,20 +8,21 @@
   const { session, player } = getRunContext();
 </script>
 
-<ol aria-label={t().stepsName}>
+<ol class="bare" aria-label={t().stepsName}>
   {#each lines as { frame, atMs, cause, share, text }, index (index)}
     <li>
       <button
         type="button"
-        aria-current={session.index === frame}
+        class="item"
+        aria-current={session.index === frame ? 'true' : undefined}
         onclick={() => {
           player.seek(frame);
         }}
       >
         <span class="time">{(atMs / 1_000).toFixed(1)} s</span>
         <span>
-          {#if cause !== null}<span class="tag">{t().cause}</span> <b>{cause}</b>{/if}
-          {#if share !== null}<i>{share}</i>{/if}
+          {#if cause !== null}<span class="badge">{t().cause}</span> <b>{cause}</b>{/if}
+          {#if share !== null}<span class="muted">{share}</span>{/if}
           {text}
         </span>
       </button>
@@ -30,29 +31,6 @@
 </ol>
 
 <style>
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  button {
-    display: flex;
-    gap: 10px;
-    width: 100%;
-    min-height: 24px;
-    padding: 2px 6px 2px 0;
-    border: 0;
-    background: none;
-    font-size: var(--text-m);
-    font-weight: 400;
-    line-height: 20px;
-    text-align: left;
-    outline-offset: -2px;
-  }
-  button:hover,
-  [aria-current='true'] {
-    background: var(--isr);
-  }
   .time {
     flex: none;
     min-width: 54px;
@@ -62,19 +40,10 @@
     text-decoration: underline;
     white-space: nowrap;
   }
-  .tag {
-    padding: 1px 6px;
-    border-radius: var(--radius-s);
-    background: var(--ink);
-    color: var(--surface);
-    font-size: var(--text-xs);
-    font-weight: 600;
-  }
-  b {
-    font-weight: 600;
-  }
-  i {
-    color: var(--ink2);
-    font-style: normal;
+  button {
+    display: flex;
+    gap: var(--space-2);
+    min-height: 24px;
+    padding: 2px var(--space-1);
   }
 </style>

@@ -74,14 +74,14 @@
       <p>{headline.slice(lead.length)}</p>
       {#if account !== null}
         <DebriefLines lines={account.lines} />
-        {#each account.notes as note (note)}<p class="note">{note}</p>{/each}
+        {#each account.notes as note (note)}<p>{note}</p>{/each}
       {/if}
     </details>
   </div>
   <div class="next">
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div
-      class="advice"
+      class="advice stack"
       role="status"
       tabindex={account?.recovery || (remedy && isUnfolded) ? 0 : undefined}
     >
@@ -92,7 +92,7 @@
         <p aria-hidden="true">{t().checking}</p>
       {/if}
     </div>
-    <div class="buttons">
+    <div class="buttons inline">
       {#if earlierMs !== null}
         <button type="button" onclick={() => void debriefing.openEarlier()}>{t().earlier}</button>
       {/if}
@@ -123,34 +123,28 @@
     padding: 0 var(--space-5);
     background: var(--surface);
     border-top: 1px solid var(--line);
-    outline: none;
   }
   .story {
     padding-block: var(--space-2) var(--space-1);
     overflow: auto;
   }
   h2 {
-    margin: 0 0 3px;
+    margin: 0 0 2px;
     font-size: var(--heading-s);
-    font-weight: 600;
     line-height: 1.3;
     scroll-margin-top: 24px;
   }
   .next {
     display: grid;
     grid-template: minmax(0, 1fr) auto / 100%;
-    gap: 6px;
-    padding-block: 10px;
+    gap: var(--space-1);
+    padding-block: var(--space-2);
   }
   .advice {
-    display: grid;
-    align-content: start;
-    gap: 6px;
     overflow: auto;
     outline-offset: -2px;
   }
   p {
-    margin: 0;
     color: var(--ink2);
     font-size: var(--text-m);
     line-height: 1.3;
@@ -158,43 +152,28 @@
   }
   summary {
     width: fit-content;
-    padding-block: 6px;
     color: var(--accent);
-    font-size: var(--text-m);
-    font-weight: 600;
-    cursor: pointer;
-  }
-  .note {
-    margin-top: var(--space-1);
   }
   b {
     color: var(--ink);
-    font-weight: 600;
   }
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
     justify-content: flex-end;
-    gap: var(--space-2);
   }
   .buttons button {
-    min-height: 42px;
     overflow-wrap: anywhere;
-    padding-inline: 14px;
-    font-size: var(--text-m);
   }
   @media (width < 1024px) {
     section {
       grid-template: auto auto / 100%;
       align-content: start;
-      padding: 0 14px;
+      padding: 0 var(--space-3);
     }
     h2 {
       font-size: var(--text-l);
     }
     .buttons button {
       flex: 1 1 auto;
-      min-height: 44px;
     }
   }
 </style>

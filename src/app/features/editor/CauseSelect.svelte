@@ -40,7 +40,7 @@
   }
 </script>
 
-<label class="input">
+<label class="field">
   {label}
   <select
     value={wanted ?? (saved === undefined ? '' : causeKey(saved))}
@@ -54,4 +54,4 @@
     {/each}
   </select>
 </label>
-{#if problem !== null}<p class="problem" role="alert">{t().causeRejected(problem)}</p>{/if}
+{#if problem !== null}<p class="callout error" role="alert">{t().causeRejected(problem)}</p>{/if}

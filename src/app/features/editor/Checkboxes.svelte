@@ -16,9 +16,9 @@
 </script>
 
 <fieldset style:--column-width={columnWidth}>
-  <legend>{legend}</legend>
+  <legend><b>{legend}</b></legend>
   {#each offered as value (value)}
-    <label>
+    <label class="option">
       <input
         type="checkbox"
         bind:checked={() => chosen.includes(value), choose.bind(null, value)}
@@ -32,27 +32,7 @@
   fieldset {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(var(--column-width), 1fr));
-    column-gap: 6px;
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
+    column-gap: var(--space-1);
     font-size: var(--text-xs);
-  }
-  legend {
-    padding: 0;
-    font-weight: 600;
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: calc(var(--row-height) - 4px);
-    line-height: 1.15;
-  }
-  input {
-    flex: none;
-    min-height: 0;
-    accent-color: var(--accent);
   }
 </style>

@@ -37,11 +37,11 @@
   }
 </script>
 
-<div class="actions">
+<div class="inline">
   {#if offered?.length === 0}
-    <p class="hint" role="alert">{t().noMoreChoices}</p>
+    <p class="fine" role="alert">{t().noMoreChoices}</p>
   {:else if offered !== undefined}
-    <label class="input">
+    <label class="field">
       {t().newChoiceLabel}
       <select bind:value={chosen} {@attach focus}>
         {#each offered as answer, index (index)}<option value={index}>
@@ -67,9 +67,3 @@
     {common().cancel}
   </button>
 </div>
-
-<style>
-  label {
-    flex: 1;
-  }
-</style>

@@ -39,8 +39,8 @@
   }
 </script>
 
-<div class="form" {@attach revealItem}>
-  <div class="actions">
+<div class="form stack" {@attach revealItem}>
+  <div class="inline">
     {#if hasForm}<button type="button" onclick={onchange}>{t().change}</button>{/if}
     <button type="button" name="up" disabled={step === 1} onclick={move.bind(null, -1, 'up')}>
       {t().moveUp}
@@ -56,8 +56,8 @@
     <button type="button" onclick={remove}>{t().remove}</button>
   </div>
   {#if !isWait(command)}
-    <form class="actions" onsubmit={submitTime}>
-      <label class="input">
+    <form class="inline" onsubmit={submitTime}>
+      <label class="field">
         {t().timeLabel}
         <input
           type="number"
@@ -73,9 +73,3 @@
     </form>
   {/if}
 </div>
-
-<style>
-  label {
-    width: 130px;
-  }
-</style>

@@ -67,17 +67,18 @@
   }
 </script>
 
-<p class="hint">{t().commandsHint}</p>
-<ol bind:this={list} data-testid="editor-commands">
+<p class="fine">{t().commandsHint}</p>
+<ol class="bare" bind:this={list} data-testid="editor-commands">
   {#each lesson.steps as { command, beat }, index (index)}
     {@const step = index + 1}
-    <li class="item">
+    <li class="entry">
       <button
         type="button"
+        class="item"
         aria-current={step === current ? 'step' : undefined}
         onclick={() => editor.show(step)}
       >
-        <span class="time">{roundedDuration(review.steps[index]?.endMs ?? 0)}</span>
+        <span class="time fine">{roundedDuration(review.steps[index]?.endMs ?? 0)}</span>
         <span>
           {commandSentence(command)}
           {#if beat !== undefined}<small>{t().endsStep(beat.name ?? beat.label)}</small>{/if}
@@ -116,7 +117,5 @@
 <style>
   small {
     display: block;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
 </style>

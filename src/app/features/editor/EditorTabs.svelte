@@ -92,16 +92,16 @@
 
 <svelte:window onkeydowncapture={keydown} />
 
-<header>
+<header class="inline">
   <div>
     <h2 tabindex="-1" {@attach mounted}>{editorMenu().editLesson}</h2>
-    <span data-testid="save-status">{t()[editor.status]}</span>
+    <span class="fine" data-testid="save-status">{t()[editor.status]}</span>
   </div>
   <button type="button" aria-disabled={!editor.canUndo} onclick={editor.undo}>{t().undo}</button>
   <button type="button" aria-disabled={!editor.canRedo} onclick={editor.redo}>{t().redo}</button>
   <button type="button" onclick={close}>{t().done}</button>
 </header>
-<div class="tabs">
+<div class="tabs inline spread">
   <SegmentedSwitch
     label={t().parts}
     options={[
@@ -113,13 +113,13 @@
     ]}
     bind:value={() => tab, choose}
   />
-  <span class="count" role="status">
+  <span class="fine error" role="status">
     {problems.length > 0 ? t().problemCount(problems.length) : ''}
   </span>
 </div>
 <div class="content" tabindex="-1" {@attach keepFocus}>
   {#if editor.status === 'notStored'}
-    <p class="problem" role="alert">
+    <p class="callout error" role="alert">
       {t().notStoredAdvice}
       <button type="button" onclick={download}>{t().download}</button>
     </p>
@@ -139,10 +139,7 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    padding: 6px var(--space-3) 6px var(--space-4);
+    padding: var(--space-1) var(--space-4);
     border-bottom: 1px solid var(--line);
   }
   header div {
@@ -150,22 +147,13 @@
     min-width: 0;
     line-height: 1.25;
   }
-  h2 {
-    margin: 0;
-    font-size: var(--text-l);
-    outline: none;
-  }
-  header span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   .content {
     position: relative;
     flex: 1;
     min-height: 0;
     display: flex;
     flex-direction: column;
-    gap: 10px;
+    gap: var(--space-2);
     overflow-y: auto;
     padding: var(--space-1) var(--space-4) 0;
     outline: none;
@@ -173,146 +161,63 @@
     scroll-padding-bottom: 70px;
   }
   .tabs {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 0 6px;
-    padding: 6px var(--space-4);
+    row-gap: 0;
+    padding: var(--space-1) var(--space-4);
   }
   .tabs :global(button) {
     padding-inline: var(--space-2);
   }
-  .count {
-    color: var(--bad);
-    font-size: var(--text-xs);
-    font-weight: 600;
-  }
-  button[aria-disabled='true'] {
-    opacity: 0.55;
-    cursor: not-allowed;
-  }
 
   /* The look that the tabs share. */
   .content :global {
-    ol,
-    ul {
-      list-style: none;
-      margin: 0;
-      padding: 0;
-    }
-    .input {
-      display: grid;
-      gap: 3px;
-      font-size: var(--text-xs);
-      font-weight: 600;
-    }
-    .input :is(input, select, textarea) {
-      width: 100%;
-      font-weight: 400;
+    .field {
+      grid-template-columns: minmax(0, 1fr);
     }
     textarea {
-      padding: 5px 10px;
-      border: 1px solid var(--ink3);
-      border-radius: var(--radius-m);
-      background: var(--surface);
-      color: var(--ink);
-      font: inherit;
-      resize: vertical;
       field-sizing: content;
       min-height: 3.6em;
-    }
-    ::placeholder {
-      color: var(--ink2);
-      font-style: italic;
-    }
-    .hint {
-      margin: 0;
-      color: var(--ink2);
-      font-size: var(--text-xs);
     }
     .row {
       display: grid;
       grid-auto-flow: column;
       grid-auto-columns: 1fr;
+      align-items: end;
       gap: var(--space-2);
     }
-    .actions {
-      display: flex;
-      flex-wrap: wrap;
+    .inline:has(> .field) {
       align-items: end;
-      gap: 6px;
     }
-    .problem {
-      display: grid;
-      justify-items: start;
-      gap: 6px;
-      margin: 0;
-      padding: var(--space-2) 10px;
+    .inline > .field {
+      flex: 1 1 130px;
+    }
+    .entry:has(> [aria-current]) {
+      border: 1px solid var(--accent);
       border-radius: var(--radius-m);
-      background: var(--bad-bg);
-      font-size: var(--text-xs);
-      overflow-wrap: anywhere;
     }
     .item {
-      border: 1px solid transparent;
-      border-radius: var(--radius-l);
-    }
-    .item:has(> [aria-current]) {
-      border-color: var(--accent);
-    }
-    .item > button {
       display: flex;
-      align-items: baseline;
+      align-items: center;
       gap: var(--space-2);
-      width: 100%;
-      padding: 6px 10px;
-      border: 0;
-      border-radius: var(--radius-m);
-      background: none;
-      font-size: var(--text-s);
-      text-align: start;
       overflow-wrap: anywhere;
-      outline-offset: -2px;
       /* Keeps a focused step clear of the footer. */
       scroll-margin-bottom: 56px;
     }
-    .item > button:hover {
-      background: var(--isr);
-    }
-    .item .time {
-      flex: none;
-      width: 4.2em;
-      color: var(--ink2);
-      font-size: var(--text-xs);
+    .time {
+      flex: 0 0 4.2em;
       font-variant-numeric: tabular-nums;
     }
-    .item .form {
-      display: grid;
-      grid-template-columns: 100%;
-      gap: 10px;
-      padding: var(--space-1) 10px 10px;
+    .form {
+      padding: var(--space-2);
     }
     footer {
       position: sticky;
       bottom: 0;
       display: flex;
-      gap: 6px;
-      margin: auto -16px 0;
-      padding: var(--space-2) var(--space-4);
+      gap: var(--space-2);
+      margin: auto calc(-1 * var(--space-4)) 0;
+      padding: var(--space-1) var(--space-4);
       border-top: 1px solid var(--line);
       background: var(--surface);
-    }
-  }
-  @media (width < 1024px) {
-    header {
-      padding-block: 3px;
-    }
-    .content :global(.item > button) {
-      align-items: center;
-    }
-    .content :global(footer) {
-      padding-block: var(--space-1);
     }
   }
 </style>

@@ -63,7 +63,7 @@
 </script>
 
 {#snippet text(field: Text, label: string)}
-  <label class="input">
+  <label class="field">
     {label}
     <textarea
       rows="2"
@@ -72,7 +72,7 @@
   </label>
 {/snippet}
 
-<label class="input">
+<label class="field">
   {t().takeawayLabel}
   <textarea
     rows="2"
@@ -83,14 +83,14 @@
 <h3>{t().challengeHeading}</h3>
 {#if challenge !== undefined}
   {#each problems as problem, index (index)}<Problem {editor} {problem} />{/each}
-  <div class="goal" tabindex="-1" data-testid="editor-goal" bind:this={goal}>
+  <div class="card stack" tabindex="-1" data-testid="editor-goal" bind:this={goal}>
     {#each review.goal as part, index (index)}<b>{t().goal(part)}</b>{/each}
     {#if start !== undefined}{t().startsAt(start.name)}{/if}
   </div>
   {@render text('task', t().taskLabel)}
   {@render text('hint', t().hintLabel)}
   {@render text('success', t().successLabel)}
-  <div class="actions">
+  <div class="inline">
     <button
       type="button"
       onclick={() => editor.edit((old) => ({ lesson: withChallenge(old, null) }))}
@@ -100,16 +100,16 @@
   </div>
   <h3>{t().newGoalHeading}</h3>
 {/if}
-<p class="hint">{challenge === undefined ? t().challengeHint : t().newGoalHint}</p>
+<p class="fine">{challenge === undefined ? t().challengeHint : t().newGoalHint}</p>
 <div class="row">
-  <label class="input">
+  <label class="field">
     {t().startLabel}
     <select bind:value={from}>
       <option value={null}>{t().nearestStart}</option>
       {#each steps as { label, name } (label)}<option value={label}>{name}</option>{/each}
     </select>
   </label>
-  <label class="input">
+  <label class="field">
     {t().stateLabel}
     <select bind:value={() => shownStep, (step: number) => void editor.show(step)}>
       <option value={-1} disabled>{t().atPlayhead}</option>
@@ -118,25 +118,6 @@
   </label>
 </div>
 {#if rejection?.frame === session.index && rejection.from === from}
-  <p class="problem" role="alert" {@attach reveal}>{rejection.reason}</p>
+  <p class="callout error" role="alert" {@attach reveal}>{rejection.reason}</p>
 {/if}
 <PlayheadFooter action={t().makeGoal} onaction={makeGoal} />
-
-<style>
-  h3 {
-    margin: var(--space-1) 0 -4px;
-    font-size: var(--text-m);
-  }
-  .goal {
-    display: grid;
-    gap: var(--space-1);
-    padding: var(--space-2) 10px;
-    border-radius: var(--radius-m);
-    background: var(--bg);
-    font-size: var(--text-xs);
-    overflow-wrap: anywhere;
-  }
-  b {
-    font-weight: 600;
-  }
-</style>

@@ -39,7 +39,7 @@
   }
 </script>
 
-<label class="input">
+<label class="field">
   {t().titleLabel}
   <input
     type="text"
@@ -47,7 +47,7 @@
     bind:value={() => lesson.title, type.bind(null, 'title')}
   />
 </label>
-<label class="input">
+<label class="field">
   {t().summaryLabel}
   <textarea
     rows="2"

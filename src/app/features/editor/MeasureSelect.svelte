@@ -5,7 +5,7 @@
   let { label, value = $bindable() }: { label: string; value: MeasureName } = $props();
 </script>
 
-<label class="input">
+<label class="field">
   {label}
   <select {value} onchange={({ currentTarget }) => (value = currentTarget.value as MeasureName)}>
     {#each MEASURE_NAMES as name (name)}<option value={name}>{measureNames()[name]}</option>{/each}

@@ -30,8 +30,6 @@
 <style>
   button {
     min-width: 44px;
-    padding-block: 6px;
-    font-size: var(--text-s);
   }
   .primary {
     flex: 1;

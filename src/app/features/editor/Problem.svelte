@@ -53,10 +53,10 @@
   <button type="button" onclick={() => editor.edit(make)}>{name}</button>
 {/snippet}
 
-<div class="problem" data-testid="lesson-problem">
+<div class="callout error stack" data-testid="lesson-problem">
   {problem.sentence}
   {#if unplaced?.beat !== undefined}<q>{unplaced.beat.text}</q>{/if}
-  <div class="actions">
+  <div class="inline">
     {#if kind === 'question'}
       {#if hasAnswer}{@render fix(t().addRightChoice, addRightChoice)}{/if}
     {:else if kind === 'check'}

@@ -36,8 +36,8 @@
   }
 </script>
 
-<div class="question" data-testid="editor-question">
-  <label class="input">
+<div class="card stack" data-testid="editor-question">
+  <label class="field">
     {t().questionLabel}
     <textarea
       id="question-input"
@@ -50,10 +50,10 @@
         }
       }></textarea>
   </label>
-  <ul>
+  <ul class="stack">
     {#each question.choices as choice, index (index)}
       {@const label = graded?.choices[index] ?? ''}
-      <li>
+      <li class="inline">
         <b>{label}</b>
         {#if index === graded?.right}
           <span class="right"><span aria-hidden="true">✓</span> {t().rightChoice}</span>
@@ -81,7 +81,7 @@
     {/each}
   </ul>
   {#if isAdding}<ChoicePicker {editor} {step} {question} onclose={add} />{/if}
-  <div class="actions">
+  <div class="inline">
     {#if question.choices.length < CHOICES_MAX}
       <button
         type="button"
@@ -97,22 +97,6 @@
 </div>
 
 <style>
-  .question {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-2);
-    padding: 10px;
-    border-radius: var(--radius-m);
-    background: var(--bg);
-  }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 2px 6px;
-    min-height: 32px;
-    font-size: var(--text-xs);
-  }
   b {
     min-width: 4.5em;
     overflow-wrap: anywhere;
@@ -120,9 +104,6 @@
   input {
     flex: 1 1 130px;
     width: 0;
-  }
-  input::placeholder {
-    color: var(--ink2);
   }
   .right {
     color: var(--ok);

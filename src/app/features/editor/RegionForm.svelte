@@ -51,9 +51,9 @@
   }
 </script>
 
-<fieldset>
+<fieldset class="card stack">
   <legend>{title}</legend>
-  <label class="input">
+  <label class="field">
     {t().regionName}
     <input
       type="text"
@@ -65,7 +65,7 @@
   <MeasureSelect label={t().condition} bind:value={() => condition.measure, chooseMeasure} />
   <div class="row">
     {#each [['min', t().atLeast], ['max', t().atMost]] as const as [field, name] (field)}
-      <label class="input">
+      <label class="field">
         {withUnit(name, unit)}
         <input
           type="number"
@@ -77,9 +77,9 @@
     {/each}
   </div>
   {#if (condition.min ?? 0) > (condition.max ?? Infinity)}
-    <p class="problem" role="alert">{t().limitsCross}</p>
+    <p class="callout error" role="alert">{t().limitsCross}</p>
   {/if}
-  <label class="input">
+  <label class="field">
     {t().headline}
     <textarea
       rows="2"
@@ -88,15 +88,3 @@
   </label>
   <button type="button" onclick={onremove}>{t().removeRegion}</button>
 </fieldset>
-
-<style>
-  fieldset {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    min-width: 0;
-    margin: 0;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-  }
-</style>

@@ -15,8 +15,8 @@
 </script>
 
 {#if playsOn || (editor.lesson.afterEnd ?? []).length > 0}
-  <p class="hint">{playsOn ? t().playsOn : t().restIsKept}</p>
-  <div class="actions">
+  <p class="fine">{playsOn ? t().playsOn : t().restIsKept}</p>
+  <div class="inline">
     <button type="button" onclick={toggle}>{playsOn ? t().endAtLastStep : t().restoreRest}</button>
   </div>
 {/if}

@@ -66,7 +66,7 @@
 <CauseSelect label={t().cause} {offers} saved={slider} other={tryIt.switch} onchoose={choose} />
 <div class="row">
   {#each NAMES as name (name)}
-    <label class="input">
+    <label class="field">
       {withUnit(t()[name], slider.unit)}
       <input
         type="number"
@@ -82,7 +82,7 @@
 </div>
 {#if range.problem !== null}
   {@const { from, to, unit } = slider}
-  <p class="problem" role="alert">
+  <p class="callout error" role="alert">
     {t().rangeRejected(range.problem, valueText(from, unit), valueText(to, unit))}
   </p>
 {/if}

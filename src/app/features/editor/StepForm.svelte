@@ -34,10 +34,10 @@
   }
 </script>
 
-<div class="form" {@attach revealItem}>
+<div class="form stack" {@attach revealItem}>
   {#each problems as problem, index (index)}<Problem {editor} {problem} />{/each}
   {#if beat !== undefined}
-    <label class="input">
+    <label class="field">
       {t().captionLabel}
       <textarea
         rows="3"
@@ -45,8 +45,8 @@
         aria-describedby="caption-hint"
         bind:value={() => beat.text, type.bind(null, 'text')}></textarea>
     </label>
-    <p class="hint" id="caption-hint">{t().captionHint}</p>
-    <label class="input">
+    <p class="fine" id="caption-hint">{t().captionHint}</p>
+    <label class="field">
       {t().nameLabel}
       <input
         type="text"
@@ -62,7 +62,7 @@
     <TopicPicker {editor} {step} onclose={() => (isPickingTopic = false)} />
   {/if}
   {#if step > 0}
-    <div class="actions">
+    <div class="inline">
       {#if question === undefined && !isPickingTopic}
         <button type="button" onclick={() => (isPickingTopic = true)}>{t().addPrediction}</button>
       {/if}
@@ -75,9 +75,3 @@
     </div>
   {/if}
 </div>
-
-<style>
-  #caption-hint {
-    margin-top: -7px;
-  }
-</style>

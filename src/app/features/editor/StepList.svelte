@@ -49,22 +49,23 @@
 </script>
 
 {#each problemsAt(undefined) as problem, index (index)}<Problem {editor} {problem} />{/each}
-<ol bind:this={list} data-testid="editor-steps">
+<ol class="bare" bind:this={list} data-testid="editor-steps">
   {#each rows as { step, beat, question } (beat?.label ?? step)}
     {@const problems = problemsAt(step)}
     {@const isCurrent = step === editor.currentStep}
-    <li class="item">
+    <li class="entry">
       <button
         type="button"
+        class="item"
         aria-current={isCurrent ? 'step' : undefined}
         onclick={() => editor.show(step)}
       >
-        <span class="time">{roundedDuration(review.steps[step]?.endMs ?? 0)}</span>
+        <span class="time fine">{roundedDuration(review.steps[step]?.endMs ?? 0)}</span>
         <span class="name">{beat?.name ?? beat?.label ?? t().unnamedStep}</span>
         {#if problems.length > 0}
-          <span class="tag bad">{t().problemTag}</span>
+          <span class="badge error">{t().problemTag}</span>
         {:else if question !== undefined}
-          <span class="tag">{t().predictionTag}</span>
+          <span class="badge">{t().predictionTag}</span>
         {/if}
       </button>
       {#if isCurrent}<StepForm {editor} {step} {beat} {question} {problems} />{/if}
@@ -72,7 +73,7 @@
   {/each}
 </ol>
 {#if rows.length === 1}
-  <p class="hint">{lesson.steps.length === 0 ? t().noCommandsHint : t().firstStepHint}</p>
+  <p class="fine">{lesson.steps.length === 0 ? t().noCommandsHint : t().firstStepHint}</p>
 {/if}
 <RestOfRun {editor} />
 <PlayheadFooter action={t().markStep} onaction={mark} />
@@ -80,17 +81,5 @@
 <style>
   .name {
     flex: 1;
-  }
-  [aria-current] .name {
-    font-weight: 600;
-  }
-  .tag {
-    flex: none;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .bad {
-    color: var(--bad);
-    font-weight: 600;
   }
 </style>

@@ -60,8 +60,8 @@
 
 <details data-testid="editor-subject">
   <summary><b>{t().subjectLabel}</b> {summary === '' ? t().automatic : summary}</summary>
-  <div class="parts">
-    <p class="hint">{t().subjectHint}</p>
+  <div class="stack">
+    <p class="fine">{t().subjectHint}</p>
     <Checkboxes
       legend={t().topicsLabel}
       offered={offeredTopics}
@@ -84,7 +84,7 @@
     />
     {#if offeredMetrics.length > 0}
       {#each slots as chosen, slot (slot)}
-        <label class="input">
+        <label class="field">
           {t().metricLabel(slot + 1, METRIC_TILES_MAX)}
           <select
             value={chosen}
@@ -101,7 +101,7 @@
       {/each}
     {/if}
     {#if subject !== undefined}
-      <div class="actions">
+      <div class="inline">
         <button
           type="button"
           onclick={() => {
@@ -116,26 +116,11 @@
 </details>
 
 <style>
-  summary {
-    align-content: center;
-    min-height: calc(var(--row-height) - 4px);
-    font-size: var(--text-xs);
-    overflow-wrap: anywhere;
-    cursor: pointer;
-  }
   /* One line, so that the checkboxes stay where they are while it changes. */
   [open] summary {
-    margin-bottom: 6px;
+    margin-bottom: var(--space-1);
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  b {
-    font-weight: 600;
-  }
-  .parts {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
   }
 </style>

@@ -57,7 +57,7 @@
   onchoose={(offer) => propose('cause', offer)}
 />
 {#if saved !== undefined}
-  <label class="input">
+  <label class="field">
     {cause.toLowerCase().endsWith('ms') ? t().valuesInMs : t().values}
     <input
       type="text"
@@ -67,5 +67,5 @@
   </label>
 {/if}
 {#if values.problem !== null}
-  <p class="problem" role="alert">{t().valuesRejected(values.problem)}</p>
+  <p class="callout error" role="alert">{t().valuesRejected(values.problem)}</p>
 {/if}

@@ -38,8 +38,8 @@
   }
 </script>
 
-<div class="actions">
-  <label class="input">
+<div class="inline">
+  <label class="field">
     {t().topicLabel}
     <select bind:value={chosen} {@attach focus}>
       {#each topics as { name } (name)}<option value={name}>{name}</option>{/each}
@@ -48,10 +48,3 @@
   <button type="button" onclick={add}>{t().add}</button>
   <button type="button" onclick={onclose}>{common().cancel}</button>
 </div>
-
-<style>
-  label {
-    flex: 1 1 140px;
-    min-width: 0;
-  }
-</style>

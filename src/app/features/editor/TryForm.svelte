@@ -62,7 +62,7 @@
   }
 </script>
 
-<label class="input">
+<label class="field">
   {t().question}
   <input
     type="text"
@@ -72,7 +72,7 @@
   />
 </label>
 <SliderForm {editor} {tryIt} offers={offers.sliders} />
-<label class="input">
+<label class="field">
   {t().label}
   <input
     type="text"
@@ -82,16 +82,18 @@
   />
 </label>
 <MeasureSelect label={t().outcome} bind:value={() => tryIt.outcome, chooseOutcome} />
-{#if hasTexts && chart !== described}<p class="problem" role="status">{t().rereadHint}</p>{/if}
+{#if hasTexts && chart !== described}<p class="callout error" role="status">
+    {t().rereadHint}
+  </p>{/if}
 <SwitchForm {editor} {tryIt} offers={offers.switches} />
-<label class="input">
+<label class="field">
   {t().explanation}
   <textarea
     rows="2"
     maxlength={LESSON_TEXT_MAX}
     bind:value={() => tryIt.explanation ?? '', typeExplanation}></textarea>
 </label>
-<p class="hint">{t().regionsHint}</p>
+<p class="fine">{t().regionsHint}</p>
 {#each regions as region, index (index)}
   <RegionForm
     {region}
@@ -106,5 +108,5 @@
   />
 {/each}
 {#if regions.length < TRY_REGIONS_MAX}
-  <div class="actions"><button type="button" onclick={addRegion}>{t().addRegion}</button></div>
+  <div class="inline"><button type="button" onclick={addRegion}>{t().addRegion}</button></div>
 {/if}

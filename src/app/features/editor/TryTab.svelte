@@ -41,12 +41,12 @@
 </script>
 
 {#if tryIt === undefined}
-  <p class="hint">{t().newHint}</p>
-  {#if problem !== null}<p class="problem" role="alert">{problem}</p>{/if}
-  <div class="actions"><button type="button" class="primary" onclick={add}>{t().add}</button></div>
+  <p class="fine">{t().newHint}</p>
+  {#if problem !== null}<p class="callout error" role="alert">{problem}</p>{/if}
+  <div class="inline"><button type="button" class="primary" onclick={add}>{t().add}</button></div>
 {:else}
   <TryForm {editor} {tryIt} {offers} />
-  <p class="hint">{t().existingHint}</p>
+  <p class="fine">{t().existingHint}</p>
   <footer>
     {#if !session.run?.tryIt}
       <button type="button" class="primary" onclick={editor.showTryIt}>{t().show}</button>

@@ -112,7 +112,7 @@
 </script>
 
 {#snippet checkbox(name: keyof typeof switches, label: string)}
-  <label class="switch">
+  <label class="option">
     <input
       type="checkbox"
       checked={switches[name]}
@@ -126,10 +126,13 @@
 
 <Dialog title={run.isOwn ? t().embedThisRun : t().embedThisScenario} {onclose}>
   {#if isTooLarge}<p role="alert">{t().tooLarge}</p>{:else}<p>{t().introduction}</p>{/if}
-  <fieldset aria-describedby={parts.length === 0 ? 'embed-parts-problem' : undefined}>
-    <legend>{t().parts}</legend>
+  <fieldset
+    class="inline"
+    aria-describedby={parts.length === 0 ? 'embed-parts-problem' : undefined}
+  >
+    <legend><b>{t().parts}</b></legend>
     {#each PARTS as part (part)}
-      <label>
+      <label class="option">
         <input
           type="checkbox"
           checked={parts.includes(part)}
@@ -140,10 +143,12 @@
         {NAMES[part]}
       </label>
     {/each}
-    {#if parts.length === 0}<small id="embed-parts-problem">{t().choosePart}</small>{/if}
+    {#if parts.length === 0}<small class="error" id="embed-parts-problem">
+        {t().choosePart}
+      </small>{/if}
   </fieldset>
-  <div class="fields">
-    <label>
+  <div class="cards">
+    <label class="field">
       <span>{t().start}</span>
       <select
         value={start}
@@ -158,7 +163,7 @@
         <option value="opening">{run.isOwn ? t().firstFrame : t().defaultStart}</option>
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().view}</span>
       <select
         value={view}
@@ -170,7 +175,7 @@
         <option value="space-time">{t().spaceTime}</option>
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().theme}</span>
       <select
         value={theme}
@@ -181,7 +186,7 @@
         {#each THEMES as each (each)}<option value={each}>{t()[each]}</option>{/each}
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().language}</span>
       <select
         value={language}
@@ -194,7 +199,7 @@
         <option value="zh">{t().chinese}</option>
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().width}</span>
       <input
         inputmode="numeric"
@@ -206,10 +211,12 @@
         aria-describedby={isWidth ? undefined : 'embed-width-problem'}
       />
       {#if !isWidth}
-        <small id="embed-width-problem">{t().invalidSize(SIZES.width.min, SIZES.width.max)}</small>
+        <small class="error" id="embed-width-problem">
+          {t().invalidSize(SIZES.width.min, SIZES.width.max)}
+        </small>
       {/if}
     </label>
-    <label>
+    <label class="field">
       <span>{switches.resize ? t().fallbackHeight : t().height}</span>
       <input
         inputmode="numeric"
@@ -221,12 +228,12 @@
         aria-describedby={isHeight ? undefined : 'embed-height-problem'}
       />
       {#if !isHeight}
-        <small id="embed-height-problem">
+        <small class="error" id="embed-height-problem">
           {t().invalidSize(SIZES.height.min, SIZES.height.max)}
         </small>
       {/if}
     </label>
-    <label class="wide">
+    <label class="field wide">
       <span>{t().origin}</span>
       <input
         inputmode="url"
@@ -237,72 +244,28 @@
         aria-invalid={!isOrigin}
         aria-describedby={isOrigin ? undefined : 'embed-origin-problem'}
       />
-      {#if !isOrigin}<small id="embed-origin-problem">{t().invalidOrigin}</small>{/if}
+      {#if !isOrigin}<small class="error" id="embed-origin-problem">{t().invalidOrigin}</small>{/if}
     </label>
   </div>
-  {#if offered.questions}{@render checkbox('questions', t().questions)}{/if}
-  {#if offered.tryIt}{@render checkbox('tryIt', t().tryIt)}{/if}
-  {@render checkbox('resize', t().resize)}
-  {@render checkbox('autoplay', t().autoplay)}
-  {@render checkbox('store', t().store)}
+  <div>
+    {#if offered.questions}{@render checkbox('questions', t().questions)}{/if}
+    {#if offered.tryIt}{@render checkbox('tryIt', t().tryIt)}{/if}
+    {@render checkbox('resize', t().resize)}
+    {@render checkbox('autoplay', t().autoplay)}
+    {@render checkbox('store', t().store)}
+  </div>
   {#if html !== null}<EmbedHtml {html} />{/if}
 </Dialog>
 
 <style>
-  p {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-xs);
-  }
   fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-4);
-    margin: 0 0 var(--space-2);
-    padding: var(--space-1) var(--space-3) var(--space-2);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
+    gap: 0 var(--space-4);
   }
-  legend,
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  label {
-    font-size: var(--text-xs);
-  }
-  fieldset label,
-  .switch {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 28px;
-  }
-  .fields {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
+  .cards {
+    --card-width: 220px;
     align-items: start;
-    gap: var(--space-2) var(--space-3);
-    margin-bottom: var(--space-2);
-  }
-  .fields label {
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
   }
   .wide {
     grid-column: 1 / -1;
-  }
-  small {
-    color: var(--bad);
-    font-size: var(--text-xs);
-  }
-  fieldset small {
-    flex-basis: 100%;
-  }
-  @media (width < 1024px) {
-    fieldset label,
-    .switch {
-      min-height: 44px;
-    }
   }
 </style>

@@ -13,11 +13,11 @@
   }
 </script>
 
-<label>
+<label class="field">
   <span>{t().html}</span>
   <textarea readonly rows="9" spellcheck="false" value={html}></textarea>
 </label>
-<p>
+<p class="inline">
   <button
     type="button"
     class="primary"
@@ -27,37 +27,13 @@
   >
     {t().copy}
   </button>
-  <span role="status">
+  <span class="fine" role="status">
     {#if outcome?.html === html}{outcome.done ? t().copied : t().copyFailed}{/if}
   </span>
 </p>
 
 <style>
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  label {
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
-    font-size: var(--text-xs);
-  }
   textarea {
-    padding: var(--space-2) 10px;
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-m);
-    background: var(--bg);
-    color: var(--ink);
-    font: var(--text-xs)/1.45 var(--mono);
-    resize: vertical;
-    overflow-wrap: anywhere;
-  }
-  p {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-xs);
+    font: var(--text-xs) / 1.45 var(--mono);
   }
 </style>

@@ -42,22 +42,22 @@
   const isTimed = $derived(sentences[0]?.nowMs !== sentences.at(-1)?.nowMs);
 </script>
 
-<div class="events" data-testid="events" {@attach loadSentences}>
-  <p class="quiet"><a href="#/transcript">{t().transcriptLink}</a></p>
+<div class="flow" data-testid="events" {@attach loadSentences}>
+  <p class="fine"><a href="#/transcript">{t().transcriptLink}</a></p>
   {#if sentences.length === 0}
-    <p class="quiet">{t().loading}</p>
+    <p class="fine">{t().loading}</p>
   {:else}
     {@const first = sentences[0]?.index ?? 0}
     {@const last = sentences.at(-1)?.index ?? 0}
     {#if blankAfter === null && (first > 0 || last < frames - 1)}
-      <p class="quiet">{t().visibleRange(first, last, frames - 1)}</p>
+      <p class="fine">{t().visibleRange(first, last, frames - 1)}</p>
     {/if}
-    <ol>
+    <ol class="bare">
       {#each sentences as line, place (line.index)}
         <li>
           {#if isTimed && line.nowMs !== sentences[place - 1]?.nowMs}
             {@const passed = line.nowMs - (sentences[place - 1]?.nowMs ?? line.nowMs)}
-            <p class="time">
+            <p class="time fine">
               {milliseconds(line.nowMs)}{passed < LONG_MS
                 ? ''
                 : t().idleSuffix(durationText(passed))}
@@ -65,75 +65,41 @@
           {/if}
           <button
             type="button"
+            class="item"
             aria-current={line.index === index ? 'step' : undefined}
-            class:bad={line.error !== null}
             {@attach line.index === index ? revealLine : null}
             onclick={() => {
               player.seek(line.index);
             }}
           >
-            <span class="number">{line.index}</span>
+            <span class="number fine" class:error={line.error !== null}>{line.index}</span>
             <span>
-              {line.sentence}{#if line.error !== null}<code>{line.error}</code>{/if}
+              {line.sentence}{#if line.error !== null}<code class="error">{line.error}</code>{/if}
             </span>
           </button>
         </li>
       {/each}
     </ol>
-    {#if blankAfter !== null}<p class="quiet">{common().restOnceYouPredict}</p>{/if}
+    {#if blankAfter !== null}<p class="fine">{common().restOnceYouPredict}</p>{/if}
   {/if}
 </div>
 
 <style>
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
   button {
     display: grid;
-    grid-template-columns: 32px 1fr;
-    gap: 6px;
-    width: 100%;
-    text-align: left;
-    border: 0;
-    border-left: 3px solid transparent;
-    border-radius: 0;
-    padding: 5px 6px;
-    background: none;
-    color: var(--ink);
-    font-size: var(--text-xs);
+    grid-template-columns: var(--space-6) 1fr;
+    align-items: baseline;
+    padding-inline: 0 var(--space-1);
     overflow-wrap: anywhere;
   }
-  button[aria-current] {
-    background: var(--isr);
-    border-left-color: var(--accent);
-    font-weight: 600;
-  }
   .time {
-    margin: var(--space-1) 0 0 44px;
-    font: var(--text-xs)/1.4 var(--mono);
-    color: var(--ink2);
+    margin: var(--space-1) 0 0 var(--space-6);
   }
   .number {
-    font: var(--text-xs)/1.6 var(--mono);
-    color: var(--ink2);
+    padding-right: var(--space-2);
     text-align: right;
-  }
-  .bad .number {
-    color: var(--bad);
   }
   code {
     display: block;
-    font: 600 var(--text-xs)/1.5 var(--mono);
-    color: var(--bad);
-  }
-  a {
-    color: var(--accent);
-  }
-  .quiet {
-    margin: 0 0 6px;
-    font-size: var(--text-xs);
-    color: var(--ink2);
   }
 </style>

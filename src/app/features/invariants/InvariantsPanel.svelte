@@ -10,9 +10,9 @@
   const others = $derived(run.invariants.filter((invariant) => !violatedSoFar.includes(invariant)));
 </script>
 
-<div data-testid="invariants">
+<div class="flow" data-testid="invariants">
   {#if lossNotice !== null}
-    <div class="failure">
+    <div class="callout error flow">
       <h2>{lossNotice}</h2>
       {#if violatedSoFar.length === 0}<p>{t().lossWithoutViolation}</p>{/if}
     </div>
@@ -25,8 +25,8 @@
           ({ frame }) => frame <= narrative.index,
         )}
         <div
-          class="failure"
-          class:gap={places.every((place) => narrative.accountOf(id, place)?.isHarmlessGap)}
+          class="callout flow"
+          class:error={!places.every((place) => narrative.accountOf(id, place)?.isHarmlessGap)}
         >
           <b>{statement}</b>
           {#each places as place, index (place.partition)}
@@ -49,38 +49,7 @@
     {/each}
   {/if}
   <h2>{t().checkedHeading}</h2>
-  <ul>
+  <ul class="flow muted">
     {#each others as { id, statement } (id)}<li>{statement}</li>{/each}
   </ul>
 </div>
-
-<style>
-  div {
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    margin: 0 0 6px;
-    font-size: var(--text-m);
-  }
-  p {
-    margin: var(--space-1) 0;
-  }
-  .failure {
-    margin-bottom: 14px;
-    padding: 10px var(--space-3);
-    border-left: 3px solid var(--bad);
-    border-radius: var(--radius-m);
-    background: var(--bad-bg);
-  }
-  .gap {
-    border-color: var(--warn);
-    background: var(--warn-bg);
-  }
-  ul {
-    display: grid;
-    gap: 6px;
-    margin: 0;
-    padding-left: 18px;
-    color: var(--ink2);
-  }
-</style>

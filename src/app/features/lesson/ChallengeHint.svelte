@@ -29,7 +29,7 @@
   );
 </script>
 
-<p>
+<p class="muted">
   {@render children()}
   <button
     type="button"
@@ -41,21 +41,15 @@
     {label}
   </button>
 </p>
-<p class="hint" aria-live="polite" data-testid="hint">{text}</p>
+<p aria-live="polite" data-testid="hint">{text}</p>
 
 <style>
   p {
-    margin: 3px 0 0;
-    color: var(--ink2);
+    margin: 2px 0 0;
     font-size: var(--text-m);
     line-height: 1.3;
   }
-  .hint {
-    margin: 2px 0 0;
-    color: var(--ink);
-  }
   button {
-    margin-left: 6px;
-    padding-block: 2px;
+    margin-left: var(--space-1);
   }
 </style>

@@ -41,27 +41,14 @@
     <summary>{t().referenceAnswer}</summary>
     <p>{exercise.answer}</p>
   </details>
-  <p class="buttons">
+  <p class="inline">
     <button type="button" class="primary" onclick={onbegin}>{t().openScenarioButton}</button>
     <button type="button" onclick={onclose}>{common().close}</button>
   </p>
 </Dialog>
 
 <style>
-  p {
-    font-size: var(--text-s);
-    margin: 0 0 10px;
-  }
   .solved {
     color: var(--ok);
-  }
-  details {
-    margin-bottom: var(--space-2);
-    color: var(--ink2);
-  }
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-    margin-top: 14px;
   }
 </style>

@@ -17,7 +17,7 @@
 </script>
 
 <div data-testid="task">
-  <div class="head">
+  <div class="inline">
     <h2>{t().exerciseTitle(exercise.number, exercise.title)}</h2>
     {#if solved}<b class="solved">{t().solvedBadge}</b>{/if}
     <button
@@ -37,17 +37,6 @@
 {@render context()}
 
 <style>
-  .head {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) 10px;
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--text-l);
-    font-weight: 600;
-  }
   p {
     margin: 2px 0 0;
     font-size: var(--text-m);
@@ -55,8 +44,5 @@
   }
   .solved {
     color: var(--ok);
-  }
-  button {
-    padding-block: 2px;
   }
 </style>

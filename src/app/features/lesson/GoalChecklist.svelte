@@ -6,7 +6,7 @@
   const { parts, done }: { parts: readonly GoalPart[]; done: number } = $props();
 </script>
 
-<ol aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
+<ol class="inline" aria-label={t().checklistLabel} aria-live="polite" data-testid="checklist">
   {#each parts as { label }, index (index)}
     {@const isDone = index < done}
     <li class:done={isDone} aria-atomic="true">
@@ -19,23 +19,18 @@
 
 <style>
   ol {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px 18px;
-    margin: 3px 0 0;
-    padding: 0;
-    list-style: none;
+    gap: 2px var(--space-4);
+    margin: 2px 0 0;
     font-size: var(--text-m);
     line-height: 20px;
   }
   li {
     position: relative;
     display: flex;
-    gap: 6px;
+    gap: var(--space-1);
   }
   .box {
     flex: none;
-    box-sizing: border-box;
     width: 20px;
     height: 20px;
     border: 1px solid var(--ink2);

@@ -23,7 +23,7 @@
 
 <style>
   p {
-    margin: 3px 0 0;
+    margin: 2px 0 0;
     font-size: var(--text-l);
     line-height: 1.35;
     overflow-wrap: anywhere;
@@ -31,7 +31,7 @@
   .headline {
     margin: 0;
     color: var(--bad);
-    font-size: clamp(17px, 2vw, 20px);
+    font-size: var(--text-xl);
     font-weight: 600;
   }
   span {
@@ -39,5 +39,10 @@
   }
   .right {
     color: var(--ok);
+  }
+  @media (width < 1024px) {
+    .headline {
+      font-size: var(--text-l);
+    }
   }
 </style>

@@ -52,11 +52,12 @@
         onhint={ending.reportHint}
       />
     {:else if ending.exercises.length > 0}
-      <p class="related">
+      <p class="related inline muted">
         {t().exercisesLead}
         {#each ending.exercises as { id, number, title } (id)}
           <button
             type="button"
+            class="text-button"
             onclick={() => {
               ending.openExercise(id);
             }}
@@ -66,7 +67,7 @@
         {/each}
       </p>
     {:else if related.length > 0}
-      <p class="related">
+      <p class="related inline muted">
         {t().relatedLead}
         {#each related as { id, modelId, title } (id)}
           <a href="#/{modelId}/{id}/0">{title}</a>
@@ -78,9 +79,7 @@
 
 <style>
   h2 {
-    margin: 0;
     font-size: var(--text-xl);
-    font-weight: 600;
     line-height: 1.3;
   }
   .lead {
@@ -90,25 +89,9 @@
     color: var(--ok);
   }
   .related {
-    display: flex;
-    flex-wrap: wrap;
     gap: 0 var(--space-4);
     margin: var(--space-1) 0 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
     line-height: 24px;
-  }
-  a,
-  button {
-    color: var(--accent);
-  }
-  button {
-    padding: 0;
-    border: 0;
-    background: none;
-    font: inherit;
-    text-align: left;
-    text-decoration: underline;
   }
   @media (width < 1024px) {
     h2 {

@@ -45,15 +45,11 @@
 </section>
 
 <style>
-  section {
-    outline: none;
-  }
   p {
     width: fit-content;
-    margin: 0;
-    padding: var(--space-1) 14px;
+    padding: var(--space-1) var(--space-3);
     border: 2px dashed var(--ink);
-    border-radius: 18px;
+    border-radius: var(--radius-l);
     font-size: var(--text-l);
     font-weight: 600;
   }

@@ -24,13 +24,15 @@
   <span class="lead">{t().predictLead}</span>
   <span lang={foreign(run.language)}>{question.ask}</span>
 </h2>
-<div class="choices">
+<div class="choices inline">
   {#if marked.length > 0}
     <button type="button" class="primary" onclick={() => onguess?.(marked)}>
       {t().confirmButton(labelOf(question.about, marked))}
     </button>
   {:else}
-    {#if gesture !== null}<span class="hint" aria-hidden="true">{t()[`${gesture}Hint`]}</span>{/if}
+    {#if gesture !== null}<span class="hint muted" aria-hidden="true">
+        {t()[`${gesture}Hint`]}
+      </span>{/if}
     {#each question.choices as { answer, label }, index (index)}
       <button type="button" onclick={() => onguess?.(answer)}>
         <BreakableName text={label} />
@@ -41,23 +43,15 @@
 
 <style>
   h2 {
-    margin: 0 0 6px;
+    margin: 0 0 var(--space-1);
     font-size: var(--text-xl);
-    font-weight: 600;
     line-height: 1.3;
   }
   .lead {
     color: var(--accent);
   }
   .choices {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px var(--space-2);
-  }
-  .hint {
-    color: var(--ink2);
-    font-size: var(--text-m);
+    row-gap: var(--space-1);
   }
   .choices button {
     min-width: 64px;
@@ -71,7 +65,6 @@
     }
     .hint {
       flex-basis: 100%;
-      font-size: var(--text-s);
       line-height: 1.1;
     }
     .choices button {

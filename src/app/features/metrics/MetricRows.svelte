@@ -36,14 +36,13 @@
                 {#each entry.name.split(',') as part, place (place)}{place === 0 ? '' : ','}<wbr
                   />{part}{/each}
               </summary>
-              <p>{entry.meaning}</p>
+              <p class="muted">{entry.meaning}</p>
             </details>
           </th>
           {#if pinned !== null}
             <td>
               <button
                 type="button"
-                class="pin"
                 aria-label={t().pinMetric(metricTitle(jmxName))}
                 aria-pressed={pinned.includes(jmxName)}
                 onclick={() => {
@@ -68,6 +67,7 @@
               {@const { since } = line}
               <button
                 type="button"
+                class="text-button"
                 aria-label={t().goToLastChange(
                   since,
                   group.isBeans ? t().metricOfOwner(entry.name, line.label) : line.label,
@@ -87,56 +87,6 @@
 </table>
 
 <style>
-  table {
-    border-collapse: collapse;
-    width: 100%;
-    font-size: var(--text-xs);
-    margin-top: var(--space-1);
-  }
-  th,
-  td {
-    text-align: left;
-    font-weight: 400;
-    padding: 2px 6px 2px 0;
-    border-bottom: 1px solid var(--line);
-    vertical-align: baseline;
-  }
-  td {
-    font-family: var(--mono);
-    white-space: nowrap;
-  }
-  td:nth-child(n + 2):nth-child(-n + 4) {
-    text-align: right;
-  }
-  thead th {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  thead th:nth-child(n + 2):nth-child(-n + 4) {
-    text-align: right;
-  }
-  th:last-child,
-  td:last-child {
-    padding: 1px 0 1px var(--space-2);
-    color: var(--ink2);
-  }
-  .bean th,
-  .bean td {
-    border-bottom: 0;
-    padding: 5px 0 0;
-  }
-  summary {
-    font: 600 var(--text-xs)/1.4 var(--mono);
-    overflow-wrap: anywhere;
-    cursor: pointer;
-    min-height: 24px;
-    list-style-position: outside;
-    margin-left: 14px;
-  }
-  details p {
-    margin: 2px 0 var(--space-1);
-    color: var(--ink2);
-  }
   .changed td:nth-child(4) {
     color: var(--accent);
     font-weight: 700;
@@ -144,32 +94,26 @@
   .changed {
     background: var(--isr);
   }
-  td button {
-    min-height: 24px;
-    padding: 0 6px;
-    font: var(--text-xs) var(--mono);
-    color: var(--accent);
-    border-color: transparent;
-    background: none;
-    text-decoration: underline;
+  th,
+  td {
+    padding: 2px;
+    font-size: var(--text-xs);
+    font-weight: 400;
   }
-  td .pin {
-    font-family: var(--sans);
-    border-color: var(--line);
-    text-decoration: none;
+  td {
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
   }
-  .pin[aria-pressed='true'] {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
+  tr > :not(:first-child) {
+    padding-left: var(--space-1);
+    text-align: right;
   }
-  @media (width < 1024px) {
-    td button {
-      min-height: 44px;
-      min-width: 44px;
-    }
-    summary {
-      padding: var(--space-3) 0;
-    }
+  summary {
+    font-family: var(--mono);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  button {
+    min-width: var(--row-height);
   }
 </style>

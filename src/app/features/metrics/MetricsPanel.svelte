@@ -69,8 +69,8 @@
   }
 </script>
 
-<div class="metrics" data-testid="metrics" {@attach follow}>
-  <label class="filter">
+<div class="stack" data-testid="metrics" {@attach follow}>
+  <label class="option">
     <span>{t().show}</span>
     <select
       value={broker === null ? 'all' : String(broker)}
@@ -101,12 +101,12 @@
     {/if}
   </p>
   {#if notes.length > 0}
-    <ul class="notes" aria-label={t().caveatsName}>
+    <ul class="callout stack" aria-label={t().caveatsName}>
       {#each notes as note (note)}<li>{note}</li>{/each}
     </ul>
   {/if}
   {#if hasBeans}
-    <p class="quiet">
+    <p class="fine">
       {t().metersNote}
     </p>
   {/if}
@@ -115,17 +115,18 @@
       <h2>
         <button
           type="button"
+          class="option"
           aria-expanded={isOpen(group)}
           onclick={() => {
             byHand = { ...byHand, [group.name]: !isOpen(group) };
           }}
         >
-          <span class="sign" aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
+          <span aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
           <span class:mono={group.isBeans} class="name">
             {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
               />{part}{/each}
           </span>
-          <span class="count" class:some={group.changed > 0}>{said(group)}</span>
+          <span class="count fine" class:some={group.changed > 0}>{said(group)}</span>
         </button>
       </h2>
       {#if isOpen(group)}
@@ -147,73 +148,21 @@
     margin-left: 0.4em;
     white-space: nowrap;
   }
-  .metrics {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-2);
-  }
-  .filter {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-xs);
-  }
-  .filter select {
-    flex: 1;
-  }
-  .notes {
-    margin: 0;
-    padding: var(--space-2) 10px var(--space-2) var(--space-5);
-    border-left: 3px solid var(--accent);
-    background: var(--isr);
-    border-radius: var(--radius-s);
-    font-size: var(--text-xs);
-  }
-  .news {
-    margin: 0;
-    font-size: var(--text-xs);
-  }
-  .quiet {
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  h2 {
-    margin: 0;
-  }
-  h2 button {
-    width: 100%;
-    display: grid;
-    grid-template-columns: 14px 1fr auto;
-    align-items: baseline;
-    gap: var(--space-1);
-    text-align: left;
-    font-size: var(--text-xs);
-    font-weight: 600;
-    padding: var(--space-1) var(--space-2) var(--space-1) var(--space-1);
-  }
-  .name {
-    overflow-wrap: anywhere;
-  }
-  .mono {
-    font-family: var(--mono);
-    font-size: var(--text-xs);
-  }
-  .count {
-    font-weight: 400;
-    font-size: var(--text-xs);
-    color: var(--ink2);
-    white-space: nowrap;
-  }
   .count.some {
     color: var(--accent);
     font-weight: 700;
   }
-  @media (width < 1024px) {
-    h2 button,
-    .filter select {
-      min-height: 44px;
-      align-items: center;
-    }
+  select,
+  .name {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+  button {
+    width: 100%;
+    font-size: var(--text-xs);
+    text-align: left;
+  }
+  .mono {
+    font-family: var(--mono);
   }
 </style>

@@ -8,8 +8,8 @@
   const { pinned, onpin }: { pinned: readonly string[]; onpin: (name: string) => void } = $props();
 </script>
 
-<div class="pinned" data-testid="pinned-metrics" tabindex="-1" {@attach keepFocus}>
-  <p>
+<div class="inline" data-testid="pinned-metrics" tabindex="-1" {@attach keepFocus}>
+  <p class="fine">
     {pinned.length === 0
       ? t().pinHint(METRIC_TILES_MAX)
       : t().pinnedCount(pinned.length, METRIC_TILES_MAX)}
@@ -28,27 +28,13 @@
 </div>
 
 <style>
-  .pinned {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
+  div {
     outline: none;
   }
   p {
-    flex-basis: 100%;
-    margin: 0;
-    font-size: var(--text-xs);
+    width: 100%;
   }
   button {
-    min-height: 28px;
-    padding: 0 var(--space-2);
-    font: var(--text-xs) var(--mono);
-    text-align: start;
     overflow-wrap: anywhere;
-  }
-  @media (width < 1024px) {
-    button {
-      min-height: 44px;
-    }
   }
 </style>

@@ -20,13 +20,13 @@
   const here = $derived(run.beats[reachedStep(run.beats, narrative.index) ?? -1] ?? null);
 </script>
 
-<div class="notes" data-testid="notes">
+<div class="flow" data-testid="notes">
   {#if narrated.length === 0}
     <p>
       {t().noNotes}
     </p>
   {:else}
-    <ol lang={foreign(run.language)}>
+    <ol class="stack" lang={foreign(run.language)}>
       {#each narrated as beat (beat.step)}
         <li
           aria-current={beat === here ? 'step' : undefined}
@@ -34,6 +34,7 @@
         >
           <button
             type="button"
+            class="text-button"
             onclick={() => {
               player.seek(beat.frame);
             }}
@@ -56,36 +57,15 @@
 </div>
 
 <style>
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-    display: flex;
-    flex-direction: column;
-    gap: 10px;
-  }
   li {
     border-left: 3px solid var(--line);
-    padding-left: 10px;
+    padding-left: var(--space-2);
   }
   li[aria-current] {
     border-left-color: var(--accent);
   }
-  li button {
-    border: 0;
-    background: none;
+  button {
     padding: 0;
-    min-height: 24px;
-    font-weight: 700;
-    color: var(--accent);
-  }
-  p {
-    margin: 2px 0 0;
-    font-size: var(--text-xs);
-    color: var(--ink);
-  }
-  h3 {
-    margin: var(--space-4) 0 2px;
-    font-size: var(--text-xs);
+    font-weight: 600;
   }
 </style>

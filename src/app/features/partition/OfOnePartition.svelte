@@ -12,12 +12,5 @@
 {#if moment.frame.cluster === undefined}
   {@render children()}
 {:else}
-  <p>{t().needsPartition}</p>
+  <p class="muted">{t().needsPartition}</p>
 {/if}
-
-<style>
-  p {
-    margin: 0;
-    color: var(--ink2);
-  }
-</style>

@@ -8,7 +8,7 @@
 </script>
 
 {#if names.length > 0}
-  <label>
+  <label class="option">
     {t().label}
     <select
       value={session.partition ?? ''}
@@ -19,21 +19,3 @@
     </select>
   </label>
 {/if}
-
-<style>
-  label {
-    display: inline-flex;
-    align-items: center;
-    gap: 6px;
-    margin-bottom: var(--gap-below, 8px);
-  }
-  select {
-    min-height: 24px;
-    padding-block: 1px;
-  }
-  @media (width < 700px) {
-    select {
-      min-height: 44px;
-    }
-  }
-</style>

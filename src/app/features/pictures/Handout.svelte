@@ -65,16 +65,8 @@
 </article>
 
 <style>
-  button {
-    min-height: 36px;
-    padding-inline: 20px;
-    font-size: var(--text-s);
-  }
   .takeaway {
-    margin: 2px 0 0;
-    font-size: var(--text-m);
     font-weight: 600;
-    overflow-wrap: anywhere;
   }
   @media print {
     button {

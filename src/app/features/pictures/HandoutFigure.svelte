@@ -36,7 +36,7 @@
   <figcaption lang={foreign(language)}>
     {#if question !== undefined && !showsAnswers}
       <h3>{number}. {question.ask}</h3>
-      <ul>
+      <ul class="inline">
         {#each question.choices as { label }, choice (choice)}<li>
             <span aria-hidden="true">○</span>
             {label}
@@ -46,13 +46,15 @@
       {@const { headline, explanation } = captionText(moment.frame.sentence)}
       <h3>{number}. {headline}</h3>
       <p>
-        <span class="time">{clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}</span>
+        <span class="time muted">
+          {clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}
+        </span>
         {explanation}
       </p>
     {:else}
       <h3>{number}. {step.name}</h3>
       {#if question !== undefined}
-        <p class="question">{question.ask} <b>{answerLine(question)}</b></p>
+        <p class="muted">{question.ask} <b>{answerLine(question)}</b></p>
       {/if}
       <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
     {/if}
@@ -61,39 +63,23 @@
 
 <style>
   figure {
-    margin: var(--space-4) 0 28px;
+    margin: var(--space-4) 0 var(--space-5);
     break-inside: avoid;
   }
   h3 {
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-l);
-  }
-  p {
-    margin: 2px 0 0;
-    font-size: var(--text-m);
-    overflow-wrap: anywhere;
+    margin-top: var(--space-2);
   }
   ul {
-    display: flex;
-    flex-wrap: wrap;
     gap: 2px var(--space-5);
-    margin: 2px 0 0;
-    padding: 0;
-    font-size: var(--text-m);
-    list-style: none;
     overflow-wrap: anywhere;
   }
   .time {
-    margin-right: 6px;
-  }
-  .time,
-  .question {
-    color: var(--ink2);
+    margin-right: var(--space-1);
   }
   @media print {
     /* Three steps fit a sheet of A4 or Letter. */
     figure {
-      margin: var(--space-2) 0 14px;
+      margin: var(--space-2) 0 var(--space-3);
     }
     figure > :global([role='img']) {
       max-width: 14cm;

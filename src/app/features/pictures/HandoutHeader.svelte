@@ -11,10 +11,13 @@
   let { title, lang, hasQuestions, isLoading, showsAnswers = $bindable() }: Props = $props();
 </script>
 
-<header>
+<header class="inline loose">
   <h2 {lang}>{title}</h2>
   {#if hasQuestions}
-    <label><input type="checkbox" bind:checked={showsAnswers} /> {t().showAnswers}</label>
+    <label class="option">
+      <input type="checkbox" bind:checked={showsAnswers} />
+      {t().showAnswers}
+    </label>
   {/if}
   <button
     type="button"
@@ -29,28 +32,9 @@
 </header>
 
 <style>
-  header {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 36px;
-  }
   h2 {
     flex: 1 1 12em;
-    margin: 0;
-    font-size: var(--heading-s);
-  }
-  button {
-    flex: none;
-    min-height: 36px;
-    padding-inline: 20px;
-    font-size: var(--text-s);
+    min-width: 0;
   }
   @media print {
     :global(main:has(> article)) > :global(h1),

@@ -81,8 +81,8 @@
         description={caption}
       />
     </div>
-    <p class="row">
-      <label>
+    <p class="inline loose">
+      <label class="option">
         <input
           type="checkbox"
           bind:checked={hasCaption}
@@ -92,10 +92,12 @@
         />
         {t().caption}
       </label>
-      <label><input type="checkbox" bind:checked={isDark} /> {t().dark}</label>
-      {#if run.beats.length > 0}<a href="#/handout" onclick={onclose}>{t().handoutLink}</a>{/if}
+      <label class="option"><input type="checkbox" bind:checked={isDark} /> {t().dark}</label>
+      {#if run.beats.length > 0}<a class="option" href="#/handout" onclick={onclose}>
+          {t().handoutLink}
+        </a>{/if}
     </p>
-    <p class="buttons">
+    <p class="cards">
       {#each ['PNG', 'SVG'] as const as format (format)}
         <button
           type="button"
@@ -107,46 +109,20 @@
         <button type="button" onclick={() => void copy(format)}>{t().copy(format)}</button>
       {/each}
     </p>
-    <p class="status" role="status">{status}</p>
+    <p class="status muted" role="status">{status}</p>
   {:catch error}
     <p role="alert">{t().failed(error instanceof Error ? error.message : String(error))}</p>
   {/await}
 </Dialog>
 
 <style>
-  p {
-    margin: 10px 0 0;
-    font-size: var(--text-s);
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 18px;
-  }
-  label,
-  a {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: var(--row-height);
-  }
-  a {
-    margin-left: auto;
-    color: var(--accent);
-  }
-  .buttons {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
-    gap: var(--space-2);
+  .cards {
+    --card-width: 120px;
   }
   button {
-    min-height: 36px;
     padding-inline: var(--space-1);
-    font-size: var(--text-s);
   }
   .status {
-    min-height: 1.42em;
-    color: var(--ink2);
+    min-height: 1lh;
   }
 </style>

@@ -111,16 +111,13 @@
 
 <style>
   section {
-    font-size: var(--text-m);
-    overflow-wrap: anywhere;
     break-inside: avoid;
     break-after: avoid;
   }
   h2 {
     margin: var(--space-5) 0 0;
-    padding-top: 10px;
+    padding-top: var(--space-2);
     border-top: 2px solid var(--accent);
-    font-size: var(--text-xl);
   }
   p,
   ul {
@@ -130,12 +127,10 @@
     break-after: auto;
   }
   pre {
-    padding: var(--space-2) var(--space-3);
+    margin-top: var(--space-2);
     border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    font: var(--text-xs) / 1.4 var(--mono);
+    background: none;
     font-variant-ligatures: none;
-    white-space: pre-wrap;
   }
   img {
     display: block;

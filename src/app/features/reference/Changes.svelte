@@ -8,14 +8,12 @@
 {#each ids as id, place (id)}
   {@const href = proposalHref(id)}
   {#if place > 0}<span>, </span>{/if}
-  {#if href === null}<span class="id">{id}</span>
-  {:else}<a class="id" {href} rel="noreferrer external">{id}</a>{/if}
+  {#if href === null}<span class="id fine">{id}</span>
+  {:else}<a class="id fine" {href} rel="noreferrer external">{id}</a>{/if}
 {/each}
 
 <style>
   .id {
-    font: var(--text-xs) var(--mono);
     white-space: nowrap;
-    color: var(--ink2);
   }
 </style>

@@ -42,10 +42,10 @@
 {/snippet}
 
 <!-- It is in English only so far. -->
-<div lang={foreign('en')}>
-  <ul class="contents">
+<div class="flow" lang={foreign('en')}>
+  <ul class="contents inline">
     {#each parts as { id, text } (id)}
-      <li><a href={`#/fidelity/${id}`}>{plainText(text)}</a></li>
+      <li><a class="option" href={`#/fidelity/${id}`}>{plainText(text)}</a></li>
     {/each}
   </ul>
   {#each blocks as block, place (place)}
@@ -59,113 +59,53 @@
       <p>{@render inline(block.text)}</p>
     {:else if block.kind === 'list'}
       {#if block.ordered}
-        <ol>{@render items(block.items)}</ol>
+        <ol class="flow">{@render items(block.items)}</ol>
       {:else}
-        <ul>{@render items(block.items)}</ul>
+        <ul class="flow">{@render items(block.items)}</ul>
       {/if}
     {:else}
-      <table>
-        <thead>
-          <tr>
-            {#each block.head as cell, column (column)}
-              <th scope="col">{@render inline(cell)}</th>
-            {/each}
-          </tr>
-        </thead>
-        <tbody>
-          {#each block.rows as row, number (number)}
+      <div class="card flush">
+        <table>
+          <thead>
             <tr>
-              {#each row as cell, column (column)}
-                <td>{@render inline(cell)}</td>
+              {#each block.head as cell, column (column)}
+                <th scope="col">{@render inline(cell)}</th>
               {/each}
             </tr>
-          {/each}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {#each block.rows as row, number (number)}
+              <tr>
+                {#each row as cell, column (column)}
+                  <td>{@render inline(cell)}</td>
+                {/each}
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      </div>
     {/if}
   {/each}
 </div>
 
 <style>
   .contents {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) 18px;
-    padding: 0;
-    list-style: none;
-    font-size: var(--text-xs);
+    gap: 0 var(--space-4);
   }
-  a {
-    color: var(--accent);
-  }
-  h2 {
-    margin: 28px auto var(--space-2);
-    font-size: var(--text-l);
-  }
-  h3 {
-    margin: 20px auto 6px;
-    font-size: var(--text-m);
-  }
-  p {
-    margin-block: var(--space-2);
-  }
-  p,
-  li {
-    font-size: var(--text-s);
-    overflow-wrap: break-word;
-  }
-  ol,
-  ul {
-    padding-left: var(--space-5);
-  }
-  li + li {
-    margin-top: 6px;
-  }
-  .contents li {
-    margin: 0;
-  }
-  code {
-    font: var(--text-xs) var(--mono);
-    overflow-wrap: anywhere;
-  }
+  code,
   table {
-    width: 100%;
-    border-collapse: collapse;
-    background: var(--surface);
-    border: 1px solid var(--line);
     font-size: var(--text-xs);
   }
-  th,
-  td {
-    padding: 6px 10px;
-    text-align: left;
-    vertical-align: top;
-    border-bottom: 1px solid var(--line);
-    overflow-wrap: break-word;
-  }
-  thead th {
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  @media (width < 760px) {
+  @media (width < 700px) {
     /* Words may break, but not into letters. */
     th,
     td {
       min-width: 6.4em;
-      padding: 6px;
-      font-size: var(--text-xs);
       overflow-wrap: anywhere;
-    }
-    .contents {
-      gap: 0 18px;
-    }
-    .contents a {
-      display: inline-block;
-      padding-block: var(--space-3);
     }
     li > a {
       display: inline-block;
-      padding-block: 10px;
+      padding-block: var(--space-3);
     }
   }
 </style>

@@ -7,7 +7,7 @@
 
 {#each parts as { id, title, terms } (id)}
   <h2 {id} tabindex="-1">{title}</h2>
-  <dl>
+  <dl class="divided">
     {#each terms as term (term.id)}
       <div>
         <dt id={term.id} tabindex="-1">{term.title}</dt>
@@ -18,29 +18,16 @@
 {/each}
 
 <style>
-  h2 {
-    margin: 20px auto var(--space-2);
-    font-size: var(--text-l);
-  }
-  dl {
-    margin-block: 0;
-  }
   div {
     display: grid;
     grid-template-columns: 210px 1fr;
-    gap: 2px 18px;
-    padding: 6px 0;
-    border-bottom: 1px solid var(--line);
-    font-size: var(--text-s);
+    gap: 2px var(--space-4);
+    padding-block: var(--space-2);
   }
   dt {
-    font-weight: 700;
-    scroll-margin-top: 14px;
+    scroll-margin-top: var(--space-4);
   }
-  dd {
-    margin: 0;
-  }
-  @media (width < 760px) {
+  @media (width < 700px) {
     div {
       grid-template-columns: 1fr;
     }

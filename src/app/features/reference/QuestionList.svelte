@@ -17,50 +17,53 @@
     });
 </script>
 
-<p class="lead">
+<p>
   {t().questionsIntroduction}
 </p>
-<ul class="contents">
+<ul class="contents inline">
   {#each questionGroups as { id, title, questions } (id)}
-    <li>
-      <a href={`#/questions/${id}`} lang={foreign('en')}>{title}</a> <span>{questions.length}</span>
+    <li class="option">
+      <a class="option" href={`#/questions/${id}`} lang={foreign('en')}>{title}</a>
+      <span class="fine">{questions.length}</span>
     </li>
   {/each}
 </ul>
 {#each questionGroups as { id, title, questions } (id)}
-  <section aria-labelledby={id}>
+  <section class="flow" aria-labelledby={id}>
     <h2 {id} tabindex="-1" lang={foreign('en')}>{title}</h2>
     {#each questions as question (question.id)}
       {@const verdict = VERDICTS[question.verdict]}
       {@const lang = question.isTranslated === true ? undefined : foreign('en')}
-      <article>
+      <article class="card flow">
         <h3 id={question.id} tabindex="-1">
-          <a href={`#/questions/${question.id}`} {lang}>{question.ask}</a>
+          <a class="option" href={`#/questions/${question.id}`} {lang}>{question.ask}</a>
         </h3>
-        <p class="belief">
-          <span class="who">{t().commonExplanationLabel}</span>
+        <p class="muted">
+          <span class="fine">{t().commonExplanationLabel}</span>
           <span>
             <span {lang}>{question.belief}</span>
-            <span class="verdict {question.verdict}">
+            <span class="verdict badge {question.verdict}">
               <span aria-hidden="true">{verdict.sign}</span>
               {verdict.words}
             </span>
           </span>
         </p>
         <p>
-          <span class="who">{t().kafkaLabel}</span>
+          <span class="fine">{t().kafkaLabel}</span>
           <span {lang}>{question.exact}</span>
         </p>
         {#if question.sections !== undefined}
           <div class="shown">
-            <a href={root + questionPath(question.id)}>{t().fullAnswerLink}</a>
+            <a class="option" href={root + questionPath(question.id)}>{t().fullAnswerLink}</a>
           </div>
         {/if}
-        <ul class="shown" aria-label={t().scenarioLinksName}>
+        <ul class="shown bare" aria-label={t().scenarioLinksName}>
           {#each question.shown as shown, place (place)}
             {@const link = shownLink(shown, known)}
             {#if link !== null}
-              <li><span aria-hidden="true">▸</span> <a href={link.href}>{link.text}</a></li>
+              <li class="option">
+                <span aria-hidden="true">▸</span> <a class="option" href={link.href}>{link.text}</a>
+              </li>
             {/if}
           {/each}
         </ul>
@@ -70,41 +73,6 @@
 {/each}
 
 <style>
-  .lead {
-    font-size: var(--text-m);
-    margin-block: 0 var(--space-3);
-  }
-  .contents {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) 18px;
-    padding: 0;
-    list-style: none;
-    font-size: var(--text-xs);
-  }
-  .contents span {
-    font: var(--text-xs) var(--mono);
-    color: var(--ink2);
-  }
-  a {
-    color: var(--accent);
-  }
-  h2 {
-    margin: 28px 0 var(--space-2);
-    font-size: var(--text-l);
-  }
-  article {
-    padding: var(--space-3) var(--space-4) var(--space-3);
-    margin-bottom: 10px;
-    background: var(--surface);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-  }
-  h3 {
-    margin: 0 0 6px;
-    font-size: var(--text-m);
-    line-height: 1.3;
-  }
   h3 a {
     color: inherit;
     text-decoration: none;
@@ -112,64 +80,33 @@
   h3 a:hover {
     text-decoration: underline;
   }
-  p {
-    margin: var(--space-1) 0 0;
-    max-width: 100ch;
-  }
-  article p {
-    display: grid;
-    grid-template-columns: 84px 1fr;
-    align-items: baseline;
-  }
-  .belief {
-    color: var(--ink2);
-  }
-  .who {
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  .verdict {
-    display: inline-block;
-    padding: 0 var(--space-2);
-    border: 1px solid currentcolor;
-    border-radius: var(--radius-m);
-    font-size: var(--text-xs);
-    white-space: nowrap;
-    color: var(--ink);
-  }
   .verdict.right {
     color: var(--ok);
   }
   .verdict.wrong {
     color: var(--bad);
   }
-  .shown {
-    margin: var(--space-2) 0 0;
-    padding: 0 0 0 84px;
-    list-style: none;
-    font-size: var(--text-xs);
+  .contents {
+    gap: 0 var(--space-4);
   }
-  @media (width < 760px) {
+  .verdict {
+    white-space: nowrap;
+  }
+  article p {
+    display: grid;
+    align-items: baseline;
+    max-width: 100ch;
+    overflow-wrap: anywhere;
+  }
+  @media (width >= 700px) {
+    article {
+      --label-width: 90px;
+    }
     article p {
-      display: block;
-    }
-    .who {
-      display: block;
-    }
-    .contents {
-      gap: 0 18px;
+      grid-template-columns: var(--label-width) 1fr;
     }
     .shown {
-      padding: 0;
-    }
-    .shown a,
-    .contents a {
-      display: inline-block;
-      padding-block: var(--space-3);
-    }
-    h3 a {
-      display: block;
-      padding-block: 10px;
+      margin-left: var(--label-width);
     }
   }
 </style>

@@ -30,14 +30,11 @@
     align-items: center;
     justify-content: center;
     gap: 2px var(--space-3);
-    margin: 0;
     padding: var(--space-1) var(--space-3);
     background: var(--isr);
-    font-size: var(--text-s);
   }
   button {
     flex: none;
-    font-size: var(--text-s);
   }
   /* Here it shares the caption's fixed height. */
   @media (width >= 1024px) {

@@ -98,9 +98,9 @@
     </label>
     {#each groups as group (group.title)}
       {#if group.title !== ''}<h3>{group.title}</h3>{/if}
-      <ul>
+      <ul class="cards">
         {#each group.types as candidate (candidate)}
-          <li>
+          <li class="stack">
             <button
               type="button"
               onclick={() => {
@@ -113,10 +113,10 @@
         {/each}
       </ul>
     {:else}
-      <p class="note">{t().noMatch(filter)}</p>
+      <p class="fine">{t().noMatch(filter)}</p>
     {/each}
   {:else}
-    <form onsubmit={send}>
+    <form class="stack" onsubmit={send}>
       {#if target !== null}
         <ReplicaPicker
           brokers={context.view.brokers.map(({ brokerId }) => brokerId)}
@@ -163,7 +163,7 @@
               }}
             />
           {/if}
-          <small id={`hint-${field.name}`} class:bad={problem !== null}>
+          <small id={`hint-${field.name}`} class:error={problem !== null}>
             {problem ?? field.hint}
           </small>
         </label>
@@ -177,8 +177,8 @@
           {/await}
         {/if}
       </div>
-      <p class="note">{note}</p>
-      <div class="buttons">
+      <p class="fine">{note}</p>
+      <div class="inline">
         <button type="submit" class="primary" disabled={result === null || 'problem' in result}>
           {submitLabel ?? t().run}
         </button>
@@ -197,58 +197,25 @@
 </Dialog>
 
 <style>
-  .field {
-    display: grid;
-    grid-template-columns: 150px 1fr;
-    gap: 2px 10px;
-    align-items: center;
-    margin-bottom: var(--space-2);
-    font-size: var(--text-xs);
-  }
-  .field small {
-    grid-column: 2;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .field small:empty {
-    display: none;
-  }
-  small.bad {
-    color: var(--bad);
-  }
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+  .cards {
+    --card-width: 150px;
     gap: var(--space-2);
-  }
-  h3 {
-    margin: 10px 0 var(--space-1);
-    font-size: var(--text-xs);
-    font-weight: 600;
-    color: var(--ink2);
-  }
-  ul button {
-    width: 100%;
-    text-align: left;
   }
   .preview {
-    border-top: 1px solid var(--line);
-    padding-top: var(--space-2);
     min-height: 84px;
-    font-size: var(--text-xs);
+    padding-top: var(--space-2);
+    border-top: 1px solid var(--line);
   }
-  .preview p,
-  .note {
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
+  small:empty {
+    display: none;
   }
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-    margin-top: var(--space-3);
+  @media (width >= 700px) {
+    .field {
+      grid-template-columns: 150px 1fr;
+      align-items: center;
+    }
+    small {
+      grid-column: 2;
+    }
   }
 </style>

@@ -210,7 +210,7 @@
         else if (expanded !== null) place(panel, rowOf(expanded));
       }}
     >
-      {#if level === 0}<div class="title" aria-hidden="true">{title}</div>{/if}
+      {#if level === 0}<div class="title fine" aria-hidden="true">{title}</div>{/if}
       <div
         role="menu"
         tabindex="-1"
@@ -226,6 +226,7 @@
           {@const { description, unavailable } = item}
           <button
             type="button"
+            class="item"
             role="menuitem"
             class:active={isActive || (opens && expanded === index)}
             tabindex={isActive ? 0 : -1}
@@ -296,12 +297,8 @@
     width: min(264px, 100vw - 16px);
     display: flex;
     flex-direction: column;
-    padding: 5px;
+    padding: var(--space-1);
     overflow-y: auto;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    box-shadow: 0 6px 20px rgb(0 0 0 / 18%);
     font-size: var(--text-s);
   }
   /* Narrow enough to fit on one side of any point, where it has the full height. */
@@ -317,55 +314,48 @@
     overscroll-behavior: contain;
   }
   .title {
-    padding: var(--space-1) 10px;
-    color: var(--ink2);
-    font-size: var(--text-xs);
+    padding: var(--space-1) var(--space-3);
     font-weight: 600;
   }
   .note {
-    margin: var(--space-1) 0 0;
-    padding: 6px 10px var(--space-1);
+    padding: var(--space-1) var(--space-3);
     border-top: 1px solid var(--line);
     font-size: var(--text-xs);
   }
   button {
     display: grid;
     grid-template-columns: 1fr auto;
-    align-content: center;
-    align-items: center;
-    width: 100%;
-    min-height: 32px;
-    padding: var(--space-1) 10px;
-    border: 0;
-    background: none;
-    font-size: var(--text-s);
     line-height: 1.25;
-    text-align: left;
-    outline-offset: -2px;
   }
   .wide button {
-    padding-block: 7px;
+    padding-block: var(--space-2);
   }
   .active {
     background: var(--isr);
   }
   [aria-disabled='true'] {
     color: var(--ink3);
-    cursor: default;
   }
   small {
     grid-column: 1 / -1;
     padding-top: 2px;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
   .reason {
     display: block;
     color: var(--ink);
   }
+  button:not(.active) {
+    background: none;
+  }
+  /* Only the active row is marked, also when the keys move away from the pointer. */
   @media (pointer: coarse) {
     button {
       min-height: 44px;
+    }
+  }
+  @media (pointer: fine) {
+    button {
+      min-height: 32px;
     }
   }
 </style>

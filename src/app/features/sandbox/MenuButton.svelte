@@ -40,7 +40,6 @@
 
 <style>
   button {
-    font-size: var(--text-s);
     white-space: nowrap;
   }
 </style>

@@ -50,13 +50,13 @@
     {:else if summary !== null}
       {#await summary then sentence}
         <p><b>{t().previewLead}</b> {withUnitsJoined(sentence)}</p>
-        {#if !commands.continues}<p class="aside">{t().startsBranch}</p>{/if}
+        {#if !commands.continues}<p class="muted">{t().startsBranch}</p>{/if}
       {:catch}
         <p>{sandbox().previewFailed}</p>
       {/await}
     {/if}
   </div>
-  {#if commandText === null && fixedText === null}<p class="aside">{t().previewHint}</p>{/if}
+  {#if commandText === null && fixedText === null}<p class="muted">{t().previewHint}</p>{/if}
 </div>
 
 <style>
@@ -66,7 +66,7 @@
     box-sizing: content-box;
     min-height: 3lh;
     margin-top: var(--space-1);
-    padding: 6px 10px var(--space-1);
+    padding: var(--space-1) var(--space-3);
     border-top: 1px solid var(--line);
     font-size: var(--text-xs);
     line-height: 17px;
@@ -76,10 +76,6 @@
     min-height: 4lh;
   }
   p {
-    margin: 0;
     text-wrap: balance;
-  }
-  .aside {
-    color: var(--ink2);
   }
 </style>

@@ -41,13 +41,13 @@
 </script>
 
 <div class="outcome">
-  <p class:expanded data-testid="said" aria-live="polite" {@attach watchOverflow}>
+  <p class="fine" class:expanded data-testid="said" aria-live="polite" {@attach watchOverflow}>
     {#if outcome === null}
       {hint}
     {:else}
       {#await outcome then result}
         <b>{t().lastCommand}</b>
-        {#if result.error !== null}<code>{result.error}</code>{/if}
+        {#if result.error !== null}<code class="error">{result.error}</code>{/if}
         {textOf(result)}
       {:catch}
         {hint}
@@ -57,6 +57,7 @@
   {#if overflows}
     <button
       type="button"
+      class="text-button"
       aria-expanded={expanded}
       onclick={() => {
         expanded = !expanded;
@@ -78,9 +79,6 @@
   }
   p {
     flex: 1;
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
     line-height: 17px;
   }
   p:not(.expanded) {
@@ -88,16 +86,9 @@
     overflow: hidden;
   }
   code {
-    color: var(--bad);
-    font: 600 var(--text-xs)/1 var(--mono);
+    line-height: 1;
   }
   button {
-    padding: 0 var(--space-1);
-    border-color: transparent;
-    background: none;
-    color: var(--accent);
-    font-size: var(--text-xs);
-    text-decoration: underline;
-    white-space: nowrap;
+    flex: none;
   }
 </style>

@@ -7,11 +7,11 @@
   const { summary, sentences, omitted, notBefore } = $derived(preview);
 </script>
 
-<p class="summary"><b>{t().previewHeading}</b> {summary}</p>
+<p><b class="fine">{t().previewHeading}</b> {summary}</p>
 <details bind:open={isOpen}>
   <summary>{t().previewEvents}</summary>
   {#if notBefore !== null}<p>{t().runsAfterEvents}</p>{/if}
-  <ol>
+  <ol class="fine">
     {#each sentences as sentence, index (index)}
       {#if omitted > 0 && index === sentences.length - 1}
         <li class="omitted">{t().moreEvents(omitted)}</li>
@@ -24,28 +24,13 @@
 </details>
 
 <style>
-  p {
-    margin: 0 0 var(--space-1);
-  }
-  .summary {
-    font-size: var(--text-s);
-  }
   b {
     display: block;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  summary {
-    padding-block: var(--space-1);
-    color: var(--ink2);
-    cursor: pointer;
   }
   ol {
-    margin: var(--space-1) 0;
-    padding-left: 36px;
+    padding-left: var(--space-6);
   }
   .omitted {
-    color: var(--ink2);
     list-style: none;
   }
 </style>

@@ -26,15 +26,15 @@
 </script>
 
 {#if isReassigning(assignment)}
-  <p class="running">
+  <p class="inline spread">
     {t().reassignmentInProgress}
     <button type="button" onclick={oncancel}>{actionMenu().cancelReassignment}</button>
   </p>
 {/if}
-<fieldset>
-  <legend>{t().replicasLegend}</legend>
+<fieldset class="cards">
+  <legend class="fine">{t().replicasLegend}</legend>
   {#each brokers as broker (broker)}
-    <label>
+    <label class="option">
       <input
         type="checkbox"
         checked={target.includes(broker)}
@@ -46,14 +46,14 @@
     </label>
   {/each}
 </fieldset>
-<p role="status" class:bad={target.length === 0} data-testid="replica-moves">
+<p role="status" class:error={target.length === 0} data-testid="replica-moves">
   {#if target.length === 0}{t().pickABroker}{:else if moves.length === 0}{t()
       .keepsReplicas}{:else}{paragraph(moves)}{/if}
 </p>
 {#if assignment.replicas.length === brokers.length && !isReassigning(assignment)}
   <p>{t().noSpareBroker}</p>
 {/if}
-<label class="preferred">
+<label class="option">
   {t().preferredLeader}
   <select
     value={target[0]}
@@ -71,43 +71,7 @@
 
 <style>
   fieldset {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(96px, 1fr));
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
-  legend {
-    padding: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    font-weight: 600;
-  }
-  label,
-  .running {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: var(--row-height);
-    font-size: var(--text-s);
-  }
-  input {
-    min-height: 0;
-    accent-color: var(--accent);
-  }
-  p {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-s);
-  }
-  .running {
-    flex-wrap: wrap;
-    justify-content: space-between;
-  }
-  .bad {
-    color: var(--bad);
-  }
-  .preferred {
-    gap: 10px;
-    margin-bottom: var(--space-2);
+    --card-width: 96px;
+    gap: 0;
   }
 </style>

@@ -89,7 +89,13 @@
   </button>
 {/snippet}
 
-<section aria-label={t().sandbox} data-testid="sandbox-bar" tabindex="-1" {@attach keepFocus}>
+<section
+  class="inline"
+  aria-label={t().sandbox}
+  data-testid="sandbox-bar"
+  tabindex="-1"
+  {@attach keepFocus}
+>
   {#if hasNetwork}
     {@render formButton(t().produce, 'produce')}
     <button
@@ -115,22 +121,10 @@
 </section>
 
 <style>
-  section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) 6px;
-  }
-  button {
-    font-size: var(--text-s);
-    white-space: nowrap;
-  }
   section > :global(button:last-of-type) {
     margin-right: var(--space-2);
   }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink2);
-    cursor: default;
+  section {
+    gap: var(--space-1);
   }
 </style>

@@ -26,44 +26,17 @@
 </script>
 
 <Dialog title={t().dialogTitle} onclose={dialogs.close}>
-  <label>
+  <label class="field">
     {t().linkLabel}
     <input readonly value={url} bind:this={field} onclick={select} />
   </label>
-  <p>
+  <p class="inline">
     <button type="button" class="primary" onclick={copy}>{t().copy}</button>
     {#if canEmbed}
       <button type="button" onclick={dialogs.open.bind(null, { kind: 'embed' })}>
         {t().embed}
       </button>
     {/if}
-    <span role="status">{outcome === null ? '' : t()[outcome]}</span>
+    <span class="fine" role="status">{outcome === null ? '' : t()[outcome]}</span>
   </p>
 </Dialog>
-
-<style>
-  label {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-1);
-  }
-  input {
-    padding: var(--space-2) 10px;
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-m);
-    background: var(--bg);
-    color: var(--ink);
-    font: var(--text-xs)/1.45 var(--mono);
-  }
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    margin: var(--space-3) 0 0;
-  }
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-</style>

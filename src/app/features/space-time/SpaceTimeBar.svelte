@@ -65,7 +65,7 @@
   </span>
   <span class="buttons choice"><PartitionSelect /></span>
   {#if !phone && session.partition === null}
-    <p>
+    <p class="fine">
       {hasController ? t().axisNote : t().atomicCallsNote}
     </p>
   {/if}
@@ -80,7 +80,7 @@
     align-items: center;
     justify-content: space-between;
     gap: var(--space-3);
-    padding: var(--space-1) 14px 0 var(--space-2);
+    padding: var(--space-1) var(--space-3) 0 var(--space-2);
     pointer-events: none;
   }
   .buttons {
@@ -89,32 +89,25 @@
     gap: var(--space-1);
     pointer-events: auto;
   }
-  .choice {
-    --gap-below: 0;
-  }
   .choice:not(:has(:global(select))) {
     display: none;
   }
-  button {
-    min-height: 24px;
-    padding: 1px var(--space-2);
-  }
   p {
-    min-width: 0;
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;
   }
   .phone {
+    --row-height: 44px;
     position: static;
     padding: var(--space-1) var(--space-2);
   }
-  .phone button {
-    min-height: 44px;
-    min-width: 44px;
+  .bar :global(:is(button, select)) {
+    min-width: var(--row-height);
+    padding: 1px var(--space-2);
+  }
+  .bar:not(.phone) {
+    --row-height: 24px;
   }
   @media print {
     .bar {

@@ -41,7 +41,7 @@
     }
     .print :global(svg) {
       break-inside: avoid;
-      margin-bottom: 10px;
+      margin-bottom: var(--space-2);
     }
   }
 </style>

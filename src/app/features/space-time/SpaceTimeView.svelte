@@ -190,7 +190,6 @@
     cursor: pointer;
   }
   .loading {
-    margin: 0;
     padding: var(--space-6);
     color: var(--ink2);
   }

@@ -83,7 +83,7 @@
     ></div>
   {/if}
   <div
-    class="card"
+    class="popup stack"
     class:narrow
     role="dialog"
     aria-label={t().cardLabel(at + 1, steps.length, step.title)}
@@ -94,9 +94,11 @@
     style:top={place === null ? null : `${place.y}px`}
     {@attach arrive}
   >
-    <p class="head"><b>{step.title}</b><span>{t().position(at + 1, steps.length)}</span></p>
+    <p class="inline spread">
+      <b>{step.title}</b><span class="fine">{t().position(at + 1, steps.length)}</span>
+    </p>
     <p id="tour-text" aria-live="polite">{step.text}</p>
-    <p class="ways">
+    <p class="ways inline">
       <button type="button" onclick={end}>{t().end}</button>
       <span></span>
       <button
@@ -130,51 +132,17 @@
     border: 3px solid var(--accent);
     border-radius: var(--radius-l);
   }
-  .card {
-    position: fixed;
-    z-index: 9;
-    width: 320px;
-    padding: var(--space-3) 14px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    box-shadow: 0 6px 24px rgb(10 16 24 / 30%);
-  }
-  .narrow {
-    left: 8px;
-    right: 8px;
-    bottom: 70px;
-    width: auto;
-  }
-  p {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-s);
-    line-height: 1.4;
-  }
-  .head {
-    display: flex;
-    justify-content: space-between;
-  }
-  .head span {
-    font: var(--text-xs) var(--mono);
-    color: var(--ink2);
-  }
-  .ways {
-    display: flex;
-    gap: var(--space-2);
-    margin: 0;
-  }
   .ways span {
     flex: 1;
   }
-  [aria-disabled='true'] {
-    color: var(--ink2);
-    border-style: dashed;
-    cursor: default;
+  .popup {
+    position: fixed;
+    z-index: 9;
+    width: 320px;
+    padding: var(--space-3);
   }
-  @media (width < 1024px) {
-    button {
-      min-height: 44px;
-    }
+  .narrow {
+    inset: auto var(--space-2) 70px;
+    width: auto;
   }
 </style>

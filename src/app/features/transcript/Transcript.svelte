@@ -58,10 +58,10 @@
 {#if run === null}
   <p>{t().noRun}</p>
 {:else}
-  <p class="of">
+  <p>
     <b>{title}</b>{t().summary(run.modelTitle, run.frames)}
   </p>
-  <p class="tools">
+  <p class="tools inline">
     <button type="button" disabled={!isWhole} onclick={() => void copy()}>{t().copyAsText}</button>
     <button
       type="button"
@@ -74,19 +74,19 @@
     </button>
     <span role="status">{said}</span>
   </p>
-  <div data-testid="lines" aria-busy={!isWhole}>
+  <div class="flow" data-testid="lines" aria-busy={!isWhole}>
     {#each parts as { name, step, lines, text }, at (`${step} ${lines[0]?.index ?? at}`)}
       {#if name !== null}<h2 lang={foreign(run.language)}>{name}</h2>{/if}
-      <ol>
+      <ol class="bare">
         {#each lines as { index, nowMs, sentence } (index)}
           <li>
             <a href={hrefOf(index)} aria-label={t().frame(index)}>{index}</a>
-            <span class="time">{milliseconds(nowMs)}</span>
+            <span class="time fine">{milliseconds(nowMs)}</span>
             <span class="sentence">{sentence}</span>
           </li>
         {/each}
       </ol>
-      {#if text !== null}<p class="narration" lang={foreign(run.language)}>{text}</p>{/if}
+      {#if text !== null}<p class="narration fine" lang={foreign(run.language)}>{text}</p>{/if}
     {/each}
   </div>
   {#if isWhole && sentences.length < frames}
@@ -105,68 +105,28 @@
 {/if}
 
 <style>
-  .tools {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-xs);
-  }
-  h2 {
-    margin: 18px 0 var(--space-1);
-    font-size: var(--text-m);
-  }
-  ol {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
-  li {
-    display: grid;
-    grid-template-columns: 44px 96px 1fr;
-    gap: 10px;
-    padding: 2px 0;
-    font-size: var(--text-s);
-    break-inside: avoid;
-  }
-  a {
-    color: var(--accent);
-    text-align: right;
-    font: var(--text-xs)/1.8 var(--mono);
-  }
-  .time {
-    font: var(--text-xs)/1.8 var(--mono);
-    color: var(--ink2);
-    text-align: right;
-    white-space: nowrap;
-  }
   .sentence {
     overflow-wrap: anywhere;
   }
-  .narration {
-    margin: var(--space-1) 0 0 160px;
-    font-size: var(--text-xs);
-    color: var(--ink2);
+  div {
+    --time-width: 96px;
   }
-  @media (width < 760px) {
-    li {
-      grid-template-columns: 44px 1fr;
-      gap: 0 10px;
-      padding: 6px 0;
-    }
-    a {
-      min-height: 44px;
-      grid-row: span 2;
-    }
-    .time {
-      text-align: left;
-    }
-    .narration {
-      margin-left: 54px;
-    }
-    .tools button {
-      min-height: 44px;
-    }
+  li {
+    display: grid;
+    grid-template-columns: var(--space-6) var(--time-width) 1fr;
+    align-items: baseline;
+    column-gap: var(--space-2);
+    break-inside: avoid;
+  }
+  a,
+  .time {
+    min-height: 24px;
+    font-variant-numeric: tabular-nums;
+    text-align: right;
+    white-space: nowrap;
+  }
+  .narration {
+    margin-left: calc(var(--space-6) + var(--time-width) + var(--space-4));
   }
   @media print {
     .tools {
@@ -175,6 +135,22 @@
     a {
       color: inherit;
       text-decoration: none;
+    }
+  }
+  @media (width < 700px) {
+    li {
+      grid-template-columns: 44px 1fr;
+      padding-block: var(--space-1);
+    }
+    a {
+      grid-row: span 2;
+      min-height: var(--row-height);
+    }
+    .time {
+      text-align: left;
+    }
+    .narration {
+      margin-left: 0;
     }
   }
 </style>

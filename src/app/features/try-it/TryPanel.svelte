@@ -178,7 +178,6 @@
   }
   h2,
   p {
-    margin: 0;
     overflow-wrap: anywhere;
   }
   h2 {
@@ -207,7 +206,6 @@
     flex: none;
     min-height: 24px;
     padding-block: 0;
-    font-size: var(--text-s);
   }
   .others {
     display: block;
@@ -224,7 +222,7 @@
     content: '';
     display: inline-block;
     width: 20px;
-    margin-right: 6px;
+    margin-right: var(--space-1);
     border-top: 2px dashed var(--ink3);
     vertical-align: middle;
   }
@@ -246,6 +244,7 @@
     flex: none;
     appearance: none;
     width: calc(var(--span) + var(--thumb));
+    max-width: none;
     height: 44px;
     margin: 0 0 0 calc(var(--first) - var(--thumb) / 2);
     padding: 0;
@@ -291,8 +290,8 @@
   }
   .switch {
     flex-wrap: wrap;
-    margin-top: 10px;
-    padding-top: 10px;
+    margin-top: var(--space-2);
+    padding-top: var(--space-2);
     border-top: 1px solid var(--line);
   }
   @media (forced-colors: active) {
@@ -312,7 +311,7 @@
       margin: 2px 0;
     }
     .value {
-      margin-top: -6px;
+      margin-top: calc(-1 * var(--space-1));
       font-size: var(--text-m);
     }
     .switch {

@@ -10,7 +10,7 @@
 </script>
 
 {#if next !== null}
-  <p title={next.sentence}>
+  <p class="fine" title={next.sentence}>
     {t().nextEvent(
       next.inMs === 0 ? t().now : t().dueIn(durationText(next.inMs ?? 0)),
       next.sentence,
@@ -20,9 +20,6 @@
 
 <style>
   p {
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;

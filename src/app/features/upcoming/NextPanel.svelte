@@ -32,15 +32,16 @@
 </script>
 
 {#snippet lines(list: readonly Upcoming[])}
-  <ul>
+  <ul class="divided">
     {#each list as line (line.key)}
       <li>
-        <span class="when">{when(line)}</span>
-        <span class="what">{line.sentence}</span>
+        <span class="when fine">{when(line)}</span>
+        <span>{line.sentence}</span>
         {#if line.atMs !== null}
           {@const at = line.atMs}
           <button
             type="button"
+            class="text-button"
             aria-label={t().runUntil(milliseconds(at - startMs), line.sentence)}
             title={t().runUntilTooltip(milliseconds(at - startMs))}
             onclick={() => {
@@ -55,27 +56,27 @@
   </ul>
 {/snippet}
 
-<div class="next" data-testid="next">
+<div class="flow" data-testid="next">
   <p class="clock">{t().clockLabel} <b>{milliseconds(view.nowMs - startMs)}</b>.</p>
   {#if !hasNetwork}
-    <p class="note">
+    <p class="fine">
       {t().noTimersNote(run.modelTitle)}
     </p>
   {:else if predicting}
-    <p class="note">{common().restOnceYouPredict}</p>
+    <p class="fine">{common().restOnceYouPredict}</p>
   {:else}
     <h3>{t().scheduledHeading}</h3>
     {#if scheduled.length === 0}
-      <p class="note">{t().onlyBackgroundTraffic}</p>
+      <p class="fine">{t().onlyBackgroundTraffic}</p>
     {:else}
       {@render lines(scheduled)}
     {/if}
     {#if (view.unlisted?.messages ?? 0) > 0}
-      <p class="note">{t().unlistedMessages(view.unlisted?.messages ?? 0)}</p>
+      <p class="fine">{t().unlistedMessages(view.unlisted?.messages ?? 0)}</p>
     {/if}
     <h3>{t().backgroundHeading}</h3>
     {@render lines(quiet)}
-    <p class="note">
+    <p class="fine">
       {backgroundShown ? t().backgroundShownNote : t().backgroundHiddenNote}
     </p>
     <button
@@ -91,60 +92,22 @@
 </div>
 
 <style>
-  p {
-    margin: 0 0 var(--space-2);
-  }
-  .clock {
-    font-size: var(--text-s);
+  .clock,
+  .when {
     font-variant-numeric: tabular-nums;
-  }
-  .note {
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  h3 {
-    margin: 10px 0 var(--space-1);
-    font-size: var(--text-xs);
-    font-weight: 600;
-    color: var(--ink2);
-  }
-  ul {
-    list-style: none;
-    margin: 0 0 var(--space-2);
-    padding: 0;
   }
   li {
     display: grid;
-    grid-template-columns: 68px 1fr 28px;
-    gap: 6px;
+    grid-template-columns: 68px minmax(0, 1fr) var(--row-height);
     align-items: center;
-    padding: 3px 0;
-    border-bottom: 1px solid var(--line);
-    font-size: var(--text-xs);
+    gap: var(--space-2);
+    padding-block: 2px;
   }
   .when {
-    font: var(--text-xs)/1.5 var(--mono);
-    color: var(--ink2);
     text-align: right;
     white-space: nowrap;
   }
-  .what {
-    overflow-wrap: anywhere;
-  }
   li button {
-    padding: 0;
-    min-height: 26px;
-    border-color: transparent;
-    background: none;
-    color: var(--accent);
-  }
-  @media (width < 1024px) {
-    li {
-      grid-template-columns: 68px 1fr 44px;
-    }
-    li button,
-    .next > button {
-      min-height: 44px;
-    }
+    text-align: center;
   }
 </style>

@@ -12,21 +12,9 @@
   const { run, moment }: PanelProps = $props();
 </script>
 
-<details bind:open={isOpen} data-testid="broker-log">
-  <summary>{t().brokerLogSummary}</summary>
+<details class="flow" bind:open={isOpen} data-testid="broker-log">
+  <summary class="muted">{t().brokerLogSummary}</summary>
   {#if isOpen}
     <OfOnePartition {moment}><BrokerLogLines {run} {moment} /></OfOnePartition>
   {/if}
 </details>
-
-<style>
-  details {
-    margin-top: 10px;
-    font-size: var(--text-xs);
-  }
-  summary {
-    padding: var(--space-1) 0;
-    color: var(--ink2);
-    cursor: pointer;
-  }
-</style>

@@ -26,32 +26,15 @@
 {#each lines as line, index (index)}
   {@const previous = lines[index - 1]}
   {#if previous === undefined || placeOf(previous) !== placeOf(line)}
-    <p class="place">{placeOf(line)}</p>
+    <p><b>{placeOf(line)}</b></p>
   {/if}
   <pre lang="en"><samp>{textOf(line, scene)}</samp></pre>
 {/each}
-{#if remark !== null}<p>{t()[remark]}</p>{/if}
-{#if lines.length > 0}<p>{t().versionNote(scene.version)}</p>{/if}
+{#if remark !== null}<p class="fine">{t()[remark]}</p>{/if}
+{#if lines.length > 0}<p class="fine">{t().versionNote(scene.version)}</p>{/if}
 
 <style>
-  p {
-    margin: 6px 0 0;
-    color: var(--ink2);
-  }
-  .place {
-    color: var(--ink);
-    font-weight: 600;
-  }
-  pre {
-    margin: var(--space-1) 0 0;
-    padding: 6px var(--space-2);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
   samp {
-    font: var(--text-xs)/1.45 var(--mono);
     font-variant-ligatures: none;
   }
 </style>

@@ -26,10 +26,11 @@
   }
 </script>
 
-<div {@attach follow}>
+<div class="stack" {@attach follow}>
   {#each lines as { index, sentence } (index)}
     <button
       type="button"
+      class="fine"
       onclick={() => {
         player.seek(index);
       }}
@@ -42,17 +43,10 @@
 
 <style>
   button {
-    display: block;
-    width: 100%;
-    margin-top: var(--space-2);
     text-align: left;
-    font-size: var(--text-xs);
-    color: var(--ink2);
-    overflow-wrap: anywhere;
   }
   b {
     display: block;
     color: var(--accent);
-    font-weight: 600;
   }
 </style>

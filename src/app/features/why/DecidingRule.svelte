@@ -9,26 +9,13 @@
   const name = $derived(ruleNames()[why.rule] ?? why.rule);
 </script>
 
-<p>{t().rule} <a href={`#/rules/${why.rule}`}>{name}</a></p>
+<p class="fine">{t().rule} <a href={`#/rules/${why.rule}`}>{name}</a></p>
 <WhyTable compared={why.compared} caption={t().comparisonsCaption(name)} />
 
 <style>
-  p {
-    margin: 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
   a {
     display: inline-block;
-    /* A 24 px target that takes no more room than its text. */
-    margin-block: -4px;
-    padding-block: var(--space-1);
-    color: var(--accent);
-  }
-  @media (width < 1024px) {
-    a {
-      margin-block: -8px;
-      padding-block: 14px;
-    }
+    align-content: center;
+    min-height: var(--row-height);
   }
 </style>

@@ -92,21 +92,21 @@
   }
 </script>
 
-<div class="why" data-testid="why">
+<div class="stack" data-testid="why">
   {#if !isFrame}
-    <p class="selected">
+    <p class="inline spread">
       <span>{t().selected} <b>{nameOf(selection)}</b></span>
       <button type="button" onclick={onclear}>{t().clearSelection}</button>
     </p>
   {/if}
   {#if answer === null}
-    <p>{t().noExplanation(nameOf(selection))}</p>
+    <p class="muted">{t().noExplanation(nameOf(selection))}</p>
   {:else}
     <h2>
       <Terms text={answer.sentence} onterm={open} />
     </h2>
     {#if answer.whyNot !== undefined}
-      <p class="why-not" data-testid="why-not">
+      <p class="callout" data-testid="why-not">
         <b>{t().whyNotLead}</b>
         <Terms text={answer.whyNot} onterm={open} />
       </p>
@@ -114,15 +114,17 @@
     {#if entry !== null}
       {#key entry.id}<TermEntry term={entry} onclose={close} />{/key}
     {/if}
-    <div class:error={isFrame && error !== null} class="rule">
-      {#if isFrame && error !== null}<code class="name">{error}</code>{/if}
+    <div class={[isFrame && error !== null && 'callout error']}>
+      {#if isFrame && error !== null}<code>{error}</code>{/if}
       <DecidingRule why={answer.why} />
     </div>
-    {#each answer.notes as note, index (index)}<p><Terms text={note} onterm={open} /></p>{/each}
+    {#each answer.notes as note, index (index)}<p class="muted">
+        <Terms text={note} onterm={open} />
+      </p>{/each}
     {#if (answer.facts ?? []).length > 0}
       <dl class="facts" aria-label={t().detailsName}>
         {#each answer.facts ?? [] as { name, value }, index (index)}
-          <dt>{name}</dt>
+          <dt class="muted">{name}</dt>
           <dd>{value}</dd>
         {/each}
       </dl>
@@ -136,13 +138,13 @@
           onseek(cause);
         }}
       >
-        <span>{t().causedByFrame(cause)}</span>
-        <span class="quiet">{sentence}</span>
+        <b>{t().causedByFrame(cause)}</b>
+        <span class="fine">{sentence}</span>
       </button>
     {/if}
   {/if}
   {#each broken as invariant (invariant.id)}
-    <p class="broken">
+    <p class="callout error">
       <span aria-hidden="true">⊠</span>
       <span>
         <b>{invariant.statement}</b>
@@ -154,15 +156,14 @@
     </p>
   {/each}
   {#if isFrame && beat !== null && beat.text !== null && (ahead || narrates)}
-    <p class="narration" lang={foreign(language)}>
-      {#if ahead}<span class="ahead">{common().endOfStepLabel}</span>{/if}
+    <p lang={foreign(language)}>
+      {#if ahead}<span class="muted">{common().endOfStepLabel}</span>{/if}
       <Terms text={beat.text} onterm={open} />
     </p>
   {/if}
   {#if beat !== null && before > 0}
     <button
       type="button"
-      class="steps"
       onclick={() => {
         onseek(beat.firstFrame);
       }}
@@ -173,97 +174,21 @@
 </div>
 
 <style>
-  .ahead {
-    color: var(--ink2);
-  }
-  .why {
-    display: flex;
-    flex-direction: column;
-    gap: var(--space-2);
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--text-l);
-    line-height: 1.3;
-    overflow-wrap: anywhere;
-  }
-  .steps {
-    align-self: flex-start;
-    font-size: var(--text-xs);
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-  }
-  .why-not {
-    padding: 6px 10px;
-    border-radius: var(--radius-m);
-    background: var(--warn-bg);
-    color: var(--ink);
-  }
-  .narration {
-    color: var(--ink);
-  }
-  .selected {
-    display: flex;
-    justify-content: space-between;
-    align-items: center;
-    gap: var(--space-2);
-  }
-  .rule {
-    display: flex;
-    flex-direction: column;
-    gap: 6px;
-  }
-  .error {
-    background: var(--bad-bg);
-    border-left: 3px solid var(--bad);
-    border-radius: var(--radius-s);
-    padding: var(--space-2) 10px;
-  }
-  .name {
-    font: 600 var(--text-xs) var(--mono);
-    color: var(--bad);
-    overflow-wrap: anywhere;
-  }
   .facts {
     display: grid;
     grid-template-columns: minmax(7em, auto) 1fr;
-    gap: 3px var(--space-3);
-    margin: 0;
+    gap: 2px var(--space-3);
     font-size: var(--text-xs);
   }
-  dt {
-    color: var(--ink2);
-  }
   dd {
-    margin: 0;
     font-family: var(--mono);
     overflow-wrap: anywhere;
   }
   .cause {
-    display: flex;
-    flex-direction: column;
-    align-items: flex-start;
     text-align: left;
-    gap: 2px;
+  }
+  .cause b {
+    display: block;
     color: var(--accent);
-    font-weight: 600;
-  }
-  .quiet {
-    color: var(--ink2);
-    font-weight: 400;
-    font-size: var(--text-xs);
-  }
-  .broken {
-    display: flex;
-    gap: var(--space-2);
-    color: var(--ink);
-    border: 1px solid var(--bad);
-    border-radius: var(--radius-m);
-    padding: var(--space-2) 10px;
-  }
-  .broken > span:first-child {
-    color: var(--bad);
   }
 </style>

@@ -8,7 +8,7 @@
 </script>
 
 {#snippet verdict(cell: WhyCell)}
-  <td class={cell.holds ? 'holds' : 'fails'}>
+  <td class={cell.holds ? 'holds' : 'error'}>
     <span role="img" aria-label={cell.holds ? t().holds : t().fails}>{cell.holds ? '✓' : '✗'}</span>
     {cell.text}
   </td>
@@ -52,47 +52,32 @@
   .scroll {
     overflow-x: auto;
   }
-  table {
-    border-collapse: collapse;
-    width: 100%;
-    font-size: var(--text-xs);
-  }
-  th,
-  td {
-    text-align: left;
-    padding: var(--space-1) 6px var(--space-1) 0;
-    border-bottom: 1px solid var(--line);
-    white-space: nowrap;
-  }
-  th {
-    font-weight: 400;
-    color: var(--ink);
-    white-space: normal;
-    overflow-wrap: anywhere;
-  }
   /* The verdicts beside it must be seen without scrolling. */
   .beside {
     min-width: 9em;
   }
-  .above {
-    border-bottom: 0;
-    padding-bottom: 0;
-  }
-  .below td {
-    white-space: normal;
-    padding-top: 2px;
-  }
-  thead th {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  td {
-    font-family: var(--mono);
-  }
   .holds {
     color: var(--ok);
   }
-  .fails {
-    color: var(--bad);
+  th,
+  td {
+    padding-left: 0;
+    font-size: var(--text-xs);
+  }
+  tbody th {
+    color: var(--ink);
+    font-weight: 400;
+  }
+  th {
+    overflow-wrap: anywhere;
+  }
+  td {
+    font-family: var(--mono);
+    white-space: nowrap;
+  }
+  .below td {
+    padding-top: 0;
+    border-top: 0;
+    white-space: normal;
   }
 </style>

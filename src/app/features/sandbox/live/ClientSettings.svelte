@@ -40,13 +40,14 @@
 </script>
 
 <form
+  class="stack"
   onsubmit={(event) => {
     event.preventDefault();
     if (problem === null) onapply(config);
     else event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
   }}
 >
-  <p>{t().clientSettingsNote}</p>
+  <p class="fine">{t().clientSettingsNote}</p>
   {#each Object.keys(typed) as name (name)}
     {@const isWrong = problem?.setting === name}
     {@const warning = optional[name]?.(config) ?? null}
@@ -63,19 +64,15 @@
         bind:value={typed[name]}
       />
     </label>
-    {#if problem !== null && isWrong}<p {id} class="problem" role="alert">
+    {#if problem !== null && isWrong}<p {id} class="fine error" role="alert">
         {problemText(problem)}
       </p>{/if}
-    {#if warning !== null}<p role="status">{warning}</p>{/if}
+    {#if warning !== null}<p class="fine" role="status">{warning}</p>{/if}
   {/each}
   <button type="submit" class="primary">{t().applySettings}</button>
 </form>
 
 <style>
-  form {
-    display: grid;
-    gap: 6px;
-  }
   label {
     display: grid;
     grid-template-columns: 1fr 120px;
@@ -83,16 +80,7 @@
     gap: var(--space-2);
     overflow-wrap: anywhere;
   }
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .problem {
-    color: var(--bad);
-  }
   ::placeholder {
-    color: var(--ink2);
     font-style: italic;
   }
 </style>

@@ -95,6 +95,7 @@
 {#if frame !== undefined}
   {@const { view } = frame}
   <section
+    class="inline"
     aria-label={sandboxBar().sandbox}
     data-testid="sandbox-bar"
     tabindex="-1"
@@ -129,7 +130,7 @@
   </section>
   <div role="status">
     {#if run.live.isFull && session.index >= run.endsFrom}
-      <p class="full">
+      <p class="full callout inline">
         {t().runIsFull}
         <button type="button" class="primary" onclick={startFresh}>
           {sandboxBar().startFresh}
@@ -143,32 +144,23 @@
 {/if}
 
 <style>
-  section,
   .full {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) 6px;
-  }
-  .full {
-    margin: 6px 0 0;
-    padding: var(--space-1) 10px;
-    border-radius: var(--radius-m);
-    background: var(--warn-bg);
-  }
-  button {
-    font-size: var(--text-s);
+    margin-top: var(--space-1);
+    padding-block: var(--space-1);
   }
   .menus {
     display: contents;
+  }
+  section {
+    gap: var(--space-1);
   }
   /* A phone has room for one row. The padding is for the focus ring. */
   @media (width < 700px) {
     .menus {
       display: flex;
-      gap: 6px;
-      margin: -4px -14px;
-      padding: var(--space-1) 14px;
+      gap: var(--space-1);
+      margin: calc(-1 * var(--space-1)) calc(-1 * var(--space-3));
+      padding: var(--space-1) var(--space-3);
       overflow-x: auto;
     }
     .menus > :global(button) {

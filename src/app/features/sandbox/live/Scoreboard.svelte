@@ -75,7 +75,7 @@
   }
 </script>
 
-<div class="scores" role="group" aria-label={t().scoreboard} data-testid="scoreboard">
+<div class="scores inline" role="group" aria-label={t().scoreboard} data-testid="scoreboard">
   {#if session.partition !== null}<b class="partition">{session.partition}</b>{/if}
   <span
     class={['score', scoreboard.acknowledged > 0 && 'acknowledged']}
@@ -100,20 +100,15 @@
 
 <style>
   .partition {
-    align-self: center;
     font-size: var(--text-s);
   }
   .scores {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1);
     margin-left: auto;
   }
   .score {
     padding: 0 var(--space-2);
     color: var(--ink2);
-    font-size: var(--text-s);
     white-space: nowrap;
   }
   b {

@@ -92,9 +92,3 @@
     />
   </div>
 </Dialog>
-
-<style>
-  div {
-    margin-top: var(--space-3);
-  }
-</style>
