@@ -211,6 +211,8 @@
   }
   .differences button {
     flex: auto;
+    padding-inline: var(--space-2);
+    line-height: 1.2;
   }
   @media (width < 700px) {
     .controls {

@@ -112,16 +112,15 @@
     position: sticky;
     bottom: 0;
   }
-  @media (width >= 1024px) {
-    .short-names header {
-      display: grid;
-      grid-template-columns: auto minmax(0, 1fr);
-      align-items: center;
-      column-gap: var(--space-3);
-    }
-    .short-names header p {
-      align-content: safe center;
-    }
+  .short-names header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    column-gap: var(--space-3);
+  }
+  .short-names p {
+    flex: 1 1 400px;
+    align-content: safe center;
   }
   @media (width < 700px) {
     .pair {

@@ -165,7 +165,8 @@
     padding: var(--space-1) var(--space-4);
   }
   .tabs :global(button) {
-    padding-inline: var(--space-2);
+    flex: auto;
+    padding-inline: var(--space-1);
   }
 
   /* The look that the tabs share. */
@@ -219,5 +220,8 @@
       border-top: 1px solid var(--line);
       background: var(--surface);
     }
+  }
+  .tabs :global([role='group']) {
+    flex: auto;
   }
 </style>

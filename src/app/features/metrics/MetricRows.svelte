@@ -29,7 +29,7 @@
     <tbody>
       {#if entry.jmxName !== null}
         {@const { jmxName } = entry}
-        <tr class="bean">
+        <tr>
           <th scope="rowgroup" colspan={pinned === null ? 5 : 4}>
             <details>
               <summary>

@@ -81,7 +81,7 @@
         description={caption}
       />
     </div>
-    <p class="inline loose">
+    <p class="inline">
       <label class="option">
         <input
           type="checkbox"
@@ -124,5 +124,8 @@
   }
   .status {
     min-height: 1lh;
+  }
+  .inline {
+    gap: 0 var(--space-4);
   }
 </style>
