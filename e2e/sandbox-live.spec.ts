@@ -42,8 +42,8 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await expect(page.getByTestId('live')).toHaveText('Live');
     await button('Pause (Space)').click();
     await simulator.idle();
-    const outside = ':is(a, button, select, input):visible:not(svg *, [role="slider"] *)';
-    expect(await page.locator(outside).count()).toBeLessThanOrEqual(22);
+    const outside = ':is(a, button, select, input):visible:not(svg *, [role="slider"] *, nav *)';
+    expect(await page.locator(outside).count()).toBeLessThanOrEqual(19);
     expect((await page.getByTestId('sandbox-bar').boundingBox())?.height).toBeLessThan(48);
     await score(/^Lost 1 Why\?$/).click();
   });

@@ -2,6 +2,7 @@
   import OfOnePartition from '../features/partition/OfOnePartition.svelte';
   import { getRunContext } from '../run/context';
   import type { PanelProps } from '../run/panel-props';
+  import { dependOn } from '../ui/depend-on';
   import { keepFocus } from '../ui/keep-focus';
   import type { Inspector } from './inspector.svelte';
   import { shell as t } from './messages/shell';
@@ -18,8 +19,10 @@
   /** The first tab replaces a chosen one that the level of detail leaves out. */
   const shown = $derived(tabs.find(({ id }) => id === (chosen?.foldedIn ?? chosen?.id)) ?? tabs[0]);
 
-  function reveal(part: HTMLElement): void {
-    part.parentElement?.scrollTo(0, part.offsetTop);
+  function scrollToChosen(content: HTMLElement): void {
+    dependOn(inspector.panel);
+    content.scrollTop =
+      content.querySelector<HTMLElement>(':scope > .folded[open]')?.offsetTop ?? 0;
   }
 
   function takeFocus(panel: HTMLElement): void {
@@ -89,12 +92,13 @@
     aria-labelledby={`tab-${shown.id}`}
     tabindex="0"
     {@attach keepFocus}
+    {@attach scrollToChosen}
     {@attach takeFocus}
   >
     {#each panels.filter(({ id, foldedIn = id }) => foldedIn === shown.id) as panel (panel.id)}
       {#if panel === shown}{@render body(panel)}{:else}
         {@const isOpen = panel.id === inspector.panel}
-        <details class="flow" open={isOpen} {@attach isOpen && reveal}>
+        <details class="folded flow" open={isOpen}>
           <summary
             onclick={(event) => {
               event.preventDefault();

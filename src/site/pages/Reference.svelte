@@ -17,7 +17,7 @@
 
 <Layout {root} {translation}>
   <h1>{title}</h1>
-  <div>
+  <div class="flow">
     {#if content === 'legend'}
       <MarkList modelId="kafka" hasCluster />
     {:else if 'glossary' in content}

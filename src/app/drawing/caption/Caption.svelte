@@ -223,7 +223,7 @@
 <style>
   .caption {
     display: grid;
-    grid-template: 100% / minmax(0, 1fr) 300px;
+    grid-template: 100% / minmax(0, 1fr) minmax(300px, min-content);
     background: var(--surface);
     border-top: 1px solid var(--line);
   }

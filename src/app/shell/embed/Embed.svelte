@@ -232,7 +232,7 @@
     {/if}
     {#if embedding.has('panel') && moment !== null}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <section class="panel" id="side-panel" aria-label={t().why} tabindex="0">
+      <section class="panel flow" id="side-panel" aria-label={t().why} tabindex="0">
         <WhyTab {run} {moment} asksQuestions />
       </section>
     {/if}
