@@ -14,7 +14,7 @@
   <h1 id="room-question" style:font-size={`max(var(--least, 0px), ${size} * var(--u))`}>
     {question.ask}
   </h1>
-  <ol style:font-size={`max(var(--least, 0px), ${sizeOfChoices(labels)} * var(--u))`}>
+  <ol class="bare" style:font-size={`max(var(--least, 0px), ${sizeOfChoices(labels)} * var(--u))`}>
     {#each labels as label, choice (choice)}
       <li>
         <b>{letterOf(choice)}</b>
@@ -37,18 +37,14 @@
     color: var(--ink);
   }
   h1 {
-    margin: 0;
-    line-height: 1.2;
+    letter-spacing: normal;
     text-wrap: balance;
   }
   ol {
-    list-style: none;
     flex: 1 var(--shrink, 1) var(--choice-basis, 0%);
     display: flex;
     flex-direction: var(--choices, row);
     gap: calc(20 * var(--u));
-    margin: 0;
-    padding: 0;
     min-height: 0;
   }
   li {
@@ -68,6 +64,7 @@
     min-width: var(--choice-least, auto);
   }
   b {
+    font-weight: 700;
     flex: none;
     display: grid;
     place-items: center;

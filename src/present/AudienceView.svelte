@@ -224,7 +224,6 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .what-if {
-    margin: 0;
     padding: calc(14 * var(--u)) 8%;
     background: var(--accent);
     color: var(--on-accent);

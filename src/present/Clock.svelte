@@ -18,7 +18,6 @@
 
 <style>
   p {
-    margin: 0;
     color: var(--ink2);
     font-size: calc(20 * var(--u));
     line-height: 1.2;

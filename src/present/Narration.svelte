@@ -53,17 +53,16 @@
   }
   .lead {
     min-height: 1.2em;
-    margin: 0;
     color: var(--accent);
     font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 700;
     line-height: 1.2;
   }
   .text {
-    margin: 0;
     font-size: max(var(--least, 0px), 20 * var(--u));
     font-weight: 400;
     line-height: 1.2;
+    letter-spacing: normal;
     text-wrap: pretty;
   }
   span {
@@ -87,6 +86,7 @@
     color: var(--ink2);
   }
   .letter {
+    font-weight: 700;
     flex: none;
     display: grid;
     place-items: center;

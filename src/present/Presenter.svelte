@@ -89,7 +89,7 @@
   data-testid="presenter"
   {@attach presentation.prepareAhead}
 >
-  <header>
+  <header class="inline">
     <div class="title">
       <h1 data-testid="beat-number">
         {whatIf ?? t().stepPosition(navigation.at + 1, navigation.beats.length)}
@@ -98,9 +98,9 @@
     </div>
     <PresenterTime {presentation} {until} />
     {#if whatIf !== null}
-      <button type="button" onclick={presentation.endWhatIf}>{t().backToTalk}</button>
+      <button class="large" type="button" onclick={presentation.endWhatIf}>{t().backToTalk}</button>
     {/if}
-    <button type="button" class="primary" onclick={() => presentation.act({ do: 'whatIf' })}>
+    <button type="button" class="large primary" onclick={() => presentation.act({ do: 'whatIf' })}>
       {t().whatIf}
     </button>
     <PresenterMenu bind:isOpen={showsMenu} {presentation} {pointing} onact={act}>
@@ -138,10 +138,6 @@
     color: var(--ink);
   }
   header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-3);
     padding: var(--space-2) var(--space-3);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
@@ -150,28 +146,17 @@
     flex: 1 1 200px;
   }
   h1 {
-    margin: 0;
     font-size: var(--heading-m);
-    line-height: 1.15;
-  }
-  small {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  button {
-    min-height: 44px;
-    padding-inline: 14px;
-    font-size: var(--text-m);
   }
   .panes,
   .panes > div {
     display: grid;
-    gap: 10px;
+    gap: var(--space-2);
     min-height: 0;
   }
   .panes {
     grid-template: minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 4fr);
-    padding: 10px var(--space-3);
+    padding: var(--space-2) var(--space-3);
   }
   .words {
     grid: minmax(50%, 1fr) / minmax(0, 1fr);

@@ -23,13 +23,14 @@
 <PresenterPane label={t().stepsName}>
   {#snippet head()}{navigation.playlist?.title ?? t().stepsName}{/snippet}
   {#snippet aside()}<span>{t().stepCount(navigation.beats.length)}</span>{/snippet}
-  <ol data-testid="playlist">
+  <ol class="bare" data-testid="playlist">
     {#each navigation.beats as { key, name, begins }, at (key)}
       {#if begins !== null}
-        <li class="begins">{begins}</li>
+        <li class="begins fine">{begins}</li>
       {/if}
       <li>
         <button
+          class="item"
           type="button"
           aria-current={at === navigation.at ? 'step' : undefined}
           {@attach at === navigation.at ? reveal : null}
@@ -37,7 +38,8 @@
             onjump(at);
           }}
         >
-          <span>{at + 1}</span> <span class="name">{name}</span> <span>{times[at]}</span>
+          <span class="muted">{at + 1}</span> <span>{name}</span>
+          <span class="muted">{times[at]}</span>
         </button>
       </li>
     {/each}
@@ -46,44 +48,14 @@
 
 <style>
   ol {
-    list-style: none;
-    margin: 0;
-    padding: var(--space-1) 0;
     overflow: auto;
   }
   .begins {
-    padding: var(--space-1) 14px 0;
-    font-size: var(--text-xs);
-    color: var(--ink2);
+    padding: var(--space-1) var(--space-3) 0;
   }
   button {
     display: grid;
     grid-template-columns: 24px 1fr auto;
     gap: var(--space-1);
-    width: 100%;
-    min-height: 24px;
-    padding: 2px 14px;
-    border: 0;
-    border-radius: 0;
-    background: none;
-    text-align: left;
-    font-size: var(--text-xs);
-  }
-  button:focus-visible {
-    outline-offset: -2px;
-  }
-  span {
-    font-family: var(--mono);
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  .name {
-    font: inherit;
-    color: inherit;
-  }
-  [aria-current] {
-    box-shadow: inset 3px 0 0 var(--accent);
-    background: var(--isr);
-    font-weight: 700;
   }
 </style>

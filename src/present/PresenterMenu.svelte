@@ -32,16 +32,16 @@
 <svelte:window onpointerdown={closeFromOutside} onfocusin={closeFromOutside} />
 
 <div bind:this={root}>
-  <button type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+  <button class="large" type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
     {t().menu}
   </button>
   {#if isOpen}
-    <div class="menu">
+    <div class="menu popup">
       <div class="items" role="group" aria-label={t().controlsTitle}>
         {#each items as [name, key, action, isOn] (key)}
           <button
+            class="large inline spread"
             type="button"
-            class:primary={isOn}
             aria-pressed={isOn}
             onclick={() => {
               onact(action);
@@ -57,35 +57,23 @@
 </div>
 
 <style>
+  span {
+    font-family: var(--mono);
+  }
   .menu {
     position: fixed;
     z-index: 3;
+    inset: 64px var(--space-3) auto auto;
     display: flex;
-    inset: 64px 12px auto auto;
     flex-direction: column;
-    gap: 10px;
+    gap: var(--space-2);
     width: min(420px, 100vw - 24px);
     max-height: calc(100vh - 76px);
-    padding: 10px;
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    color: var(--ink);
+    padding: var(--space-2);
   }
   .items {
     display: grid;
     grid-template-columns: 1fr 1fr;
-    gap: 6px;
-  }
-  button {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    min-height: 44px;
-    padding-inline: 14px;
-    font-size: var(--text-m);
-  }
-  span {
-    font-family: var(--mono);
+    gap: var(--space-2);
   }
 </style>

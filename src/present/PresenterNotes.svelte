@@ -26,7 +26,7 @@
 <style>
   div {
     flex: auto;
-    padding: var(--space-3) 18px;
+    padding: var(--space-3) var(--space-4);
     overflow: auto;
     overflow-wrap: anywhere;
     font-size: max(16px, 28 * var(--u) * var(--fit, 1));

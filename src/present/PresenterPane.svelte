@@ -10,8 +10,8 @@
   }: { label: string; head: Snippet; aside?: Snippet; children: Snippet } = $props();
 </script>
 
-<section aria-label={label}>
-  <header>
+<section class="card flush" aria-label={label}>
+  <header class="option spread">
     <h2>{@render head()}</h2>
     {@render aside?.()}
   </header>
@@ -23,25 +23,14 @@
     display: flex;
     flex-direction: column;
     min-height: 0;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    overflow: hidden;
   }
   header {
-    display: flex;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: var(--space-2);
-    padding: 6px 14px;
+    flex: none;
+    padding: var(--space-1) var(--space-3);
     border-bottom: 1px solid var(--line);
   }
-  h2 {
-    margin: 0;
-    font-size: var(--text-m);
-  }
   h2 :global(b) {
-    padding: 1px 6px;
+    padding: 1px var(--space-1);
     border: 2px solid var(--accent);
     border-radius: var(--radius-s);
     background: var(--accent);
@@ -59,17 +48,12 @@
     font-size: var(--text-xs);
   }
   section > :global(.caption) {
-    margin: 0;
-    padding: 6px 14px;
+    padding: var(--space-1) var(--space-3);
     border-top: 1px solid var(--line);
-    font-size: var(--text-s);
-    line-height: 1.3;
   }
   section > :global(.body) {
-    margin: 0;
-    padding: var(--space-2) 14px;
+    padding: var(--space-2) var(--space-3);
     overflow: auto;
     font-size: var(--text-m);
-    line-height: 1.45;
   }
 </style>

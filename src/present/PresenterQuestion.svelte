@@ -17,11 +17,11 @@
   {#snippet aside()}<span>{state}</span>{/snippet}
   <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="body" tabindex="0">
-    <p class="ask">{question.ask}</p>
-    <ol>
+  <div class="body stack" tabindex="0">
+    <p><strong>{question.ask}</strong></p>
+    <ol class="stack">
       {#each question.choices as choice, index (index)}
-        <li class:right={index === question.right}>
+        <li class="card option" class:right={index === question.right}>
           <b>{letterOf(index)}</b>
           <span>{choice.label}</span>
           {#if index === question.right}<i>{t().correctMark}</i>{/if}
@@ -29,30 +29,14 @@
       {/each}
     </ol>
     {#if misconception !== null}
-      <p class="note">{t().misconception(misconception.belief, misconception.right)}</p>
+      <p class="fine">{t().misconception(misconception.belief, misconception.right)}</p>
     {/if}
   </div>
 </PresenterPane>
 
 <style>
-  .ask {
-    margin: 0 0 6px;
-    font-size: var(--text-m);
-    font-weight: 700;
-  }
-  ol {
-    list-style: none;
-    display: grid;
-    gap: 5px;
-    margin: 0;
-    padding: 0;
-  }
   li {
-    display: flex;
-    gap: var(--space-3);
-    padding: 3px 10px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
+    padding-block: 2px;
     overflow-wrap: anywhere;
   }
   li span {
@@ -67,10 +51,5 @@
     color: var(--ok);
     font-style: normal;
     white-space: nowrap;
-  }
-  .note {
-    margin: 6px 0 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
 </style>

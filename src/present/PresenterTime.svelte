@@ -27,7 +27,7 @@
   });
 </script>
 
-<div class="time">
+<div class="option">
   <b data-testid="elapsed" class:late>{clockText(passed)}</b>
   <div>
     <label>
@@ -52,30 +52,16 @@
 </div>
 
 <style>
-  .time {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
-  }
-  b {
-    font: 700 32px/1 var(--mono);
-  }
   .late {
     color: var(--bad);
   }
-  input {
-    width: 58px;
-    padding: 1px var(--space-1);
-    min-height: 24px;
+  b {
+    font: 700 var(--heading-l)/1 var(--mono);
   }
-  button {
-    min-height: 24px;
-    padding: 1px var(--space-2);
+  input {
+    width: 68px;
   }
   small {
     display: block;
-    margin-top: 3px;
-    font-size: var(--text-xs);
-    color: var(--ink2);
   }
 </style>

@@ -40,7 +40,12 @@
   }
 </script>
 
-<ol aria-label={t().stepsName} class:more={part.to < beats.length} class:before={part.from > 0}>
+<ol
+  class="bare"
+  aria-label={t().stepsName}
+  class:more={part.to < beats.length}
+  class:before={part.from > 0}
+>
   {#each shown as { key, index, number, name, isAsked, begins } (key)}
     <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
       {#if isAsked}
@@ -79,10 +84,7 @@
 
 <style>
   ol {
-    list-style: none;
     display: flex;
-    margin: 0;
-    padding: 0;
     --dot: calc(16 * var(--u));
   }
   li {
@@ -189,6 +191,7 @@
     background: var(--surface);
   }
   .question b {
+    font-weight: 700;
     position: relative;
     font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
     line-height: 1;

@@ -121,7 +121,6 @@
     display: flex;
     flex-direction: column;
     justify-content: center;
-    box-sizing: border-box;
     min-height: 100%;
     padding: calc(32 * var(--unit)) 8%;
   }
@@ -131,6 +130,7 @@
     font-size: max(var(--least, 0px), var(--heading) * var(--unit));
     font-weight: 700;
     line-height: 1.15;
+    letter-spacing: normal;
     text-wrap: balance;
   }
   .title .heading {
@@ -162,11 +162,6 @@
     gap: calc(8 * var(--unit));
     width: 100%;
   }
-  p,
-  ul,
-  pre {
-    margin: 0;
-  }
   ul {
     display: grid;
     gap: 0.5em;
@@ -182,14 +177,12 @@
     border-radius: 0.4em;
     background: var(--surface);
     color: var(--ink);
-    font-family: var(--mono);
     font-size: clamp(
       max(0.75 * var(--least, 0px), 20 * var(--unit)),
       100cqw / (var(--ems) + 2.5),
       28 * var(--unit)
     );
     font-variant-ligatures: none;
-    white-space: pre-wrap;
   }
   pre:not(:first-child) {
     margin-top: calc(12 * var(--unit));

@@ -21,12 +21,12 @@
 </script>
 
 <Dialog title={t().whatIf} isWide onclose={() => (presentation.isChoosing = false)}>
-  <div class="targets" role="group" aria-label={t().whatIfTarget}>
+  <div class="inline" role="group" aria-label={t().whatIfTarget}>
     {#each targets as one (one)}
       {@const name = capitalized(targetNamed(one))}
       <button
+        class="large"
         type="button"
-        class:primary={one === target}
         aria-pressed={one === target}
         onclick={() => (chosen = one)}
       >
@@ -34,9 +34,10 @@
       </button>
     {/each}
   </div>
-  <div class="faults" style:--rows={Math.ceil(places / 2)}>
+  <div class="faults stack" style:--rows={Math.ceil(places / 2)}>
     {#each WHAT_IF_FAULTS.filter((fault) => fault in offers) as fault (fault)}
       <button
+        class="large"
         type="button"
         disabled={offers[fault]?.length === 0}
         onclick={() => {
@@ -50,20 +51,10 @@
 </Dialog>
 
 <style>
-  .targets {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-bottom: var(--space-4);
-  }
   .faults {
-    display: grid;
-    gap: var(--space-2);
+    margin-top: var(--space-4);
   }
   button {
-    min-height: 44px;
-    padding-inline: 14px;
-    font-size: var(--text-l);
     text-align: start;
   }
   @media (width >= 1024px) {

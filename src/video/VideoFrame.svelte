@@ -172,7 +172,6 @@
     height: calc(60 * var(--u));
     display: grid;
     place-items: center;
-    margin: 0;
     border-radius: 50%;
     background: var(--accent);
     color: var(--on-accent);
@@ -183,7 +182,6 @@
     display: grid;
     align-items: center;
     height: 100%;
-    margin: 0;
     padding-inline: calc(40 * var(--u));
     background: var(--accent);
     color: var(--on-accent);

@@ -37,9 +37,9 @@
   }
 </script>
 
-<fieldset>
-  <legend>{t().addSteps}</legend>
-  <div class="scenario">
+<fieldset class="card stack">
+  <legend><b>{t().addSteps}</b></legend>
+  <div class="field">
     <label for="scenario">{t().scenario}</label>
     <select
       id="scenario"
@@ -59,9 +59,9 @@
     </select>
   </div>
   {#if scenario !== null}
-    <div class="beats">
+    <div class="beats inline">
       {#each scenario.beats as { label, name, isAsked } (label)}
-        <label>
+        <label class="option">
           <input
             type="checkbox"
             checked={picked.has(label)}
@@ -73,7 +73,7 @@
         </label>
       {/each}
     </div>
-    <p>
+    <p class="inline">
       <button
         type="button"
         class="primary"
@@ -96,62 +96,13 @@
       >
         {t().addAll(all.length)}
       </button>
-      {#if room < 20}<span>{t().remainingCapacity(room)}</span>{/if}
+      {#if room < 20}<span class="fine">{t().remainingCapacity(room)}</span>{/if}
     </p>
   {/if}
 </fieldset>
 
 <style>
-  fieldset {
-    margin: var(--space-4) auto;
-    padding: 10px 14px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    min-width: 0;
-  }
-  legend {
-    padding: 0 6px;
-    font-weight: 700;
-  }
-  .scenario {
-    display: block;
-    font-size: var(--text-xs);
-  }
-  select {
-    display: block;
-    width: 100%;
-    margin-top: 2px;
-  }
   .beats {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) 18px;
-    margin: 10px 0;
-  }
-  .beats label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 28px;
-    font-size: var(--text-xs);
-  }
-  input {
-    min-height: 0;
-  }
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    margin: 0;
-  }
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  @media (width < 1024px) {
-    .beats label {
-      min-height: 44px;
-    }
+    gap: 0 var(--space-4);
   }
 </style>

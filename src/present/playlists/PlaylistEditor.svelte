@@ -81,8 +81,8 @@
   }
 </script>
 
-<p class="way"><a href="#/playlists">{t().allPlaylists}</a></p>
-<label class="title">
+<p><a href="#/playlists">{t().allPlaylists}</a></p>
+<label class="field">
   {t().title}
   <input
     value={playlist.title}
@@ -94,11 +94,11 @@
   />
 </label>
 {#if playlistStore.find(id)?.isUnsaved}
-  <p class="bad" role="alert">
+  <p class="callout error" role="alert">
     {t().saveFailed}
   </p>
 {/if}
-<p class="actions">
+<p class="inline">
   <PresentPlaylist {id} {onpresent} {catalogue} {playlist} />
   <button type="button" onclick={() => session.attempt(copyLink)}>{t().copyLink}</button>
   <button type="button" onclick={() => session.attempt(download)}>{t().saveAsFile}</button>
@@ -132,13 +132,13 @@
   {/if}
 </p>
 {#if link !== null}
-  <p><input class="link" aria-label={t().linkLabel} readonly value={link} /></p>
+  <p class="field"><input aria-label={t().linkLabel} readonly value={link} /></p>
 {/if}
-<p class="count">{lengthText(catalogue, playlist)}</p>
+<p class="fine">{lengthText(catalogue, playlist)}</p>
 <div bind:this={list}>
   {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
 </div>
-<p class="actions slides" role="group" aria-labelledby="add-slide">
+<p class="inline" role="group" aria-labelledby="add-slide">
   <b id="add-slide">{t().addSlide}</b>
   {#each SLIDE_KINDS as kind (kind)}
     <button type="button" disabled={isFull} onclick={() => void addSlide(kind)}>
@@ -159,50 +159,10 @@
 />
 
 <style>
-  a {
-    display: inline-block;
-    padding-block: 6px;
-    color: var(--accent);
-  }
-  .way {
-    margin-block: 0 6px;
-  }
-  .title {
-    display: block;
-    font-size: var(--text-xs);
-  }
-  .title input {
-    display: block;
-    width: 100%;
-    margin-top: 2px;
-    font-size: var(--text-l);
-    font-weight: 700;
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .slides {
-    align-items: center;
-  }
-  .link {
-    width: 100%;
-  }
-  .count {
-    margin-block: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   /* The change that failed may be far down the list. */
-  .bad {
+  .error {
     position: sticky;
     top: 0;
     z-index: 1;
-    padding: var(--space-2) 14px;
-    border: 1px solid;
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    color: var(--bad);
   }
 </style>

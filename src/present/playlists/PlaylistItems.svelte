@@ -53,7 +53,7 @@
   const isFull = $derived(items.length >= PLAYLIST_ITEMS_MAX);
 
   function rowAt(at: number): Element | undefined {
-    return list?.querySelectorAll('.item')[at];
+    return list?.querySelectorAll('.entry')[at];
   }
 
   async function remove(at: number, item: PlaylistItem): Promise<void> {
@@ -76,7 +76,7 @@
   {#if lastRemoved !== undefined && undoRowAt === at}
     {@const { item } = lastRemoved}
     {@const name = itemName(catalogue, item)}
-    <li class="none">
+    <li class="card muted">
       {isSlide(item) ? t().slideRemoved(name) : t().itemRemoved(name)}
       <button
         type="button"
@@ -91,21 +91,21 @@
   {/if}
 {/snippet}
 
-{#if localLinkAt >= 0}<p class="hint">{t().localLink(localLinkAt + 1)}</p>{/if}
-<ol bind:this={list} data-testid="playlist-items">
+{#if localLinkAt >= 0}<p>{t().localLink(localLinkAt + 1)}</p>{/if}
+<ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {@const problem = itemProblem(catalogue, item)}
     {@const beat = itemName(catalogue, item)}
     {@const name = t().item(at + 1, beat)}
     {@render undoRow(at)}
-    <li class="item" class:slide={isSlide(item)}>
-      <span class="number">{at + 1}</span>
-      <span class="what">
+    <li class="entry card" class:slide={isSlide(item)}>
+      <span class="fine">{at + 1}</span>
+      <span class="what inline">
         <b>{beat}</b>
-        <span>{itemOrigin(catalogue, item)}</span>
-        {#if problem !== null}<span class="bad">{problem}</span>{/if}
+        <span class="fine">{itemOrigin(catalogue, item)}</span>
+        {#if problem !== null}<span class="error">{problem}</span>{/if}
       </span>
-      <span class="tools">
+      <span class="tools inline">
         {#if onchange !== null}
           <button
             type="button"
@@ -147,7 +147,7 @@
         </button>
       </span>
       {#if isSlide(item) && onchange !== null}
-        <div class="wide">
+        <div>
           <SlideFields
             slide={item}
             number={at + 1}
@@ -160,7 +160,7 @@
         <small aria-hidden="true">{t().noteField}</small>
       {:else if isSlide(item)}
         {#if item.text !== ''}<p class="text">{item.text}</p>{/if}
-        {#if hasMoreThanText(item)}<div class="wide"><SlidePreview slide={item} /></div>{/if}
+        {#if hasMoreThanText(item)}<div><SlidePreview slide={item} /></div>{/if}
       {/if}
       {#if onchange !== null}
         <textarea
@@ -177,105 +177,40 @@
       {/if}
     </li>
   {:else}
-    <li class="none">{t().emptyPlaylist}</li>
+    <li class="card muted">{t().emptyPlaylist}</li>
   {/each}
   {@render undoRow(items.length)}
 </ol>
 
 <style>
-  ol {
-    list-style: none;
-    margin: var(--space-4) auto;
-    padding: 0;
-  }
-  li {
-    display: grid;
-    grid-template-columns: 28px minmax(0, 1fr) auto;
-    gap: var(--space-1) 10px;
-    align-items: center;
-    padding: var(--space-2) 14px;
-    margin-bottom: 6px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
-  .slide {
-    border-left: 4px solid var(--accent);
-    padding-left: 11px;
-  }
-  small {
-    grid-column: 2 / -1;
-    margin-bottom: -3px;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   .text {
     font-weight: 600;
   }
-  .none {
-    display: block;
-    color: var(--ink2);
-  }
-  .number {
-    font: var(--text-xs) var(--mono);
-    color: var(--ink2);
-  }
-  .what {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 10px;
+  .entry {
+    display: grid;
+    grid-template-columns: 28px minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+    padding-block: var(--space-2);
     overflow-wrap: anywhere;
   }
-  .what > span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
+  .slide {
+    box-shadow: inset 3px 0 0 var(--accent);
   }
-  .what > .bad {
-    color: var(--bad);
-  }
-  .tools {
-    display: flex;
-    gap: var(--space-1);
+  .what {
+    row-gap: 0;
   }
   .tools button {
-    min-width: 32px;
+    min-width: var(--row-height);
     padding: 0;
   }
-  .wide,
-  textarea,
-  li p {
+  .tools ~ * {
     grid-column: 2 / -1;
-    width: 100%;
-    margin: 0;
-  }
-  /* These also style the fields of a slide. */
-  li :global(:where(input, textarea)) {
-    width: 100%;
-    font: inherit;
-    font-size: var(--text-xs);
-    color: var(--ink);
-    background: var(--bg);
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-m);
-    padding: var(--space-1) var(--space-2);
-    resize: vertical;
-  }
-  li :global(::placeholder) {
-    color: var(--ink2);
-    opacity: 1;
   }
   p {
     white-space: pre-wrap;
-    overflow-wrap: anywhere;
-    font-size: var(--text-xs);
   }
-  @media (width < 1024px) {
-    .tools button {
-      min-width: 44px;
-    }
-  }
-  @media (width < 600px) {
+  @media (width < 700px) {
     .tools {
       grid-column: 2 / -1;
     }

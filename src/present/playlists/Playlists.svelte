@@ -48,133 +48,96 @@
 
 <svelte:window onstorage={playlistStore.onStorage} />
 
-{#if catalogue === null}
-  <p role="status">{t().loading}</p>
-{:else if talk !== undefined}
-  <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
-{:else if id !== null && isLinkCode(id)}
-  {#key id}
-    <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
-  {/key}
-{:else if open !== null && open.playlist !== null}
-  {#key open.id}
-    <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
-  {/key}
-{:else}
-  {#if id !== null && open === null}
-    <p class="bad" role="alert">
-      {t().notFound(id)}
+<div class="stack loose">
+  {#if catalogue === null}
+    <p role="status">{t().loading}</p>
+  {:else if talk !== undefined}
+    <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
+  {:else if id !== null && isLinkCode(id)}
+    {#key id}
+      <SharedPlaylist {onpresent} {catalogue} code={id} onkept={goTo} />
+    {/key}
+  {:else if open !== null && open.playlist !== null}
+    {#key open.id}
+      <PlaylistEditor {onpresent} {catalogue} id={open.id} playlist={open.playlist} />
+    {/key}
+  {:else}
+    {#if id !== null && open === null}
+      <p class="error" role="alert">
+        {t().notFound(id)}
+      </p>
+    {/if}
+    <TalkList {catalogue} {onpresent} />
+    <h2>{t().ownHeading}</h2>
+    <p>
+      {t().introduction}
     </p>
-  {/if}
-  <TalkList {catalogue} {onpresent} />
-  <h2>{t().ownHeading}</h2>
-  <p>
-    {t().introduction}
-  </p>
-  <ul>
-    {#each playlistStore.kept as kept (kept.id)}
-      <li>
-        {#if kept.playlist !== null}
-          <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
-          <span>{lengthText(catalogue, kept.playlist)}</span>
-          {#if kept.isUnsaved}<span class="bad">{t().unsaved}</span>{/if}
-        {:else if kept.problem !== null}
-          <span class="bad">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
-          <button
-            type="button"
-            onclick={() => {
-              saveFile(`${kept.id}.json`, kept.text);
-            }}
-          >
-            {t().saveAsFile}
-          </button>
-          <button
-            type="button"
-            onclick={() => {
-              playlistStore.remove(kept.id);
-            }}
-          >
-            {t().delete}
-          </button>
-        {/if}
-      </li>
-    {:else}
-      <li>{t().noPlaylists}</li>
-    {/each}
-  </ul>
-  <p class="make">
-    <button
-      type="button"
-      class="primary"
-      onclick={() => {
-        goTo(playlistStore.add({ title: freeTitle(), items: [] }));
-      }}
-    >
-      {t().newPlaylist}
-    </button>
-    <label>
-      {t().openFile}
-      <input
-        type="file"
-        accept={ACCEPTED_FILES}
-        onchange={(event) => {
-          openFiles([...(event.currentTarget.files ?? [])]);
-          event.currentTarget.value = '';
+    <ul class="stack">
+      {#each playlistStore.kept as kept (kept.id)}
+        <li class="card inline">
+          {#if kept.playlist !== null}
+            <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
+            <span class="muted">{lengthText(catalogue, kept.playlist)}</span>
+            {#if kept.isUnsaved}<span class="error">{t().unsaved}</span>{/if}
+          {:else if kept.problem !== null}
+            <span class="error">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
+            <button
+              type="button"
+              onclick={() => {
+                saveFile(`${kept.id}.json`, kept.text);
+              }}
+            >
+              {t().saveAsFile}
+            </button>
+            <button
+              type="button"
+              onclick={() => {
+                playlistStore.remove(kept.id);
+              }}
+            >
+              {t().delete}
+            </button>
+          {/if}
+        </li>
+      {:else}
+        <li class="card inline">{t().noPlaylists}</li>
+      {/each}
+    </ul>
+    <p class="inline loose">
+      <button
+        type="button"
+        class="primary"
+        onclick={() => {
+          goTo(playlistStore.add({ title: freeTitle(), items: [] }));
         }}
-      />
-    </label>
-  </p>
-{/if}
+      >
+        {t().newPlaylist}
+      </button>
+      <label class="fine">
+        {t().openFile}
+        <input
+          type="file"
+          accept={ACCEPTED_FILES}
+          onchange={(event) => {
+            openFiles([...(event.currentTarget.files ?? [])]);
+            event.currentTarget.value = '';
+          }}
+        />
+      </label>
+    </p>{/if}
+</div>
 
 <style>
-  h2 {
-    margin-block: 28px 0;
-    font-size: var(--text-l);
-  }
-  p {
-    margin-block: 6px;
-  }
-  ul {
-    list-style: none;
-    margin: var(--space-4) auto;
-    padding: 0;
-  }
   li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-3);
-    min-height: 44px;
-    padding: 6px 14px;
-    margin-bottom: 6px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
-  a {
-    flex: 1 1 auto;
-    padding-block: var(--space-2);
-    color: var(--accent);
-    font-weight: 700;
-  }
-  span {
-    color: var(--ink2);
     overflow-wrap: anywhere;
   }
-  .bad {
-    color: var(--bad);
-  }
-  .make {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 10px var(--space-5);
+  a {
+    flex: auto;
+    align-content: center;
+    min-height: var(--row-height);
+    font-weight: 600;
   }
   label {
-    font-size: var(--text-xs);
-    color: var(--ink2);
-  }
-  input {
     max-width: 100%;
   }
 </style>

@@ -34,12 +34,4 @@
   >
     {t().handout}
   </button>
-{:else}<span>{problem}</span>{/if}
-
-<style>
-  span {
-    align-self: center;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-</style>
+{:else}<span class="fine">{problem}</span>{/if}

@@ -25,7 +25,7 @@
 <p><a href="#/playlists">{t().allPlaylists}</a></p>
 <h2 {id} tabindex="-1" data-testid="playlist-title">{playlist.title}</h2>
 <p>{lengthText(catalogue, playlist)}</p>
-<p class="actions">
+<p class="inline">
   <PresentPlaylist {id} onpresent={present} {catalogue} {playlist} />
   <button
     type="button"
@@ -36,29 +36,5 @@
     {t().copyAndEdit}
   </button>
 </p>
-<p class="hint">{t().notesHint}</p>
+<p class="muted">{t().notesHint}</p>
 <PlaylistItems onpresent={present} {catalogue} {playlist} />
-
-<style>
-  h2 {
-    margin-block: 0;
-    font-size: var(--text-xl);
-    outline: none;
-  }
-  p {
-    margin-block: 6px;
-  }
-  a {
-    display: inline-block;
-    padding-block: 6px;
-    color: var(--accent);
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .hint {
-    color: var(--ink2);
-  }
-</style>

@@ -31,7 +31,7 @@
 
 {#await linkedPlaylist(session, code, { keep: false }) then { playlist, problem }}
   {#if playlist === null}
-    <p class="bad" role="alert">
+    <p class="error" role="alert">
       {t().linkInvalid(problem === null ? '' : problemText(problem))}
     </p>
     <p><a href="#/playlists">{t().ownPlaylistsLink}</a></p>
@@ -39,29 +39,10 @@
     <h2 data-testid="playlist-title">{playlist.title}</h2>
     <p>{lengthText(catalogue, playlist)}</p>
     <p>{t().fromLink}</p>
-    <p class="actions">
+    <p class="inline">
       <PresentPlaylist id={code} {onpresent} {catalogue} {playlist} />
       <button type="button" onclick={save}>{t().saveInBrowser}</button>
     </p>
     <PlaylistItems {onpresent} {catalogue} {playlist} />
   {/if}
 {/await}
-
-<style>
-  h2 {
-    margin: 0 auto;
-    font-size: var(--text-xl);
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .bad {
-    color: var(--bad);
-    overflow-wrap: anywhere;
-  }
-  a {
-    color: var(--accent);
-  }
-</style>

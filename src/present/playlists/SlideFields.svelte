@@ -74,7 +74,7 @@
   }
 </script>
 
-<div class="slide-fields">
+<div class="cards">
   <div>
     <small aria-hidden="true">{t().headingField}</small>
     <input
@@ -100,7 +100,7 @@
       }}></textarea>
     <details {@attach openIfUsed}>
       <summary>{t().moreFields}</summary>
-      <div class="buttons" role="group" aria-label={t().pictureLabel(number)}>
+      <div class="inline" role="group" aria-label={t().pictureLabel(number)}>
         <button type="button" bind:this={chooseButton} onclick={() => picker?.click()}>
           {picture === undefined ? t().addPicture : t().replacePicture}
         </button>
@@ -163,39 +163,22 @@
   <div>
     <small aria-hidden="true">{t().preview}</small>
     <SlidePreview {slide} inert />
-    {#if rejection !== null}<p role="alert">{rejection}</p>{/if}
+    {#if rejection !== null}<p class="error" role="alert">{rejection}</p>{/if}
   </div>
 </div>
 
 <style>
-  .slide-fields {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(280px, 100%), 1fr));
-    gap: var(--space-1) 14px;
-    font-size: var(--text-xs);
-  }
-  small {
-    display: block;
-    margin-block: var(--space-1) 1px;
-    color: var(--ink2);
-    font-size: inherit;
-  }
-  summary {
-    padding-block: var(--space-2);
-    color: var(--accent);
-    cursor: pointer;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-2);
-  }
   .code {
     font-family: var(--mono);
   }
-  p {
-    color: var(--bad);
-    overflow-wrap: anywhere;
+  .cards {
+    grid-template-columns: repeat(auto-fit, minmax(min(280px, 100%), 1fr));
+  }
+  small {
+    display: block;
+    margin-top: var(--space-1);
+  }
+  input {
+    width: 100%;
   }
 </style>

@@ -7,16 +7,12 @@
   const { slide, inert = false }: { slide: PlaylistSlide; inert?: boolean } = $props();
 </script>
 
-<div class="preview" {inert} data-testid="slide-preview">
+<div class="preview card flush" {inert} data-testid="slide-preview">
   <Miniature isSlide><TextSlide {slide} tag="h2" /></Miniature>
 </div>
 
 <style>
   .preview {
-    width: 100%;
     max-width: 420px;
-    overflow: hidden;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
   }
 </style>

@@ -12,16 +12,16 @@
   }: { catalogue: Catalogue; onpresent: (from: PlaylistPosition) => void } = $props();
 </script>
 
-<section aria-labelledby="talks-heading" data-testid="talks">
+<section class="stack" aria-labelledby="talks-heading" data-testid="talks">
   <h2 id="talks-heading">{t().talksHeading}</h2>
-  <ul>
+  <ul class="cards">
     {#each readyMadeTalks(toolSlides) as { id, minutes, playlist } (id)}
-      <li>
+      <li class="card">
         <a href="#/playlists/{id}">
-          <span>{t().talkName(minutes)}</span>
+          <span class="fine">{t().talkName(minutes)}</span>
           <b>{playlist.title}</b>
         </a>
-        <span>{lengthText(catalogue, playlist)}</span>
+        <span class="fine">{lengthText(catalogue, playlist)}</span>
         <button
           type="button"
           aria-label={t().presentTalk(minutes)}
@@ -38,43 +38,22 @@
 </section>
 
 <style>
-  h2 {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-l);
-  }
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(360px, 100%), 1fr));
-    gap: var(--space-2);
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   li {
     display: grid;
     grid-template: 1fr auto / 1fr auto;
     align-items: center;
     gap: 2px var(--space-2);
-    padding: 10px 14px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   a {
     grid-column: 1 / -1;
     align-self: start;
     display: grid;
-    color: var(--accent);
     text-decoration: none;
   }
   a:hover b {
     text-decoration: underline;
   }
-  b {
-    font-weight: 600;
-  }
-  span {
-    color: var(--ink2);
-    font-size: var(--text-xs);
+  ul {
+    --card-width: 360px;
   }
 </style>

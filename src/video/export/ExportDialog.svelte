@@ -80,7 +80,7 @@
       <ExportResult phase={exporter.phase} onagain={exporter.reset} {onclose} />
     {:else}
       {#if exporter.phase.kind === 'failed'}
-        <p class="failed" role="alert">
+        <p class="callout error" role="alert">
           {t().exportFailed(exporter.phase.reason)}
         </p>
       {/if}
@@ -102,21 +102,8 @@
       />
     {/if}
   {:catch error}
-    <p class="failed" role="alert">
+    <p class="callout error" role="alert">
       {t().runUnreadable(error instanceof Error ? error.message : String(error))}
     </p>
   {/await}
 </Dialog>
-
-<style>
-  p {
-    margin: 0 0 10px;
-    font-size: var(--text-xs);
-  }
-  .failed {
-    padding: var(--space-2) 10px;
-    border: 1px solid var(--bad);
-    border-radius: var(--radius-m);
-    background: var(--bad-bg);
-  }
-</style>

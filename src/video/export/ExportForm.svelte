@@ -72,12 +72,12 @@
   }
 </script>
 
-<form onsubmit={send}>
+<form class="flow" onsubmit={send}>
   <fieldset>
     <legend>{t().format}</legend>
-    <div class="formats">
+    <div>
       {#each FORMATS as [format, title, note] (format)}
-        <label class="choice" class:off={support[format] !== null}>
+        <label class="option" class:muted={support[format] !== null}>
           <input
             type="radio"
             name="format"
@@ -95,7 +95,7 @@
   </fieldset>
   <fieldset hidden={script.isSweep}>
     <legend>{t().frames}</legend>
-    <label class="choice">
+    <label class="option">
       <input
         type="radio"
         name="part"
@@ -106,7 +106,7 @@
       />
       <span>{t().wholeRun} <small>{t().frameRange(0, last)}</small></span>
     </label>
-    <label class="choice" class:off={beat === null}>
+    <label class="option" class:muted={beat === null}>
       <input
         type="radio"
         name="part"
@@ -125,8 +125,8 @@
         </span>
       {/if}
     </label>
-    <div class="choice">
-      <label class="choice">
+    <div class="option">
+      <label class="option">
         <input
           type="radio"
           name="part"
@@ -158,8 +158,8 @@
       />
     </div>
   </fieldset>
-  <div class="selects">
-    <label>
+  <div class="cards">
+    <label class="field">
       <span>{t().size}</span>
       <select
         value={choices.height}
@@ -172,7 +172,7 @@
         {/each}
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().frameRate}</span>
       <select
         value={choices.fps}
@@ -183,7 +183,7 @@
         {#each offer.rates as rate (rate)}<option value={rate}>{rate}</option>{/each}
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().speed}</span>
       <select
         value={choices.pace}
@@ -194,7 +194,7 @@
         {#each PACES as pace (pace)}<option value={pace}>{pace}×</option>{/each}
       </select>
     </label>
-    <label>
+    <label class="field">
       <span>{t().theme}</span>
       <select
         value={choices.theme}
@@ -207,11 +207,11 @@
       </select>
     </label>
   </div>
-  <p class="note">
+  <p class="fine">
     {script.isSweep ? t().sweepNote : t().contentNote}
     {#if choices.format !== 'gif'}{t().captionFilesNote}{/if}
   </p>
-  <p class="sum" class:bad={problem !== null} aria-live="polite" data-testid="export-plan">
+  <p class="sum" class:error={problem !== null} aria-live="polite" data-testid="export-plan">
     {#if problem === null}
       {t().estimate(lengthText(plan.ms), bytesText(plan.bytes))}
     {:else}
@@ -224,79 +224,15 @@
 </form>
 
 <style>
-  form {
-    font-size: var(--text-xs);
-  }
-  fieldset {
-    margin: 0 0 10px;
-    padding: 0;
-    border: 0;
-  }
-  legend,
-  .selects span {
-    padding: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    font-weight: 600;
-  }
-  .choice {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    min-height: 28px;
-  }
-  .choice input[type='radio'] {
-    flex: none;
-    margin: 0;
-    accent-color: var(--accent);
-  }
-  .off {
-    color: var(--ink2);
-    cursor: not-allowed;
-  }
-  small {
-    margin-left: var(--space-1);
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   .number {
     width: 76px;
     font-family: var(--mono);
   }
-  .selects {
-    display: grid;
-    grid-template-columns: repeat(4, 1fr);
-    gap: var(--space-2);
-    margin-bottom: 10px;
-  }
-  .selects label {
-    display: flex;
-    flex-direction: column;
-    gap: 2px;
-  }
-  p {
-    margin: 0 0 10px;
-  }
-  .note {
-    color: var(--ink2);
-  }
+  legend,
   .sum {
     font-weight: 600;
   }
-  .bad {
-    color: var(--bad);
-  }
-  @media (width < 1024px) {
-    .choice {
-      min-height: 44px;
-    }
-    .choice input[type='radio'] {
-      min-height: 0;
-      width: 20px;
-      height: 20px;
-    }
-    .selects {
-      grid-template-columns: 1fr 1fr;
-    }
+  .cards {
+    --card-width: 116px;
   }
 </style>

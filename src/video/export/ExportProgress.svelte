@@ -28,22 +28,15 @@
       )}
 </p>
 <progress value={phase.done} max={phase.total} aria-labelledby="export-progress"></progress>
-<p class="note">{t().keepOpenNote}</p>
+<p class="muted">{t().keepOpenNote}</p>
 <button type="button" onclick={oncancel} {@attach focused}>{t().cancel}</button>
 
 <style>
   p {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-xs);
     font-variant-numeric: tabular-nums;
-  }
-  .note {
-    color: var(--ink2);
   }
   progress {
     width: 100%;
-    height: 12px;
-    margin-bottom: var(--space-2);
     accent-color: var(--accent);
   }
 </style>

@@ -29,9 +29,9 @@
 
 {#if video !== undefined}
   {#if phase.isGif}
-    <img src={video.url} alt={t().gifPreviewName} />
+    <img class="card flush" src={video.url} alt={t().gifPreviewName} />
   {:else}
-    <video src={video.url} controls muted aria-label={t().videoPreviewName}>
+    <video class="card flush" src={video.url} controls muted aria-label={t().videoPreviewName}>
       {#each phase.files.slice(1, 3) as { url, name }, at (name)}
         <track
           kind={at === 0 ? 'captions' : 'chapters'}
@@ -43,17 +43,23 @@
     </video>
   {/if}
 {/if}
-<ul>
+<ul class="stack">
   {#each phase.files as { name, url, bytes }, at (name)}
-    <li>
-      <a class:primary={at === 0} href={url} download={name} {@attach focusedIf(at === 0)}>
+    <li class="option">
+      <a
+        class="button"
+        class:primary={at === 0}
+        href={url}
+        download={name}
+        {@attach focusedIf(at === 0)}
+      >
         {t().saveButton(phase.isGif ? t().gif : (names[at] ?? ''))}
       </a>
-      <span>{name}, {bytesText(bytes)}</span>
+      <span class="fine">{name}, {bytesText(bytes)}</span>
     </li>
   {/each}
 </ul>
-<div class="buttons">
+<div class="inline">
   <button type="button" onclick={onagain}>{t().exportAgainButton}</button>
   <button type="button" onclick={onclose}>{t().close}</button>
 </div>
@@ -64,55 +70,12 @@
     display: block;
     width: 100%;
     aspect-ratio: 16 / 9;
-    margin-bottom: 10px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    background: var(--bg);
-  }
-  ul {
-    list-style: none;
-    margin: 0 0 var(--space-3);
-    padding: 0;
-    display: grid;
-    gap: 6px;
-    font-size: var(--text-xs);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    min-width: 0;
-  }
-  span {
-    min-width: 0;
-    overflow-wrap: anywhere;
-    color: var(--ink2);
   }
   a {
     flex: none;
-    display: grid;
-    place-items: center;
     min-width: 130px;
-    min-height: 30px;
-    padding: 0 10px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    color: var(--ink);
-    text-decoration: none;
   }
-  a.primary {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-    font-weight: 600;
-  }
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-  }
-  @media (width < 1024px) {
-    a {
-      min-height: 44px;
-    }
+  span {
+    overflow-wrap: anywhere;
   }
 </style>

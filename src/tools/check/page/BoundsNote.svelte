@@ -14,12 +14,12 @@
   );
 </script>
 
-<div>
+<div class="stack muted">
   {#if hasAssumptions}<p>{t().assumedValues}</p>{/if}
   <p>{t().method} {hasFewerTimings ? t().methodLimited : ''}</p>
-  <details>
+  <details class="flow">
     <summary>{t().boundsSummary}</summary>
-    <dl>
+    <dl class="stack">
       {#each rows as { id, result } (id)}
         <dt>{failureName(id)}</dt>
         <dd>
@@ -42,32 +42,7 @@
 </div>
 
 <style>
-  div {
-    font-size: var(--text-s);
-    color: var(--ink2);
-  }
-  p {
-    margin: 0 0 6px;
-  }
-  summary {
-    width: fit-content;
-    align-content: center;
-    color: var(--accent);
-    font-weight: 500;
-    cursor: pointer;
-  }
-  a {
-    color: var(--accent);
-  }
   details {
     max-width: 920px;
-  }
-  dt {
-    margin-top: 10px;
-    color: var(--ink);
-    font-weight: 600;
-  }
-  dd {
-    margin: 0;
   }
 </style>

@@ -118,14 +118,14 @@
 </script>
 
 <div
-  class="check"
+  class="check stack"
   tabindex="-1"
   {@attach run}
   {@attach keep}
   {@attach remember}
   {@attach keepFocus}
 >
-  <header>
+  <header class="inline spread">
     <h1 tabindex="-1">{t().heading}</h1>
     <PasteSettings onread={showText} />
   </header>
@@ -151,31 +151,6 @@
 
 <style>
   .check {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    margin-top: -8px;
     outline: none;
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 10px var(--space-5);
-  }
-  h1 {
-    margin: 0;
-    font-size: var(--heading-l);
-    line-height: 1.25;
-    letter-spacing: -0.01em;
-  }
-  @media (width < 700px) {
-    .check {
-      margin-top: 0;
-    }
-    h1 {
-      font-size: var(--heading-m);
-    }
   }
 </style>

@@ -26,7 +26,7 @@
   const id = $props.id();
 </script>
 
-<p data-testid="fix">
+<p class="fine" data-testid="fix">
   {#if fix === null}
     {isCancelled || hasFailed ? t().fixNotSearched : t().fixSearching}
   {:else if fix.kind === 'found'}
@@ -34,8 +34,9 @@
     <span {id} class="found">
       {paragraph([fixText(settings, fix, isBlocked), ...(needsDisks ? [t().fixNeedsDisks] : [])])}
     </span>
-    <span class="actions">
+    <span>
       <button
+        class="text-button"
         type="button"
         aria-describedby={`${nameId} ${id}`}
         onclick={() => {
@@ -47,6 +48,7 @@
       {#await code then known}
         {@const href = known === null ? null : compareHash(known, settings, change)}
         {#if href !== null}<a
+            class="button text-button"
             {href}
             aria-describedby={`${nameId} ${id}`}
             onclick={() => {
@@ -63,36 +65,19 @@
 </p>
 
 <style>
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    line-height: 1.3;
-  }
   .found {
-    margin-right: 6px;
     color: var(--ink);
   }
-  .actions {
-    display: inline-flex;
-    gap: var(--space-3);
-  }
-  button,
-  a {
-    display: grid;
-    place-items: center;
-    min-height: 24px;
-    padding: 0;
-    border: 0;
+  .text-button {
     color: var(--accent);
-    font-weight: 600;
     text-decoration: underline;
   }
-  @media (width < 1024px) {
-    button,
-    a {
-      min-width: 44px;
-      min-height: 44px;
+  @media (width >= 1024px) {
+    p {
+      --row-height: 24px;
+    }
+    .text-button {
+      padding-block: 0;
     }
   }
 </style>

@@ -62,8 +62,8 @@
 </script>
 
 <Dialog title={t().dialogTitle} {onclose}>
-  <form tabindex="-1" onsubmit={submit} {@attach keepFocus}>
-    <label>
+  <form class="stack" tabindex="-1" onsubmit={submit} {@attach keepFocus}>
+    <label class="field">
       {t().textLabel}
       <!-- A spelling checker may send the text to a server. -->
       <!-- svelte-ignore a11y_autofocus -->
@@ -77,13 +77,14 @@
         placeholder={EXAMPLE}
         oninput={readField}></textarea>
     </label>
-    <p class="note">{t().privacy}</p>
+    <p class="fine">{t().privacy}</p>
     {#if files.length > 0}
-      <ul class="files">
+      <ul class="inline">
         {#each files as file (file)}
-          <li>
+          <li class="badge option">
             <bdi>{file.name}</bdi>
             <button
+              class="text-button"
               type="button"
               aria-label={t().removeFile(file.name)}
               onclick={() => {
@@ -102,14 +103,14 @@
         {#each SETTING_NAMES as name (name)}
           {@const origin = reading.origins[name]}
           <dt class={origin.kind}>{choiceTitle(name, reading.settings[name])}</dt>
-          <dd>
+          <dd class="muted">
             {origin.kind === 'read' ? t().readFrom(placeText(origin.place)) : originText(origin)}
           </dd>
         {/each}
       </dl>
       <SkippedKeys keys={reading.skipped} />
     {/if}
-    <div class="buttons">
+    <div class="inline spread">
       <button type="button" onclick={() => picker?.click()}>{t().chooseFiles}</button>
       <button type="submit" class="primary" disabled={!isUsable}>{t().checkButton}</button>
     </div>
@@ -127,77 +128,32 @@
 </Dialog>
 
 <style>
-  form,
-  label {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-2);
-    font-size: var(--text-s);
-    outline: none;
-  }
-  textarea {
-    padding: var(--space-2) 10px;
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--ink);
-    font: var(--text-xs)/1.4 var(--mono);
-    white-space: pre;
-    resize: vertical;
-  }
-  textarea::placeholder {
-    color: var(--ink2);
-  }
-  .note {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  .files {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-    margin: 0;
-    padding: 0;
-  }
-  li {
-    display: flex;
-    align-items: center;
-    padding-left: 10px;
-    border-radius: var(--radius-m);
-    background: var(--isr);
-    overflow-wrap: anywhere;
-  }
-  li button {
-    border-color: transparent;
-    background: none;
-  }
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 2px 20px;
-    margin: var(--space-1) 0;
-  }
-  dt.read {
-    font-weight: 600;
-  }
   .uncertain + dd {
     color: var(--warn);
     font-weight: 600;
   }
+  form {
+    outline: none;
+  }
+  textarea {
+    font: var(--text-xs)/1.4 var(--mono);
+    white-space: pre;
+  }
+  li,
   dd {
-    margin: 0;
-    color: var(--ink2);
+    max-width: 100%;
     overflow-wrap: anywhere;
   }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-    gap: var(--space-2);
+  li button {
+    min-width: var(--row-height);
+    text-align: center;
   }
-  .buttons button {
-    padding: 7px 14px;
-    font-size: var(--text-s);
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 2px var(--space-4);
+  }
+  dt:not(.read) {
+    font-weight: 400;
   }
 </style>

@@ -53,6 +53,7 @@
 />
 
 <button
+  class="large"
   type="button"
   onclick={() => {
     isOpen = true;
@@ -69,15 +70,3 @@
     }}
   />
 {/if}
-
-<style>
-  button {
-    height: 36px;
-    padding-inline: 22px;
-    border-color: var(--accent);
-    border-radius: var(--radius-m);
-    color: var(--accent);
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
-</style>

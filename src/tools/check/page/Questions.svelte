@@ -40,7 +40,13 @@
 {#if name !== undefined}
   {@const origin = reading?.origins[name]}
   {@const answers = answersTo(name)}
-  <section aria-labelledby={id} data-testid="check-question" tabindex="-1" {@attach keepFocus}>
+  <section
+    class="callout inline"
+    aria-labelledby={id}
+    data-testid="check-question"
+    tabindex="-1"
+    {@attach keepFocus}
+  >
     <div aria-live="polite">
       <h2 {id}>{t()[`${name}Question`]}</h2>
       <p>
@@ -49,7 +55,7 @@
       </p>
       <p>{t().findOut} <code>{SETTLING_COMMANDS[name](settings.kafka)}</code></p>
     </div>
-    <div class="answers">
+    <div class="inline">
       {#each answers as value (`${name} ${value}`)}
         <button
           type="button"
@@ -66,7 +72,7 @@
       {#if names.length > 1}
         <button
           type="button"
-          class="skip"
+          class="text-button"
           onclick={() => (shown = names[(names.indexOf(name) + 1) % names.length])}
         >
           {t().skip(names.length - 1)}
@@ -78,53 +84,18 @@
 {/if}
 
 <style>
-  section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-5);
-    padding: 10px 14px;
-    border-left: 3px solid var(--warn);
-    border-radius: var(--radius-m);
-    background: var(--warn-bg);
-    outline: none;
-  }
   [aria-live] {
     flex: 1 1 420px;
     min-width: 0;
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--text-l);
-  }
-  p {
-    margin: 2px 0 0;
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
-  }
-  small {
-    flex: 100%;
-    margin-top: -4px;
-    font-size: var(--text-xs);
   }
   code {
     font: var(--text-xs) var(--mono);
     user-select: all;
   }
-  .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
+  h2 {
+    font-size: var(--text-l);
   }
-  button {
-    padding: 7px 14px;
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
-  .skip {
-    border-color: transparent;
-    background: none;
-    font-weight: 400;
-    text-decoration: underline;
+  small {
+    flex: 100%;
   }
 </style>

@@ -37,9 +37,9 @@
 <tr data-row={id} data-verdict={judged}>
   <th scope="row" id={nameId} title={failureDescription(id)}>{failureName(id)}</th>
   <td class="records">
-    <div>
+    <div class="option">
       {#if result === null || dependence === null}
-        <span class="note">
+        <span class="muted">
           {#if hasFailed}{t().rowFailed}
           {:else if isCancelled}{t().rowCancelled}
           {:else if progress === null}{t().rowWaiting}
@@ -48,22 +48,22 @@
         </span>
       {:else if dependence.kind === 'depends'}
         {@render verdict('unfinished', '?', t().depends)}
-        <span class="bounds">{dependenceText(settings, result, dependence.change)}</span>
+        <span class="fine">{dependenceText(settings, result, dependence.change)}</span>
       {:else if judged === 'uncertain' || judged === 'ephemeral'}
         {@render verdict('unfinished', '?', t().unfinished)}
-        <span class="bounds">{judged === 'ephemeral' ? t().needsDisks : t().tooUncertain}</span>
+        <span class="fine">{judged === 'ephemeral' ? t().needsDisks : t().tooUncertain}</span>
       {:else if judged === 'no-loss' && rejectsEveryWrite(settings)}
         {@render verdict('unfinished', '!', t().noWrites)}
       {:else if result.verdict === 'not-applicable'}
-        <span class="note">{t().notApplicable(result.replicasNeeded)}</span>
+        <span class="muted">{t().notApplicable(result.replicasNeeded)}</span>
       {:else if result.verdict === 'no-loss'}
         {@render verdict('no-loss', '✓', t().noLoss)}
-        <span class="bounds">
+        <span class="fine">
           {shortBounds(result)}
         </span>
       {:else if result.verdict === 'unfinished'}
         {@render verdict('unfinished', '?', t().unfinished)}
-        <span class="bounds">{t().limitReached(number(result.states))}</span>
+        <span class="fine">{t().limitReached(number(result.states))}</span>
       {:else}
         {@render verdict('loss', '✗', t().loss)}
         <FixLine {row} {settings} {code} {nameId} {needsDisks} {isCancelled} {onapply} />
@@ -72,14 +72,19 @@
   </td>
   <td class="writes" class:blocked={searched?.writes === 'blocked'}>
     {#if searched !== null}
-      <span class="column">{t().writesLabel}</span>
+      <span class="column muted">{t().writesLabel}</span>
       {rejectsEveryWrite(settings) ? t().writesRejected : writesText(searched)}
     {/if}
   </td>
   <td class="run">
     {#await code then known}
       {#if known !== null}
-        <a href={watchHash(known)} class:primary={showsLoss} aria-describedby={nameId}>
+        <a
+          class="button"
+          href={watchHash(known)}
+          class:primary={showsLoss}
+          aria-describedby={nameId}
+        >
           {showsLoss ? t().watchLoss : t().watch}
         </a>
       {/if}
@@ -88,31 +93,6 @@
 </tr>
 
 <style>
-  tr {
-    height: 45px;
-    border-top: 1px solid var(--line);
-  }
-  th,
-  td {
-    padding: 5px 0 5px 20px;
-    text-align: left;
-  }
-  th {
-    font-size: var(--text-l);
-    font-weight: 600;
-  }
-  .records div {
-    display: flex;
-    align-items: center;
-    gap: var(--space-1) var(--space-3);
-  }
-  .verdict {
-    flex: none;
-    padding: var(--space-1) 14px;
-    border: 1px solid transparent;
-    border-radius: 99px;
-    font-weight: 600;
-  }
   .no-loss {
     background: var(--ok-bg);
     color: var(--ok);
@@ -125,84 +105,55 @@
     background: var(--warn-bg);
     color: var(--warn);
   }
-  .note,
-  .bounds,
-  .column {
-    color: var(--ink2);
-    font-variant-numeric: tabular-nums;
-  }
-  .bounds {
-    font-size: var(--text-xs);
-    line-height: 1.3;
-  }
   .column {
     display: none;
   }
   .blocked {
     color: var(--warn);
   }
-  .run {
-    padding-right: 18px;
+  th,
+  td {
+    padding-inline: var(--space-3);
+    vertical-align: middle;
+  }
+  tr {
+    height: 45px;
+    font-variant-numeric: tabular-nums;
+  }
+  .verdict {
+    flex: none;
+    padding: var(--space-1) var(--space-3);
+    border: 1px solid transparent;
+    border-radius: var(--radius-l);
+    font-weight: 600;
   }
   a {
-    display: grid;
-    place-items: center;
-    min-height: 34px;
-    padding: 0 10px;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-    color: var(--ink);
-    font-size: var(--text-s);
-    font-weight: 500;
-    text-decoration: none;
+    width: 100%;
     white-space: nowrap;
   }
-  a:hover {
-    border-color: var(--accent);
-  }
-  a.primary {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-    font-weight: 600;
-    forced-color-adjust: none;
-  }
-  @media (width < 1200px) {
-    .records div {
-      flex-wrap: wrap;
-    }
-  }
   @media (width < 1024px) {
-    a {
-      min-height: 44px;
-    }
-  }
-  @media (width < 900px) {
     tr {
       display: grid;
       grid-template-columns: 1fr auto;
       align-items: center;
-      gap: 6px var(--space-3);
+      gap: var(--space-2);
       height: auto;
-      padding: var(--space-3) 14px 10px;
-    }
-    tr:first-child {
-      border-top: 0;
+      padding: var(--space-3);
     }
     th,
-    td,
-    .run {
+    td {
       padding: 0;
+      border: 0;
     }
     th,
     .records {
       grid-column: 1 / -1;
     }
+    div {
+      flex-wrap: wrap;
+    }
     .column {
       display: inline;
-    }
-    a {
-      min-width: 124px;
     }
   }
 </style>

@@ -16,7 +16,7 @@
   );
 </script>
 
-<div tabindex="-1" {@attach keepFocus}>
+<div class="card flush divided" tabindex="-1" {@attach keepFocus}>
   <table>
     <thead>
       <tr>
@@ -26,7 +26,7 @@
         <th scope="col" class="run"><span class="visually-hidden">{t().runColumn}</span></th>
       </tr>
     </thead>
-    <tbody>
+    <tbody class="divided">
       {#each search.rows as row (row.id)}
         <ResultRow
           needsDisks={lacksDisks(row.id, search.alternatives)}
@@ -38,37 +38,12 @@
       {/each}
     </tbody>
   </table>
-  {#if someFixClearsElr}<p data-testid="elr-warning">{t().fixClearsElr}</p>{/if}
+  {#if someFixClearsElr}<p class="fine" data-testid="elr-warning">{t().fixClearsElr}</p>{/if}
 </div>
 
 <style>
-  div {
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    outline: none;
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    table-layout: fixed;
-  }
-  th {
-    padding: 10px 0 var(--space-2) 20px;
-    color: var(--ink2);
-    font-size: var(--text-s);
-    font-weight: 600;
-    text-align: left;
-  }
-  p {
-    margin: 0;
-    padding: var(--space-2) 20px;
-    border-top: 1px solid var(--line2);
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
   .failure {
-    width: 34%;
+    width: 31%;
   }
   .writes {
     width: 16%;
@@ -76,7 +51,17 @@
   .run {
     width: 172px;
   }
-  @media (width < 900px) {
+  div {
+    outline: none;
+  }
+  table {
+    table-layout: fixed;
+  }
+  th,
+  p {
+    padding: var(--space-2) var(--space-3);
+  }
+  @media (width < 1024px) {
     table,
     tbody {
       display: block;

@@ -14,10 +14,10 @@
 </script>
 
 {#if kinds.length > 0}
-  <div>
+  <div class="inline loose">
     {#each kinds as kind (kind)}
       {@const { names, chosen } = reading[`${kind}s`]}
-      <label>
+      <label class="inline">
         {t()[`${kind}Checked`]}
         <select
           value={chosen}
@@ -35,22 +35,7 @@
 {/if}
 
 <style>
-  div,
   label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-2);
     max-width: 100%;
-    font-size: var(--text-s);
-  }
-  div {
-    column-gap: var(--space-5);
-  }
-  select {
-    max-width: 100%;
-    height: 36px;
-    border-radius: var(--radius-m);
-    font-size: var(--text-s);
   }
 </style>

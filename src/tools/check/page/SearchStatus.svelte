@@ -43,11 +43,17 @@
   );
 </script>
 
-<div tabindex="-1" data-testid="check-status" data-status={status} {@attach keepFocus}>
+<div
+  class="inline"
+  tabindex="-1"
+  data-testid="check-status"
+  data-status={status}
+  {@attach keepFocus}
+>
   <p role="status" class={status}>{text}</p>
   {#if status === 'searching' && !hasAllRows}
     <progress aria-label={t().progressLabel} max={rows.length} value={done}></progress>
-    <span>{t().rowsDone(verdicts.length, rows.length)}</span>
+    <span class="muted">{t().rowsDone(verdicts.length, rows.length)}</span>
   {/if}
   {#if status !== 'finished'}
     <button
@@ -63,42 +69,21 @@
 </div>
 
 <style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-1) var(--space-3);
-    min-height: 30px;
-    outline: none;
-  }
-  p {
-    margin: 0;
-  }
   .finished {
     font-weight: 600;
   }
   .failed {
     color: var(--bad);
   }
-  progress {
-    flex: 0 1 200px;
-    accent-color: var(--accent);
-  }
-  span {
-    color: var(--ink2);
+  div {
+    min-height: var(--row-height);
+    outline: none;
     font-variant-numeric: tabular-nums;
   }
-  button {
-    padding-inline: 14px;
-    font-size: var(--text-s);
-  }
-  @media (width < 700px) {
-    div {
-      min-height: 44px;
-    }
-    progress {
-      flex: 1 1 0;
-      width: 0;
-    }
+  progress {
+    flex: 1 1 0;
+    width: 0;
+    max-width: 200px;
+    accent-color: var(--accent);
   }
 </style>

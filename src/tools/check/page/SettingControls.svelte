@@ -19,12 +19,12 @@
   const UNCERTAIN = { kind: 'uncertain', reason: '' } as const;
 </script>
 
-<div class="controls" role="group" aria-label={t().group}>
+<div class="inline" role="group" aria-label={t().group}>
   {#each SETTING_NAMES.filter((name) => name !== 'elr' || possible.elr) as name (name)}
     {@const obstacle =
       name === 'idempotence' && !possible[name] ? t().idempotenceUnavailable : null}
     {@const origin = name in alternatives ? UNCERTAIN : reading?.origins[name]}
-    <div class={['control', origin?.kind]}>
+    <div class={['field', origin?.kind]}>
       <select
         aria-label={t()[`${name}Label`]}
         aria-describedby={origin === undefined ? undefined : `${id}-${name}`}
@@ -40,39 +40,18 @@
           <option value={String(value)}>{choiceTitle(name, value)}</option>
         {/each}
       </select>
-      {#if origin !== undefined}<span id={`${id}-${name}`}>{originText(origin)}</span>{/if}
+      {#if origin !== undefined}<span class="fine" id={`${id}-${name}`}>
+          {originText(origin)}
+        </span>{/if}
     </div>
   {/each}
 </div>
 
 <style>
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  .control {
-    display: grid;
-    align-content: start;
-    gap: 2px;
-  }
-  select {
-    height: 36px;
-    padding-inline: var(--space-2) var(--space-1);
-    border-radius: var(--radius-m);
-    font-size: var(--text-s);
-    font-weight: 500;
-    cursor: pointer;
-  }
   select:disabled {
     border-style: dashed;
     color: var(--ink2);
     cursor: not-allowed;
-  }
-  span {
-    padding-left: var(--space-1);
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
   .uncertain select {
     border-color: var(--warn);
@@ -81,9 +60,15 @@
     color: var(--warn);
     font-weight: 600;
   }
+  .inline {
+    align-items: start;
+  }
+  select {
+    padding-inline: var(--space-1);
+  }
   @media (width < 700px) {
-    .control {
-      flex: 1 1 auto;
+    .field {
+      flex: auto;
     }
   }
 </style>

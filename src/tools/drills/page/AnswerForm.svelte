@@ -41,12 +41,12 @@
   }
 </script>
 
-<section aria-labelledby="drill-question">
-  <div class="row">
+<section class="stack" aria-labelledby="drill-question">
+  <div class="inline">
     <h2 id="drill-question">{t().question}</h2>
-    <p>{t().instruction}</p>
+    <p class="muted">{t().instruction}</p>
   </div>
-  <div class="row chips" role="group" aria-labelledby="drill-question">
+  <div class="inline" role="group" aria-labelledby="drill-question">
     {#each FAULT_NAMES as fault (fault)}
       <button
         type="button"
@@ -59,8 +59,8 @@
       </button>
     {/each}
   </div>
-  <div class="row">
-    <div class="row chips" role="group" aria-label={t().place}>
+  <div class="inline">
+    <div class="inline" role="group" aria-label={t().place}>
       {#each BROKERS as id (id)}
         <button
           type="button"
@@ -74,7 +74,7 @@
         </button>
       {/each}
     </div>
-    <p class="missing" role="status">{missing}</p>
+    <p class="muted missing" role="status">{missing}</p>
     <button
       type="button"
       disabled={findings === null || hints > METHOD_STEPS.length}
@@ -92,38 +92,7 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px;
-  }
-  h2 {
-    margin: 0 10px 0 0;
-    font-size: var(--heading-s);
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
   .missing {
     flex: 1 1 auto;
-  }
-  button {
-    padding: var(--space-2) var(--space-4);
-  }
-  .chips button {
-    padding-inline: 9px;
-    border-radius: 22px;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--surface);
   }
 </style>

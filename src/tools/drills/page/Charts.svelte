@@ -34,7 +34,7 @@
 
 <section aria-label={t().charts}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div tabindex="0" role="group" aria-label={t().charts}>
+  <div class="cards" tabindex="0" role="group" aria-label={t().charts}>
     {#each metrics as metric (metric)}
       <MetricChart
         {metric}
@@ -62,20 +62,14 @@
   section {
     display: flex;
     flex-direction: column;
-    gap: 6px;
-    min-width: 0;
+    gap: var(--space-2);
     min-height: 0;
   }
   div {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
-    gap: 10px;
     overflow-y: auto;
   }
   select {
     flex: none;
     width: 170px;
-    color: var(--accent);
-    font-weight: 600;
   }
 </style>

@@ -17,8 +17,8 @@
   );
 </script>
 
-<section data-theme="dark" aria-label={t().tools}>
-  <div>
+<section class="card" data-theme="dark" aria-label={t().tools}>
+  <div class="inline">
     {#each VIEWS as view (view)}
       <button type="button" aria-pressed={shown === view} onclick={() => (shown = view)}>
         {t()[view]}
@@ -37,24 +37,9 @@
     display: flex;
     flex-direction: column;
     gap: var(--space-2);
-    min-width: 0;
     min-height: 0;
-    padding: var(--space-2) 14px var(--space-3);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
+    padding: var(--space-2) var(--space-3);
     color: var(--ink);
-  }
-  button {
-    border-color: transparent;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  [aria-pressed='true'] {
-    color: var(--ink);
-    font-weight: 600;
-    text-decoration: underline 2px;
-    text-underline-offset: 7px;
   }
   @media (width < 1024px) {
     section {

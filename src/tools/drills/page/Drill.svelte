@@ -53,7 +53,7 @@
     {metrics}
     onverdict={judged}
   >
-    <p>{t().counts(record.counts.attempts, record.counts.hints)}</p>
+    <p class="muted">{t().counts(record.counts.attempts, record.counts.hints)}</p>
     <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
     {@render children?.()}
   </Reveal>
@@ -62,7 +62,5 @@
 <style>
   p {
     flex-basis: 100%;
-    margin: 0;
-    color: var(--ink2);
   }
 </style>

@@ -14,8 +14,8 @@
 
 <svelte:head><title>{title} · isrscope</title></svelte:head>
 
-<div>
-  <header>
+<div class="stack">
+  <header class="inline">
     <h1
       tabindex="-1"
       {@attach (heading: HTMLElement) => {
@@ -25,7 +25,7 @@
     >
       {title}
     </h1>
-    <span>{detail}</span>
+    <span class="muted">{detail}</span>
     {#if back !== undefined}<a href={back.href}>{back.label}</a>{/if}
   </header>
   {@render children()}
@@ -35,28 +35,13 @@
   div {
     max-width: 1800px;
     margin-inline: auto;
-    padding: 6px clamp(10px, 2vw, 24px) 12px;
-    font-size: var(--text-m);
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 var(--space-3);
-    margin-bottom: 6px;
+    padding: var(--space-2) clamp(var(--space-2), 2vw, var(--space-5));
   }
   h1 {
-    margin: 0;
-    outline: none;
     font-size: var(--text-l);
     overflow-wrap: anywhere;
   }
   span {
-    flex: 1 1 auto;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  div :global(a) {
-    color: var(--accent);
+    flex: auto;
   }
 </style>

@@ -23,11 +23,3 @@
     </li>
   {/each}
 </ol>
-
-<style>
-  ol {
-    margin: 0;
-    padding-left: 22px;
-    font-size: var(--text-s);
-  }
-</style>

@@ -51,7 +51,7 @@
   }
 </script>
 
-<div class="investigation" {@attach load}>
+<div class="stack" {@attach load}>
   <AlertBar
     metric={drill.alert}
     note={drillTexts()[`${drill.id}.note`]}
@@ -60,7 +60,7 @@
       enter(WAIT);
     }}
   />
-  <div class="tools">
+  <div class="tools stack">
     {#if screen === null}
       <p role="status">{t().loading}</p>
     {:else}
@@ -72,12 +72,6 @@
 </div>
 
 <style>
-  .investigation,
-  .tools {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 10px;
-  }
   @media (width >= 1024px) {
     .tools {
       grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);

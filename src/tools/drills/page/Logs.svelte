@@ -18,7 +18,7 @@
   });
 </script>
 
-<div class="filters">
+<div class="inline">
   <select aria-label={t().file} bind:value={file}>
     <option value="">{t().allFiles}</option>
     {#each files as name (name)}<option>{name}</option>{/each}
@@ -27,19 +27,15 @@
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="lines" role="group" aria-label={label} tabindex="0" {@attach scrollToEnd(matching)}>
-  {#if matching.length > SHOWN}<p>{t().lastLines(SHOWN, matching.length)}</p>{/if}
+  {#if matching.length > SHOWN}<p class="muted">{t().lastLines(SHOWN, matching.length)}</p>{/if}
   {#each matching.slice(-SHOWN) as line, at (at)}
-    <pre>{#if file === ''}<span>{line.file}: </span>{/if}{line.text}</pre>
+    <pre>{#if file === ''}<span class="muted">{line.file}: </span>{/if}{line.text}</pre>
   {:else}
-    <p>{t().noLines}</p>
+    <p class="muted">{t().noLines}</p>
   {/each}
 </div>
 
 <style>
-  .filters {
-    display: flex;
-    gap: 6px;
-  }
   input {
     flex: 1 1 40%;
   }
@@ -49,13 +45,9 @@
     overflow-y: auto;
   }
   pre {
-    margin: 0 0 6px;
-    font: var(--text-xs)/1.45 var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  span,
-  p {
-    color: var(--ink2);
+    padding: 1px 0;
+    border-radius: 0;
+    background: none;
+    line-height: 1.3;
   }
 </style>

@@ -44,10 +44,15 @@
   }
 </script>
 
-<figure data-testid="chart">
-  <figcaption>
+<figure class="card flush" data-testid="chart">
+  <figcaption class="option spread">
     <b>{titleOf(metric)}</b>
-    <button type="button" aria-label={t().removeChart(titleOf(metric))} onclick={onremove}>
+    <button
+      class="text-button"
+      type="button"
+      aria-label={t().removeChart(titleOf(metric))}
+      onclick={onremove}
+    >
       ×
     </button>
   </figcaption>
@@ -82,24 +87,13 @@
 </figure>
 
 <style>
-  figure {
-    min-width: 0;
-    margin: 0;
-    padding: var(--space-1) var(--space-1) var(--space-1) 0;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
   figcaption {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    padding-left: 14px;
+    padding: var(--space-1) var(--space-1) 0 var(--space-3);
     overflow-wrap: anywhere;
   }
   button {
-    border-color: transparent;
-    color: var(--ink2);
+    flex: 0 0 var(--row-height);
+    text-align: center;
   }
   div {
     overflow: hidden;

@@ -103,7 +103,7 @@
     background: var(--bg);
   }
   p {
-    margin: var(--space-2) 14px;
+    margin: var(--space-2) var(--space-4);
   }
   .caption {
     min-height: 2.9em;

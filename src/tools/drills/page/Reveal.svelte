@@ -36,14 +36,14 @@
   });
 </script>
 
-<div class="reveal" {@attach judged.load}>
-  <div>
+<div class="reveal stack loose" {@attach judged.load}>
+  <div class="stack loose">
     {#if judged.value === null}
       <p role="status">{t().judging}</p>
     {:else}
       <Verdict {drill} diagnosis={attempt.diagnosis} verdict={judged.value} />
     {/if}
-    {#if judged.value !== null || session.failure !== null}<div class="row links">
+    {#if judged.value !== null || session.failure !== null}<div class="inline">
         {@render links?.()}
       </div>{/if}
   </div>
@@ -54,10 +54,10 @@
       { atMs: screen.alertAtMs, label: t().alertMoment(clockOf(screen.alertAtMs)) },
       ...actions.map(({ atMs, input }) => ({ atMs, label: `${clockOf(atMs)} ${input}` })),
     ]}
-    <div class="truth">
+    <div class="stack">
       <Replay request={{ type: 'openDrillRun', ...attempt }}>
         {#snippet children(cursorMs, show)}
-          <div class="row">
+          <div class="inline">
             <code>{clockOf(cursorMs)}</code>
             {#each moments as { atMs, label }, at (at)}
               <button
@@ -83,34 +83,15 @@
 </div>
 
 <style>
-  .reveal,
-  .truth {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-items: start;
-    gap: 10px 20px;
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) 10px;
-  }
-  .links {
-    margin-top: 14px;
-  }
-  code {
-    font: 600 var(--text-m) var(--mono);
-  }
   button {
     max-width: 260px;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  @media (width >= 1100px) {
+  @media (width >= 1024px) {
     .reveal {
-      grid-template-columns: 350px minmax(0, 1fr);
+      grid-template-columns: min(350px, 28%) minmax(0, 1fr);
     }
   }
 </style>

@@ -47,14 +47,16 @@
   tabindex="0"
   {@attach scrollToEnd(transcript)}
 >
-  <p>{t().terminalHelp}</p>
+  <p class="muted">{t().terminalHelp}</p>
   {#each transcript as { input, output, isError }, at (at)}
     <pre class="input">$ {input}</pre>
     <pre class:isError>{output}</pre>
   {/each}
-  {#if transcript.length >= DRILL_LIMITS.inputs}<p>{t().full(DRILL_LIMITS.inputs)}</p>{/if}
+  {#if transcript.length >= DRILL_LIMITS.inputs}<p class="muted">
+      {t().full(DRILL_LIMITS.inputs)}
+    </p>{/if}
 </div>
-<form onsubmit={submit}>
+<form class="option" onsubmit={submit}>
   <span aria-hidden="true">$</span>
   <input
     aria-label={t().command}
@@ -68,7 +70,7 @@
   />
   <button type="submit">{t().run}</button>
 </form>
-<div class="ready">
+<div class="inline">
   {#each queries() as query (query.line)}
     <button
       type="button"
@@ -97,26 +99,6 @@
     min-height: 0;
     overflow: auto;
   }
-  p {
-    margin: 0;
-    color: var(--ink2);
-  }
-  pre,
-  input {
-    font: 12.5px/1.55 var(--mono);
-  }
-  pre {
-    margin: 0;
-    tab-size: 2;
-  }
-  .input,
-  .isError {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .input {
-    margin-top: 10px;
-  }
   .input,
   span {
     color: var(--ok);
@@ -124,29 +106,19 @@
   .isError {
     color: var(--bad);
   }
-  form,
-  .ready {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-  input {
-    flex: 1;
-  }
-  .ready {
-    flex-wrap: wrap;
-  }
-  .ready > * {
-    border-radius: 22px;
-  }
   select {
     width: 180px;
   }
-  /* A narrow screen would hide the ISR, which comes last. */
-  @media (width < 700px) {
-    pre {
-      white-space: pre-wrap;
-      overflow-wrap: anywhere;
-    }
+  pre {
+    padding: 0;
+    background: none;
+    tab-size: 2;
+  }
+  .input {
+    margin-top: var(--space-2);
+  }
+  input {
+    flex: 1;
+    font-family: var(--mono);
   }
 </style>

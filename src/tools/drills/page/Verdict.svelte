@@ -42,7 +42,7 @@
   }
 </script>
 
-<div data-testid="drill-verdict">
+<div class="flow" data-testid="drill-verdict">
   <h2
     class:isSolved={shortfalls.length === 0}
     tabindex="-1"
@@ -58,11 +58,11 @@
   <p>{t().distraction}</p>
   <h3>{t().clueHeading}</h3>
   <p>{drillTexts()[`${drill.id}.clue`](place)}</p>
-  {#if clue.evidence.length > 0}<pre>{clue.evidence.join('\n')}</pre>{/if}
+  {#if clue.evidence.length > 0}<pre class="card">{clue.evidence.join('\n')}</pre>{/if}
   <h3>{t().answerHeading}</h3>
   <p>{fit}</p>
   {#if shortfalls.includes('diagnosis') && verdict.statusOfChoice.length > 0}
-    <pre>{verdict.statusOfChoice.join('\n')}</pre>
+    <pre class="card">{verdict.statusOfChoice.join('\n')}</pre>
   {/if}
   <h3>{t().actionsHeading}</h3>
   {#each actions as action, at (at)}
@@ -76,32 +76,13 @@
 
 <style>
   h2 {
-    margin: 0;
-    outline: none;
     color: var(--bad);
     font-size: var(--heading-m);
   }
   .isSolved {
     color: var(--ok);
   }
-  h3 {
-    margin: var(--space-3) 0 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
-  p,
   pre {
-    margin: 2px 0;
-  }
-  pre,
-  code {
-    font: var(--text-xs)/1.5 var(--mono);
     tab-size: 2;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  pre {
-    padding-left: 10px;
-    border-left: 3px solid var(--line2);
   }
 </style>

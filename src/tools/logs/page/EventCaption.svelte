@@ -11,12 +11,13 @@
 <div class="caption" data-testid="caption">
   <div class="text" aria-live={player.playing ? 'off' : 'polite'} aria-atomic="true">
     <h2>{event.headline}</h2>
-    <p>{paragraph(event.details)}</p>
+    <p class="muted">{paragraph(event.details)}</p>
   </div>
   <div class="buttons">
     <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
     {#if player.lastFrame > 0}
       <button
+        class="large"
         type="button"
         aria-disabled={player.index === 0}
         onclick={() => {
@@ -27,6 +28,7 @@
         {t().backButton}
       </button>
       <button
+        class="large"
         type="button"
         class:primary={player.index < player.lastFrame}
         aria-disabled={player.index === player.lastFrame}
@@ -44,67 +46,45 @@
   .caption {
     flex: none;
     display: flex;
-    align-items: end;
-    gap: 6px 20px;
+    align-items: center;
+    gap: var(--space-2) var(--space-5);
     min-height: 124px;
     padding: var(--space-2) var(--space-5);
     border-top: 1px solid var(--line);
     background: var(--surface);
+    font-size: var(--text-m);
   }
   .text {
     flex: 1;
-    align-self: center;
-    min-width: 0;
     overflow-wrap: anywhere;
   }
   h2 {
-    margin: 0;
     font-size: var(--heading-s);
-    font-weight: 600;
     line-height: 1.3;
-  }
-  p {
-    margin: 3px 0 0;
-    color: var(--ink2);
-    font-size: var(--text-m);
-    line-height: 1.35;
   }
   .buttons {
     display: flex;
     gap: var(--space-2);
     --legend-font-size: var(--text-m);
-    padding-bottom: 10px;
   }
   button {
     flex: 1 1 auto;
-    min-height: 42px;
-    padding-inline: var(--space-4);
-    font-size: var(--text-m);
     white-space: nowrap;
-  }
-  [aria-disabled='true'] {
-    border-style: dashed;
-    color: var(--ink2);
-    cursor: default;
   }
   /* The buttons come first, so that they stay in place while the text changes its length. */
   @media (width < 1024px) {
     .caption {
       flex-direction: column-reverse;
       align-items: stretch;
-      padding: var(--space-2) 14px;
-    }
-    .text {
-      align-self: stretch;
+      padding-inline: var(--space-4);
     }
     h2 {
       font-size: var(--text-l);
     }
+  }
+  @media (width >= 1024px) {
     .buttons {
-      padding: 0;
-    }
-    button {
-      min-height: 44px;
+      align-self: end;
     }
   }
 </style>

@@ -13,9 +13,9 @@
   const LINES_OPEN = 2;
 </script>
 
-<div class="evidence" data-testid="event-evidence">
+<div class="stack" data-testid="event-evidence">
   {#if causes !== undefined}
-    <div>
+    <div class="stack">
       <h3>{t().causesTitle}</h3>
       <ul>
         {#each causes.candidates as cause (cause)}<li>{cause}</li>{/each}
@@ -27,8 +27,10 @@
   {#if hasLines}
     <SourceLines lines={lines.slice(0, LINES_OPEN)} />
     {#if lineCount > LINES_OPEN}
-      <details>
-        <summary>{t().moreLines(number(lineCount - LINES_OPEN), lineCount - LINES_OPEN)}</summary>
+      <details class="flow">
+        <summary class="fine">
+          {t().moreLines(number(lineCount - LINES_OPEN), lineCount - LINES_OPEN)}
+        </summary>
         <SourceLines lines={lines.slice(LINES_OPEN)} />
         {#if lineCount > lines.length}<p>
             {t().linesNotListed(number(lineCount - lines.length))}
@@ -37,35 +39,3 @@
     {/if}
   {/if}
 </div>
-
-<style>
-  .evidence {
-    font-size: var(--text-s);
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
-  }
-  h3,
-  p {
-    margin: 0;
-  }
-  h3,
-  strong {
-    font-size: inherit;
-    font-weight: 600;
-  }
-  ul {
-    margin: 2px 0 6px;
-    padding-left: 20px;
-  }
-  summary {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    padding: 3px 0;
-    cursor: pointer;
-  }
-  details > :global(:not(summary)) {
-    margin-top: var(--space-2);
-  }
-</style>

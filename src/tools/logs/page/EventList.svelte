@@ -19,7 +19,6 @@
 {#snippet jump(frame: number, name: string)}
   <button
     type="button"
-    class="jump"
     onclick={() => {
       player.seek(frame);
     }}
@@ -29,11 +28,12 @@
 {/snippet}
 
 {#if from > 0}{@render jump(from - 1, t().earlierButton)}{/if}
-<ol data-testid="event-list">
+<ol class="bare" data-testid="event-list">
   {#each events.slice(from, from + PAGE) as { time, timeInherited, tone, headline }, place (from + place)}
     {@const isCurrent = from + place === player.index}
     <li>
       <button
+        class="item"
         type="button"
         aria-current={isCurrent ? 'true' : undefined}
         {@attach isCurrent ? reveal : null}
@@ -53,33 +53,15 @@
 {#if from + PAGE < events.length}{@render jump(from + PAGE, t().laterButton)}{/if}
 
 <style>
-  ol {
-    margin: 0 -8px;
-    padding: 0;
-    list-style: none;
-  }
-  li button {
-    display: grid;
-    grid-template-columns: 8ch auto 1fr;
-    align-items: baseline;
-    gap: var(--space-2);
-    width: 100%;
-    padding: 5px var(--space-2);
-    border-color: transparent;
-    background: none;
-    font-size: var(--text-s);
-    text-align: left;
-    outline-offset: -2px;
-  }
-  li button[aria-current] {
-    border-color: var(--accent);
-    background: var(--isr);
-  }
   .time {
     color: var(--ink2);
     font: var(--text-xs) var(--mono);
   }
-  .jump {
-    margin-block: 6px;
+  .item {
+    display: grid;
+    grid-template-columns: 8ch auto minmax(0, 1fr);
+    align-items: baseline;
+    gap: var(--space-2);
+    padding-inline: var(--space-2);
   }
 </style>

@@ -24,12 +24,12 @@
   };
 </script>
 
-<div class="actions">
+<div class="inline">
   {#if incident.origin === 'own'}
     <button type="button" onclick={() => (dialog = 'add')}>{t().addButton}</button>
     <button type="button" onclick={logs.clear}>{logInput().clearButton}</button>
   {:else}
-    <a href="#/logs">{t().ownLogsLink}</a>
+    <a class="button" href="#/logs">{t().ownLogsLink}</a>
   {/if}
   {@render children?.()}
   <button type="button" disabled={shared.length === 0} onclick={() => (dialog = 'share')}>
@@ -44,30 +44,3 @@
 {:else if dialog === 'share'}
   <ShareDialog {incident} positions={shared} onclose={close} />
 {/if}
-
-<style>
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
-  .actions > :global(button) {
-    padding: 6px 14px;
-    font-size: var(--text-s);
-  }
-  a {
-    padding: 6px;
-    color: var(--accent);
-    font-size: var(--text-s);
-  }
-  @media (width < 700px) {
-    .actions {
-      gap: 6px;
-    }
-    .actions > :global(button) {
-      flex: auto;
-      padding-inline: 7px;
-    }
-  }
-</style>

@@ -19,10 +19,10 @@
 </script>
 
 {#if advice === null}
-  {#each requestForOutput(cluster) as text (text)}<p><WithCommands {text} /></p>{/each}
+  {#each requestForOutput(cluster) as text (text)}<p class="fine"><WithCommands {text} /></p>{/each}
 {:else}
   {#if advice.doubts.length > 0}
-    <div class="doubts" data-testid="restart-doubts">
+    <div class="doubts callout stack" data-testid="restart-doubts">
       <div>{paragraph(advice.doubts)}</div>
       {#each quoted as { text }, index (index)}<blockquote>{text}</blockquote>{/each}
       <div>
@@ -31,42 +31,23 @@
     </div>
   {/if}
   {#if cluster.hasUnknownLines || cluster.dismissed !== null}
-    <div class="unknown">
-      <p role="status">{paragraph(dismissalText(cluster))}</p>
+    <div class="flow">
+      <p class="fine" role="status">{paragraph(dismissalText(cluster))}</p>
       <button type="button" onclick={() => (incident.ignoresUnknown = !incident.ignoresUnknown)}>
         {incident.ignoresUnknown ? t().doubtUnknownButton : t().ignoreUnknownButton}
       </button>
     </div>
   {/if}
   {#if advice.minIsrAdvice.length > 0}
-    <p><WithCommands text={paragraph(advice.minIsrAdvice)} /></p>
+    <p class="fine"><WithCommands text={paragraph(advice.minIsrAdvice)} /></p>
   {/if}
 {/if}
 
 <style>
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   blockquote {
     margin: 0;
-    padding-left: 10px;
+    padding-left: var(--space-2);
     border-left: 3px solid var(--warn);
     font: var(--text-xs)/1.5 var(--mono);
-  }
-  .unknown p:not(:empty) {
-    margin-bottom: 6px;
-    overflow-wrap: anywhere;
-  }
-  .doubts {
-    display: grid;
-    gap: 6px;
-    padding: var(--space-2) var(--space-3);
-    border-radius: var(--radius-l);
-    background: var(--warn-bg);
-    color: var(--ink);
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
   }
 </style>

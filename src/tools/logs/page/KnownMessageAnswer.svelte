@@ -22,14 +22,14 @@
 
 <dl>
   {#if partition !== null}
-    <dt>{t().partitionLabel}</dt>
+    <dt class="muted">{t().partitionLabel}</dt>
     <dd><code>{partition}</code></dd>
   {/if}
-  <dt>{t().meaningLabel}</dt>
+  <dt class="muted">{t().meaningLabel}</dt>
   <dd>{answer.meaning}</dd>
-  <dt>{t().harmlessLabel}</dt>
+  <dt class="muted">{t().harmlessLabel}</dt>
   <dd><b class={harmless}>{verdict}</b> {answer.harm}</dd>
-  <dt>{t().checkLabel}</dt>
+  <dt class="muted">{t().checkLabel}</dt>
   <dd>
     <!-- A line break after its dashes would make an option look like two words. -->
     {#each answer.check.split(/(--[a-z-]+)/) as part, at (at)}
@@ -37,11 +37,11 @@
     {/each}
   </dd>
   {#if answer.group === 'alert'}
-    <dt>{t().methodLabel}</dt>
+    <dt class="muted">{t().methodLabel}</dt>
     <dd><a href={root + questionPath(METHOD_QUESTION)}>{t().methodLink}</a></dd>
   {/if}
   {#if shownIn !== null}
-    <dt>{t().scenarioLabel}</dt>
+    <dt class="muted">{t().scenarioLabel}</dt>
     <dd>
       <a
         href={scenarioHash({ modelId: 'kafka', scenarioId: shownIn.scenarioId, at: shownIn.step })}
@@ -50,7 +50,7 @@
       </a>
     </dd>
   {/if}
-  <dt>{t().sourceLabel}</dt>
+  <dt class="muted">{t().sourceLabel}</dt>
   <dd>
     <a href={source.url} title={source.path} rel="noreferrer">
       {t().sourceLink(source.path.replace(/.*\//, ''), source.version)}
@@ -59,23 +59,6 @@
 </dl>
 
 <style>
-  dl {
-    display: grid;
-    grid-template-columns: max-content minmax(0, 1fr);
-    align-items: baseline;
-    gap: 0.5em 1.2em;
-    margin: 0.4em 0 0;
-    overflow-wrap: anywhere;
-  }
-  dt {
-    color: var(--ink2);
-  }
-  dd {
-    margin: 0;
-  }
-  b {
-    font-weight: 600;
-  }
   .yes {
     color: var(--ok);
   }
@@ -85,28 +68,28 @@
   span {
     white-space: nowrap;
   }
-  code {
-    font-family: var(--mono);
-  }
   a {
     display: inline-block;
     min-height: 24px;
-    color: var(--accent);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    align-items: baseline;
+    gap: var(--space-2) var(--space-4);
+    margin-top: var(--space-2);
+    overflow-wrap: anywhere;
   }
   @container (width < 520px) {
     dl {
-      display: block;
-    }
-    dd {
-      margin-bottom: 0.6em;
+      grid-template-columns: 100%;
+      gap: var(--space-1);
     }
   }
-  @media (width < 760px) {
+  @media (width < 700px) {
     dl {
-      display: block;
-    }
-    dd {
-      margin-bottom: 0.6em;
+      grid-template-columns: 100%;
+      gap: var(--space-1);
     }
   }
 </style>

@@ -20,9 +20,6 @@
 </a>
 
 <style>
-  a {
-    color: var(--accent);
-  }
   .short {
     font-size: var(--text-xs);
     white-space: nowrap;

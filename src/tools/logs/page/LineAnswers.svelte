@@ -18,9 +18,9 @@
 
 {#snippet list()}
   {#each answers as { answer, line, partitions, ties, example, step }, at (answer.name)}
-    <details class="answer" open={isAsked && at === 0} data-testid="answer">
+    <details class="card" open={isAsked && at === 0} data-testid="answer">
       <summary><h3 id="{id}-{at}" lang="en">{answer.title}</h3></summary>
-      <div>
+      <div class="stack">
         {#if ties.length > 0}
           <p>
             {paragraph(ties)}
@@ -40,12 +40,12 @@
 {/snippet}
 
 {#if answers.length > 0}
-  <section>
+  <section class="stack">
     {#if isAsked}
       <h2>{t().title}</h2>
       {@render list()}
     {:else}
-      <details>
+      <details class="flow">
         <summary><h2>{t().folded(answers.length)}</h2></summary>
         {@render list()}
       </details>
@@ -54,38 +54,20 @@
 {/if}
 
 <style>
-  h2,
-  h3 {
+  summary > * {
     display: inline;
-    margin: 0;
+  }
+  h2 {
     font-size: var(--text-l);
-    overflow-wrap: anywhere;
   }
-  h3 {
-    font-size: var(--text-l);
-    font-weight: 600;
-  }
-  summary {
-    padding-block: 6px;
-    cursor: pointer;
-  }
-  .answer {
-    margin-top: var(--space-2);
-    padding: 6px var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
+  .card {
+    padding-block: var(--space-1);
   }
   div {
     container-type: inline-size;
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    padding-bottom: 10px;
+    padding-block: var(--space-2);
   }
   p {
-    margin: 0;
     font-weight: 600;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -52,8 +52,8 @@
   }
 </script>
 
-<form onsubmit={submit}>
-  <label for="{id}-text">{t().pasteLabel}</label>
+<form class="stack" onsubmit={submit}>
+  <label for="{id}-text"><b>{t().pasteLabel}</b></label>
   <textarea
     id="{id}-text"
     rows="9"
@@ -70,19 +70,23 @@
     onkeydown={(event) => {
       if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit(event);
     }}></textarea>
-  {#if isEmpty}<p class="empty" role="alert">{t().pasteFirst}</p>{/if}
-  <div class="actions">
-    <button type="submit" class="primary">{t().readButton}</button>
-    <button type="button" onclick={() => filePicker?.click()}>{t().filesButton}</button>
-    <button type="button" onclick={() => folderPicker?.click()}>{t().folderButton}</button>
+  {#if isEmpty}<p class="error" role="alert">{t().pasteFirst}</p>{/if}
+  <div class="inline">
+    <button type="submit" class="large primary">{t().readButton}</button>
+    <button class="large" type="button" onclick={() => filePicker?.click()}>
+      {t().filesButton}
+    </button>
+    <button class="large" type="button" onclick={() => folderPicker?.click()}>
+      {t().folderButton}
+    </button>
     {#if offersExample}
-      <span>
+      <span class="inline loose">
         <a href="#/logs/cluster-example">{t().clusterExampleLink}</a>
         <a href="#/logs/example">{t().exampleLink}</a>
       </span>
     {/if}
   </div>
-  <p id="{id}-privacy"><strong>{t().privacy}</strong> {t().privacyDetail}</p>
+  <p class="muted" id="{id}-privacy"><strong>{t().privacy}</strong> {t().privacyDetail}</p>
   <input
     type="file"
     multiple
@@ -102,57 +106,12 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-  }
-  label {
-    font-weight: 600;
-  }
   textarea {
-    width: 100%;
-    padding: var(--space-3) 14px;
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    color: var(--ink);
+    padding: var(--space-3);
     font: var(--text-xs)/1.5 var(--mono);
-    resize: vertical;
-  }
-  textarea::placeholder {
-    color: var(--ink2);
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
-  button {
-    padding: 9px 18px;
-    font-size: var(--text-m);
   }
   span {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 20px;
     margin-left: auto;
-  }
-  a {
-    padding: 10px 0;
-    color: var(--accent);
-    font-weight: 600;
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  strong {
-    color: var(--ink);
-  }
-  .empty {
-    color: var(--bad);
+    padding-block: var(--space-2);
   }
 </style>

@@ -26,7 +26,13 @@
 </script>
 
 {#if rivals.length > 0 || logs.newest.length > 0}
-  <div role="group" aria-label={t().newestQuestion} tabindex="-1" bind:this={group}>
+  <div
+    class="card inline"
+    role="group"
+    aria-label={t().newestQuestion}
+    tabindex="-1"
+    bind:this={group}
+  >
     <p role="status">
       {rivals.length === 0 && logs.newest[0] !== undefined
         ? t().newestAnswer(placeOf(logs.newest[0]))
@@ -58,26 +64,13 @@
 
 <style>
   div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px var(--space-2);
-    padding: 10px var(--space-3);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
     overflow-wrap: anywhere;
   }
-  p {
-    flex: 100%;
-    margin: 0;
-    font-weight: 600;
-  }
+  p,
   small {
     flex: 100%;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
-  button {
-    max-width: 100%;
-    white-space: normal;
+  p {
+    font-weight: 600;
   }
 </style>

@@ -101,7 +101,7 @@
 <svelte:window onkeydown={keydown} />
 
 <main data-testid="logs">
-  <header>
+  <header class="inline">
     {#if !isAlone}
       <a href={incident.hash}>
         <span aria-hidden="true">‹</span>
@@ -114,7 +114,7 @@
     <div class="provenance"><Provenance {incident} /></div>
     <IncidentActions {incident} shared={[position]} />
     {#if partition.states.length > 0}
-      <div class="reproduce">
+      <div>
         <ReproduceButton
           partition={shown}
           cluster={incident.evidence}
@@ -125,7 +125,7 @@
   </header>
   <div class="status"><ReadStatus /></div>
   {#if !hasSummaryTab}
-    <section class="summary" aria-label={t().summaryTitle}>
+    <section class="summary stack" aria-label={t().summaryTitle}>
       <h2>{t().summaryTitle}</h2>
       <PartitionSummary {summary} {advice} {incident} />
     </section>
@@ -193,34 +193,17 @@
   }
   header {
     grid-area: header;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1) var(--space-4);
-    padding: 7px 20px 7px var(--space-5);
+    padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
   }
-  header a {
-    padding: var(--space-1) 0;
-    color: var(--accent);
-    font-size: var(--text-m);
-  }
   h1 {
-    margin: 0;
-    outline: none;
     font-size: var(--heading-s);
     overflow-wrap: anywhere;
   }
   .provenance {
     flex: 1 1 220px;
-  }
-  /* Next is this screen's one filled button. */
-  .reproduce :global(button) {
-    padding: 6px 14px;
-    background: var(--surface);
-    color: var(--accent);
-    font-size: var(--text-s);
   }
   .status {
     grid-area: status;
@@ -238,28 +221,22 @@
     border-left: 1px solid var(--line);
     background: var(--surface);
   }
-  h2 {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-l);
-  }
   .summary {
     grid-area: summary;
-    padding: var(--space-3) 20px;
+    padding: var(--space-3) var(--space-4);
     border-bottom: 1px solid var(--line);
   }
-
   .panel {
     grid-area: panel;
     display: flex;
     flex-direction: column;
     min-height: 190px;
-    padding: var(--space-3) 20px 0;
+    padding: var(--space-3) var(--space-4) 0;
   }
   .scroller {
     flex: 1 1 0;
-    margin: var(--space-2) -20px 0;
-    padding: var(--space-1) 20px var(--space-3);
-    font-size: var(--text-m);
+    margin: var(--space-2) calc(-1 * var(--space-4)) 0;
+    padding: var(--space-1) var(--space-4) var(--space-3);
     outline-offset: -2px;
     overflow-y: auto;
   }
@@ -275,21 +252,14 @@
     main {
       display: block;
     }
-    header,
-    .summary {
-      padding-inline: 14px;
-    }
     section {
       border-left: 0;
     }
     .panel {
       border-top: 1px solid var(--line);
-      padding-inline: 14px;
     }
     .scroller {
       flex: none;
-      margin-inline: -14px;
-      padding-inline: 14px;
     }
   }
 </style>

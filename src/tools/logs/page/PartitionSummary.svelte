@@ -20,7 +20,7 @@
   const isAsked = $derived(isQuestion(incident.cluster));
 </script>
 
-<div>
+<div class="stack">
   {#if isAlone && isAsked}<LineAnswers {incident} />{/if}
   <Findings findings={besideDoubts(summary, advice?.doubts)} />
   {#if advice !== null}
@@ -31,15 +31,3 @@
   {/if}
   {#if isAlone && !isAsked}<LineAnswers {incident} />{/if}
 </div>
-
-<style>
-  div {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-  }
-  h2 {
-    margin: 6px 0 0;
-    font-size: var(--text-l);
-  }
-</style>

@@ -10,7 +10,7 @@
 {#if incident.origin === 'own'}
   <ReadCounts evidence={incident.evidence} />
 {:else}
-  <p>
+  <p class="fine">
     {incident.origin === 'shared'
       ? t().sharedNote
       : incident.partitions.ids.length === 1
@@ -18,11 +18,3 @@
         : t().clusterExampleNote}
   </p>
 {/if}
-
-<style>
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-</style>

@@ -12,7 +12,7 @@
   const FILES_LISTED = 50;
 </script>
 
-<div data-testid="read-counts">
+<div class="fine" data-testid="read-counts">
   {t().counts(number(recognisedLines), number(unrecognisedLines))}
   {#if evidence.unrecognisedSample.length > 0}<UnrecognisedLines
       lines={evidence.unrecognisedSample}
@@ -36,21 +36,10 @@
 </div>
 
 <style>
-  div {
-    color: var(--ink2);
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
-  }
-  p,
-  ul {
-    margin: 0;
-  }
-  summary {
-    width: fit-content;
-    padding: 3px 0;
-    cursor: pointer;
-  }
   .warning {
     color: var(--warn);
+  }
+  div {
+    overflow-wrap: anywhere;
   }
 </style>

@@ -14,7 +14,7 @@
 
 {#if progress !== null}
   {@const { bytesRead, totalBytes, name } = progress}
-  <div class="bar" data-testid="reading" {@attach reveal}>
+  <div class="bar card" data-testid="reading" {@attach reveal}>
     <span role="status">{t().reading}</span>
     <progress aria-label={t().reading} value={totalBytes === 0 ? undefined : bytesRead / totalBytes}
     ></progress>
@@ -22,7 +22,7 @@
     <button type="button" onclick={logs.cancel}>{t().cancelButton}</button>
   </div>
 {:else if problem !== null || unrecognised !== null}
-  <div class="bar problem" {@attach reveal}>
+  <div class="bar callout" {@attach reveal}>
     <div role="alert">
       {problem?.() ??
         (unrecognised?.damaged[0] === undefined ? t().nothingRecognised : t().onlyDamaged)}
@@ -34,26 +34,14 @@
 
 <style>
   .bar {
-    flex: none;
     display: flex;
     align-items: center;
     gap: var(--space-3);
-    padding: var(--space-2) 14px;
-    border-radius: var(--radius-l);
-    background: var(--isr);
-    font-size: var(--text-m);
-  }
-  .problem {
-    align-items: start;
-    background: var(--warn-bg);
   }
   [role='alert'],
   .name {
     flex: 1;
     min-width: 0;
-  }
-  [role='alert'] {
-    padding-top: 3px;
   }
   .name {
     overflow: hidden;

@@ -7,7 +7,7 @@
   import LessonLink from './LessonLink.svelte';
   import { incidentPage as t } from './messages/incident-page';
   import NewestOutput from './NewestOutput.svelte';
-  import ToneMark from './ToneMark.svelte';
+  import ToneLine from './ToneLine.svelte';
 
   const { advice, incident }: { advice: RestartAdvice; incident: Incident } = $props();
 
@@ -16,11 +16,10 @@
 </script>
 
 {#if incident.origin === 'own'}<NewestOutput rivals={advice.rivals} />{/if}
-<ul data-testid="restart-advice">
+<ul class="stack" data-testid="restart-advice">
   {#each showsAll ? advice.rows : advice.rows.slice(0, ROWS_SHOWN) as { subject, tone, answer, reason } (subject)}
     <li>
-      <ToneMark {tone} />
-      <span><strong>{t().restartAnswer(subject, answer)}</strong> {reason}</span>
+      <ToneLine {tone}><strong>{t().restartAnswer(subject, answer)}</strong> {reason}</ToneLine>
     </li>
   {/each}
 </ul>
@@ -30,34 +29,13 @@
   </button>
 {/if}
 <InputDoubts {advice} {incident} />
-<p>
+<p class="fine">
   {paragraph(advice.caveats)}
   <LessonLink lesson={LESSONS.restartTooEarly} short />
 </p>
 
 <style>
-  ul {
-    display: grid;
-    gap: 6px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    display: flex;
-    align-items: baseline;
-    gap: var(--space-2);
-    overflow-wrap: anywhere;
-  }
-  strong {
-    font-weight: 600;
-  }
   button {
     justify-self: start;
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
 </style>

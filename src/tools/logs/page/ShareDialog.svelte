@@ -85,14 +85,14 @@
 </script>
 
 <Dialog title={t().title(number(positions.length), positions.length)} {onclose}>
-  <div class="share">
+  <div class="stack">
     <p>{t().contents}</p>
     <p><strong>{t().neverContains}</strong></p>
-    <label class="choice">
+    <label class="option">
       <input type="checkbox" bind:checked={replaces} onchange={changed} />{t().replaceNames}
     </label>
     {#if replaces}
-      <div class="names">
+      <div class="names stack">
         {#each [...neutral].slice(0, TOPICS_LISTED) as [topic, name] (topic)}
           <label>
             <span>{topic} <span aria-hidden="true">→</span></span>
@@ -114,7 +114,7 @@
           </p>{/if}
       </div>
     {/if}
-    <div class="buttons">
+    <div class="inline">
       <button type="button" class="primary" onclick={() => void copyLink()}>
         {t().copyButton}
       </button>
@@ -136,38 +136,12 @@
 </Dialog>
 
 <style>
-  .share,
-  .names {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    font-size: var(--text-m);
-  }
-  .names {
-    gap: var(--space-1);
-  }
-  p {
-    margin: 0;
-  }
-  .choice,
-  .buttons {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
-  .choice input {
-    width: 18px;
-  }
   .names label {
     display: grid;
     grid-template-columns: 1fr 1fr;
-    text-align: right;
     align-items: center;
-    gap: 10px;
+    gap: var(--space-2);
+    text-align: right;
     overflow-wrap: anywhere;
-  }
-  button {
-    padding: 7px var(--space-4);
-    font-size: var(--text-s);
   }
 </style>

@@ -21,17 +21,17 @@
   );
 </script>
 
-<div class="start">
-  <header>
+<div class="start stack loose">
+  <header class="stack">
     <h1 tabindex="-1">{contentTitle('logs')}</h1>
-    <p>{t().intro}</p>
+    <p class="muted">{t().intro}</p>
   </header>
   <ReadStatus />
   {#if incident !== null}
     <LineAnswers {incident} />
     {#if story?.cause}<CauseCard cause={story.cause} />{/if}
     {#if findings.length > (story?.cause ? 1 : 0)}<Findings {findings} />{/if}
-    <div class="partial">
+    <div class="callout inline spread">
       <div role="status">{t().noPartitions}<ReadCounts evidence={incident.evidence} /></div>
       <button type="button" onclick={logs.clear}>{t().clearButton}</button>
     </div>
@@ -42,32 +42,7 @@
 
 <style>
   .start {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-4);
     max-width: 920px;
     margin-inline: auto;
-  }
-  h1 {
-    margin: 0;
-    font-size: var(--heading-l);
-    letter-spacing: -0.01em;
-  }
-  p {
-    margin: var(--space-1) 0 0;
-    color: var(--ink2);
-    font-size: var(--text-l);
-  }
-  .partial {
-    display: flex;
-    align-items: start;
-    justify-content: space-between;
-    gap: var(--space-3);
-    padding: 10px 14px;
-    border-radius: var(--radius-l);
-    background: var(--warn-bg);
-  }
-  button {
-    flex: none;
   }
 </style>

@@ -17,45 +17,20 @@
   ]);
 </script>
 
-<details {open}>
-  <summary>{t().usableTitle}</summary>
+<details class="flow" {open}>
+  <summary><b>{t().usableTitle}</b></summary>
   <p>{t().usableIntro}</p>
-  <dl>
+  <dl class="stack">
     {#each commands as [purpose, command] (command)}
-      <dt>{purpose}</dt>
-      <dd><code>{command}</code></dd>
+      <dt class="muted">{purpose}</dt>
+      <dd><pre class="card">{command}</pre></dd>
     {/each}
   </dl>
   <p>{logOverview().olderTopics(SINCE.topicsWithBroker)}</p>
 </details>
 
 <style>
-  summary {
-    width: fit-content;
-    padding: 6px 0;
-    font-weight: 600;
-    cursor: pointer;
-  }
-  p,
-  dl {
-    margin: var(--space-1) 0 0;
-  }
-  dt {
-    margin-top: 10px;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  dd {
-    margin: 3px 0 0;
-  }
-  code {
-    display: block;
-    padding: 7px 10px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    font: var(--text-xs)/1.5 var(--mono);
-    overflow-wrap: anywhere;
+  pre {
     user-select: all;
   }
 </style>

@@ -7,7 +7,7 @@
 
 {#each text.split(COMMAND) as part, index (index)}
   {#if index % 2 === 1}<code>
-      {#each part.split(/( )/) as word, at (at)}<span class:option={word.includes('-')}>
+      {#each part.split(/( )/) as word, at (at)}<span class:flag={word.includes('-')}>
           {word}
         </span>{/each}
     </code>{:else}{part}{/if}
@@ -18,7 +18,7 @@
     font: var(--text-xs)/1.5 var(--mono);
     user-select: all;
   }
-  .option {
+  .flag {
     white-space: nowrap;
   }
 </style>

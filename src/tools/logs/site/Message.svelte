@@ -23,7 +23,7 @@
   <h1 lang={foreign('en')}><BreakableName text={answer.title} /></h1>
   <p>
     <span class="visually-hidden">{t().exampleHeading}</span>
-    <samp lang={foreign('en')}>{answer.example}</samp>
+    <samp class="card" lang={foreign('en')}>{answer.example}</samp>
   </p>
   <KnownMessageAnswer {answer} {root} />
   {#if excerpt !== null}<ArticleExcerpt {root} {excerpt} />{/if}
@@ -32,12 +32,8 @@
 <style>
   samp {
     display: block;
-    margin-block: var(--space-4) 20px;
-    padding: 10px 14px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
+    margin-block: var(--space-4);
     background: var(--bg);
-    font: var(--text-s)/1.5 var(--mono);
-    overflow-wrap: anywhere;
+    font-size: var(--text-s);
   }
 </style>

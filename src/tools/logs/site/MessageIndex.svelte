@@ -32,18 +32,9 @@
       {#each answers.filter((answer) => answer.group === group) as { name, title, meaning } (name)}
         <li>
           <a href={root + messagePath(name)} lang={foreign('en')}><BreakableName text={title} /></a>
-          <span>{meaning}</span>
+          <div class="muted">{meaning}</div>
         </li>
       {/each}
     </ul>
   {/each}
 </AnswerLayout>
-
-<style>
-  span {
-    display: block;
-    color: var(--ink2);
-    font-size: var(--text-m);
-    line-height: 1.45;
-  }
-</style>

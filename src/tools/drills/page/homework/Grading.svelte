@@ -27,7 +27,7 @@
 
 <TextPage title={contentTitle('grade')}>
   <p>{t().gradeText}</p>
-  <form onsubmit={grade}>
+  <form class="flow" onsubmit={grade}>
     <label class="field">
       {t().links}
       <textarea rows="7" required spellcheck="false" bind:value={text}></textarea>
@@ -37,7 +37,7 @@
       <button type="button" class="primary" onclick={download}>{t().download}</button>
     {/if}
   </form>
-  <p class="note">{t().trust}</p>
+  <p class="muted">{t().trust}</p>
   {#if grades.length > 0}
     <table>
       <thead>
@@ -57,24 +57,6 @@
 </TextPage>
 
 <style>
-  textarea {
-    border: 1px solid var(--ink3);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--ink);
-    resize: vertical;
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-s);
-  }
-  th,
-  td {
-    padding: var(--space-1) 6px;
-    border-bottom: 1px solid var(--line);
-    text-align: start;
-  }
   th {
     white-space: nowrap;
   }

@@ -62,12 +62,8 @@
 
 <style>
   p {
-    margin: 0;
-    padding: 5px var(--space-4);
+    padding: var(--space-1) var(--space-4);
     border-bottom: 1px solid var(--line);
     background: var(--isr);
-  }
-  a {
-    color: var(--accent);
   }
 </style>

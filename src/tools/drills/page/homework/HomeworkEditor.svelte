@@ -61,12 +61,12 @@
   <label class="field">
     {t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={chosen.title} />
   </label>
-  <div {@attach lessons.load} {@attach saveDraft} {@attach writeCode}>
+  <div class="cards" {@attach lessons.load} {@attach saveDraft} {@attach writeCode}>
     {#each groups as { kind, legend, all } (kind)}
-      <fieldset>
-        <legend>{legend}</legend>
+      <fieldset class="card">
+        <legend><b>{legend}</b></legend>
         {#each all as task, at (task.id)}
-          <label>
+          <label class="option">
             <input type="checkbox" value={task.id} bind:group={chosen[kind]} />
             {at + 1}. {task.title}
           </label>
@@ -79,31 +79,6 @@
   {:else}
     <LinkField label={t().classLink} hash="#/homework/{code}" />
   {/if}
-  <p class="note">{t().trust}</p>
+  <p class="muted">{t().trust}</p>
   <a href="#/grade">{t().gradeLink}</a>
 </TextPage>
-
-<style>
-  div {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
-    gap: var(--space-3);
-  }
-  fieldset {
-    margin: 0;
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-  }
-  legend {
-    font-weight: 600;
-  }
-  fieldset label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    min-height: var(--row-height);
-  }
-  fieldset input {
-    flex: none;
-  }
-</style>

@@ -22,4 +22,4 @@
     }}
   />
 </label>
-<button type="button" class="primary" onclick={() => void copy()}>{t().copy}</button>
+<p><button type="button" class="primary" onclick={() => void copy()}>{t().copy}</button></p>

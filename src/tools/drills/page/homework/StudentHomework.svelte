@@ -55,7 +55,7 @@
 
 <svelte:window onstorage={follow} {@attach assignChallenges} />
 
-{#if hasUnsavedWork()}<p class="unsaved" role="alert">{t().unsaved}</p>{/if}
+{#if hasUnsavedWork()}<p class="callout" role="alert">{t().unsaved}</p>{/if}
 
 {#if drill !== undefined && name !== ''}
   {#key drill}
@@ -71,7 +71,7 @@
   {#key name}
     <TextPage title={homework.title || contentTitle('homework')}>
       {#if name === ''}
-        <form onsubmit={begin}>
+        <form class="flow" onsubmit={begin}>
           <label class="field">
             {t().nameLabel}
             <input
@@ -82,7 +82,7 @@
               bind:value={typed}
             />
           </label>
-          <p class="note">{t().nameText}</p>
+          <p class="muted">{t().nameText}</p>
           <button type="submit" class="primary">{t().begin}</button>
         </form>
       {:else}
@@ -95,11 +95,3 @@
     </TextPage>
   {/key}
 {/if}
-
-<style>
-  .unsaved {
-    margin: 0;
-    padding: var(--space-2) var(--space-5);
-    background: var(--warn-bg);
-  }
-</style>

@@ -52,12 +52,12 @@
   {/key}
 {:else}
   <TextPage title={[title || contentTitle('submission'), name].filter(Boolean).join(' · ')}>
-    <ol class="tasks">
+    <ol class="stack">
       {#each tasks as task, at (at)}
         {@const { work, solved, shortfalls, moves } = task}
-        <li>
+        <li class="card stack">
           <h2>{t()[work.kind]} · {task.title}</h2>
-          {#if task.task !== ''}<p class="note">{task.task}</p>{/if}
+          {#if task.task !== ''}<p class="muted">{task.task}</p>{/if}
           <p>
             <b>{solved === 'no' && work.attempts === 0 ? t().notBegun : t()[solved]}</b> ·
             {paragraph([
@@ -74,20 +74,10 @@
           {#if replayable.includes(task)}<p><a href="{hash}/{at + 1}">{t().watch}</a></p>{/if}
         </li>
       {:else}
-        {#if session.failure === null}<li>{t().checking}</li>{/if}
+        {#if session.failure === null}<li class="card stack">{t().checking}</li>{/if}
       {/each}
     </ol>
-    <p class="note">{t().trust}</p>
+    <p class="muted">{t().trust}</p>
     <a href="#/grade">{t().gradeLink}</a>
   </TextPage>
 {/if}
-
-<style>
-  pre {
-    margin: 6px 0;
-    padding-left: 10px;
-    border-left: 3px solid var(--line2);
-    font: 12.5px/1.5 var(--mono);
-    white-space: pre-wrap;
-  }
-</style>

@@ -27,15 +27,16 @@
   }
 </script>
 
-<ol class="tasks" {@attach submission.load}>
+<ol class="stack" {@attach submission.load}>
   {#each submission.value?.tasks ?? [] as task, at (at)}
     {@const { kind, id } = task.work}
-    <li>
+    <li class="card">
       <h2>
         {#if kind === 'drill'}
           <a href="{hash}/{at + 1}">{task.title}</a>
         {:else}
           <button
+            class="text-button"
             type="button"
             onclick={() => {
               onchallenge(id);
@@ -48,21 +49,18 @@
       <p>{t()[kind]} · {statusOf(task)}</p>
     </li>
   {:else}
-    <li>{t().checking}</li>
+    <li class="card">{t().checking}</li>
   {/each}
 </ol>
 {#await code then written}
   <LinkField label={t().handIn} hash="#/submission/{written}" />
 {/await}
-<p class="note">{t().handInText}</p>
+<p class="muted">{t().handInText}</p>
 
 <style>
-  .tasks h2 button {
+  button {
     padding: 0;
-    border: 0;
-    color: var(--accent);
     font: inherit;
-    text-align: start;
     text-decoration: underline;
   }
 </style>

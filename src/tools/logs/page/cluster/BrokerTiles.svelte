@@ -77,7 +77,7 @@
   {/each}
 </div>
 {#if isCompact}
-  <p>
+  <p class="inline fine">
     {#each new Set(verdicts.values()) as verdict (verdict)}
       <span><ToneMark tone={TONES[verdict]} /> {t()[`${verdict}Tile`]}</span>
     {/each}
@@ -90,36 +90,28 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(120px, 1fr));
     align-content: start;
-    gap: 6px;
+    gap: var(--space-1);
   }
   .zone {
     grid-template-columns: repeat(auto-fill, minmax(120px, 1fr));
   }
   .name {
     grid-column: 1 / -1;
-    min-height: 28px;
-    color: var(--ink2);
-    font-size: var(--text-s);
+    align-content: center;
+    min-height: var(--row-height);
     font-weight: 600;
     text-align: center;
   }
-  span.name {
-    align-content: center;
-  }
   .tile {
     display: grid;
-    padding: 5px var(--space-1) 5px var(--space-2);
-    border-radius: var(--radius-m);
+    padding-inline: var(--space-2) var(--space-1);
+    font-size: var(--text-xs);
     text-align: left;
-  }
-  strong {
-    font-size: var(--text-m);
-    font-weight: 600;
   }
   .tile span {
     display: flex;
     align-items: baseline;
-    gap: 3px;
+    gap: var(--space-1);
   }
   .good span {
     color: var(--ok);
@@ -130,45 +122,35 @@
   .bad span {
     color: var(--bad);
   }
+  /* The colours of the verdicts need a light background. */
   button[aria-pressed='true'] {
-    border-color: var(--ink);
     background: var(--isr);
+    color: var(--ink);
     box-shadow: inset 0 0 0 2px var(--ink);
   }
   .compact {
     grid-template-columns: repeat(auto-fit, minmax(116px, 1fr));
     max-height: 210px;
-    margin: -3px;
-    padding: 3px;
+    margin: calc(-1 * var(--space-1));
+    padding: var(--space-1);
     overflow-y: auto;
   }
   .compact .zone {
     grid-template-columns: repeat(auto-fill, minmax(calc(29px + 9px * var(--digits)), 1fr));
-    gap: 3px;
+    gap: 2px;
   }
   .compact .name {
     position: sticky;
-    top: -3px;
+    top: calc(-1 * var(--space-1));
     background: var(--surface);
   }
   .compact .tile {
-    scroll-margin-top: 34px;
+    scroll-margin-top: var(--space-6);
     display: flex;
     align-items: center;
     justify-content: space-between;
-    padding: 2px 3px 2px 5px;
+    padding: 2px var(--space-1);
     overflow-wrap: normal;
-  }
-  .compact strong {
-    font-size: var(--text-xs);
-  }
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px 14px;
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-xs);
   }
   @media (width < 700px) {
     .zones,

@@ -26,11 +26,11 @@
   }
 </script>
 
-<section class="card">
+<section class="card stack">
   <h2 {id}>{t().brokersTitle}</h2>
-  {#if story.caveats.length > 0}<p>{paragraph(story.caveats)}</p>{/if}
+  {#if story.caveats.length > 0}<p class="muted">{paragraph(story.caveats)}</p>{/if}
   {#if imbalance !== undefined}
-    <p class="warning">
+    <p>
       <ToneMark tone="warning" />
       {paragraph([ended(imbalance.title), ...imbalance.details.slice(0, 1)])}
     </p>
@@ -92,7 +92,7 @@
     </table>
   </div>
 </section>
-<section class="card" data-testid="single-points">
+<section class="card stack" data-testid="single-points">
   <h2>{t().singlePointsTitle}</h2>
   {#each story.singlePoints as point (point.zone ?? point.brokers[0])}
     <details open={story.singlePoints.length <= 3}>
@@ -100,54 +100,31 @@
       <PartitionLinks {incident} partitions={point.partitions} />
     </details>
   {:else}
-    <p>{isInDoubt ? clusterPage().singlePointsUnknown : clusterPage().noSinglePoints}</p>
+    <p class="muted">
+      {isInDoubt ? clusterPage().singlePointsUnknown : clusterPage().noSinglePoints}
+    </p>
   {/each}
-  {#if !hasAllZones}<p>{clusterPage().zonesUnknown}</p>{/if}
+  {#if !hasAllZones}<p class="muted">{clusterPage().zonesUnknown}</p>{/if}
 </section>
-<section class="card" bind:this={zoneCard}>
+<section class="card stack" bind:this={zoneCard}>
   <h2>{clusterPage().assignZonesTitle}</h2>
   <ZoneForm {incident} />
 </section>
 
 <style>
-  h2 {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-l);
-  }
-  p {
-    margin: 0 0 6px;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  p.warning {
-    color: var(--ink);
-  }
   .scroller {
     max-height: 60dvh;
     overflow: auto;
   }
   table {
-    width: 100%;
-    border-spacing: 0;
     overflow-wrap: normal;
     word-break: keep-all;
-  }
-  th,
-  td {
-    padding: 7px 10px;
-    text-align: left;
   }
   thead th {
     position: sticky;
     top: 0;
     z-index: 1;
     background: var(--surface);
-    color: var(--ink2);
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
-  tbody :is(th, td) {
-    border-top: 1px solid var(--line);
   }
   tbody th {
     position: sticky;
@@ -166,22 +143,13 @@
     font-weight: 700;
   }
   td button {
-    margin-block: -4px;
     white-space: nowrap;
   }
-  summary {
-    width: fit-content;
-    padding: 3px 0;
-    cursor: pointer;
-  }
   @media (width < 700px) {
-    table,
-    thead th {
-      font-size: var(--text-xs);
-    }
     th,
     td {
-      padding-inline: 3px;
+      padding-inline: 2px;
+      font-size: var(--text-xs);
     }
   }
 </style>

@@ -7,7 +7,7 @@
   const { cause }: { cause: Cause } = $props();
 </script>
 
-<section data-testid="cause">
+<section class="card stack" data-testid="cause">
   <h2>{t().causeTitle}</h2>
   <p>{cause.text}</p>
   {#if cause.line !== null}<SourceLines lines={[cause.line]} />{/if}
@@ -19,27 +19,6 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-2);
-    padding: 14px 20px var(--space-4);
-    border: 1px solid var(--accent);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  p {
-    margin: 0;
-    font-size: var(--text-l);
-  }
-  @media (width < 700px) {
-    section {
-      padding-inline: 14px;
-    }
+    border-color: var(--accent);
   }
 </style>

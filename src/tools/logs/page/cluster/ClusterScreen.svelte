@@ -62,10 +62,10 @@
   }
 </script>
 
-<div class="cluster">
+<div class="cluster stack loose">
   <header>
     <h1 tabindex="-1">{story.headline}</h1>
-    <div class="scope">
+    <div class="scope inline muted">
       {#if story.present !== null}<p data-testid="present">{story.present}</p>{/if}
       <p>
         {#each story.scope.split(/(?<=· )/) as part, index (index)}<span>{part}</span>{/each}
@@ -73,7 +73,7 @@
       <Provenance {incident} />
     </div>
   </header>
-  <div class="bar">
+  <div class="inline spread">
     <div class="tabs" bind:this={switcher}>
       <SegmentedSwitch label={t().tabsName} options={tabs} bind:value={choices.tab} />
     </div>
@@ -98,50 +98,26 @@
 </div>
 
 <style>
-  .cluster {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 14px;
-  }
-  h1 {
-    margin: 0 0 var(--space-1);
-    font-size: var(--heading-m);
-    letter-spacing: -0.01em;
-    line-height: 1.25;
-    overflow-wrap: anywhere;
-  }
-  .scope {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 20px;
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-  }
   p span {
     display: inline-block;
     white-space: pre-wrap;
   }
-  .bar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 10px;
+  .cluster {
+    --section-heading: var(--text-l);
+  }
+  h1 {
+    font-size: var(--heading-m);
+  }
+  .scope {
+    align-items: baseline;
+    gap: 0 var(--space-4);
+    margin-top: var(--space-1);
   }
   .columns {
     display: grid;
     grid-template-columns: minmax(0, 1fr) 450px;
     align-items: start;
-    gap: 20px;
-  }
-  .cluster :global(.card) {
-    padding: 14px 20px var(--space-4);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-l);
-    background: var(--surface);
+    gap: var(--space-4);
     overflow-wrap: anywhere;
   }
   @media (width < 1024px) {
@@ -150,19 +126,13 @@
     }
   }
   @media (width < 700px) {
-    h1 {
-      font-size: var(--heading-s);
-    }
     .tabs {
       flex: 100%;
     }
     .tabs :global(button) {
       flex: auto;
-      padding-inline: 6px;
+      padding-inline: var(--space-1);
       white-space: normal;
-    }
-    .cluster :global(.card) {
-      padding-inline: 14px;
     }
   }
 </style>

@@ -17,34 +17,25 @@
 
 <!-- A line never breaks inside an option. -->
 {#snippet words(text: string)}
-  {#each text.split(/( )/) as word, at (at)}<span class:option={word.startsWith('--')}>
+  {#each text.split(/( )/) as word, at (at)}<span class:flag={word.startsWith('--')}>
       {word}
     </span>{/each}
 {/snippet}
 
-<ol data-testid="next-steps">
+<ol class="stack" data-testid="next-steps">
   {#each steps as { risk, purpose, command, note }, index (index)}
     <li>
-      <p id="{id}-{index}"><strong class={risk}>{nextSteps()[risk]}</strong> {purpose}</p>
-      <code>{@render words(command)}</code>
+      <p id="{id}-{index}"><strong class="badge {risk}">{nextSteps()[risk]}</strong> {purpose}</p>
+      <pre>{@render words(command)}</pre>
       <button type="button" aria-describedby="{id}-{index}" onclick={() => void copy(command)}>
         {t().copyButton}
       </button>
-      {#if note !== undefined}<p class="note">{@render words(note)}</p>{/if}
+      {#if note !== undefined}<p class="fine">{@render words(note)}</p>{/if}
     </li>
   {/each}
 </ol>
 
 <style>
-  ol {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    margin: 0;
-    padding: 0;
-    font-size: var(--text-s);
-    list-style: none;
-  }
   li {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
@@ -53,21 +44,6 @@
   }
   p {
     grid-column: 1 / -1;
-    margin: 0;
-  }
-  .note {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-    overflow-wrap: anywhere;
-  }
-  strong {
-    margin-right: var(--space-1);
-    padding: 1px 7px;
-    border-radius: var(--radius-s);
-    background: var(--isr);
-    font-size: var(--text-xs);
-    font-weight: 600;
-    white-space: nowrap;
   }
   .changes {
     background: var(--warn-bg);
@@ -77,15 +53,10 @@
     background: var(--bad-bg);
     color: var(--bad);
   }
-  code {
-    padding: var(--space-1) 10px;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--bg);
-    font: var(--text-xs)/1.5 var(--mono);
+  pre {
     user-select: all;
   }
-  .option {
+  .flag {
     white-space: nowrap;
   }
 </style>

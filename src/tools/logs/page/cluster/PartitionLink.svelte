@@ -32,6 +32,5 @@
   a {
     display: inline-block;
     padding-block: 2px;
-    color: var(--accent);
   }
 </style>

@@ -14,13 +14,13 @@
   let shown = $derived(Math.min(FIRST_PAGE, partitions.length));
 </script>
 
-<ul>
+<ul class="inline">
   {#each partitions.slice(0, shown) as partition (partition)}
     <li><PartitionLink {incident} {partition} /></li>
   {/each}
 </ul>
 {#if shown < partitions.length}
-  <p>
+  <p class="muted">
     {t().shown(number(shown), number(partitions.length))}
     <button type="button" onclick={() => (shown += PAGE)}>{t().moreButton}</button>
   </p>
@@ -28,17 +28,7 @@
 
 <style>
   ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px 14px;
-    margin: 2px 0 var(--space-1);
-    padding: 0;
-    font-size: var(--text-s);
-    list-style: none;
-  }
-  p {
-    margin: 0 0 6px;
-    color: var(--ink2);
-    font-size: var(--text-s);
+    gap: 2px var(--space-4);
+    overflow-wrap: anywhere;
   }
 </style>

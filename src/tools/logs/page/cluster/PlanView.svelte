@@ -8,7 +8,7 @@
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
   import LessonLink from '../LessonLink.svelte';
-  import ToneMark from '../ToneMark.svelte';
+  import ToneLine from '../ToneLine.svelte';
   import { clusterPage } from './messages/cluster-page';
   import NextSteps from './NextSteps.svelte';
 
@@ -23,16 +23,16 @@
 </script>
 
 <div class="plan" data-testid="restart-plan">
-  <section class="card">
+  <section class="card stack">
     <h2>{summary}</h2>
-    {#if startWarnings.length > 0}<ul>
-        <li><ToneMark tone="warning" /> <b>{paragraph(startWarnings)}</b></li>
-      </ul>{/if}
+    {#if startWarnings.length > 0}<ToneLine tone="warning">
+        <b>{paragraph(startWarnings)}</b>
+      </ToneLine>{/if}
     {#if batches.length > 0}
-      <p>{paragraph(caveats)}</p>
-      <ol>
+      <p class="muted">{paragraph(caveats)}</p>
+      <ol class="stack">
         {#each batches as { brokers, zone }, index (index)}
-          <li>
+          <li class="card field">
             <strong>
               {zone === null ? t().batch(index + 1) : t().batchOfZone(index + 1, zone)}
             </strong>
@@ -43,15 +43,15 @@
     {/if}
     {#if blocked.length > 0}
       <h3>{t().blockedTitle}</h3>
-      <ul>
-        {#each blocked as text (text)}<li><ToneMark tone="bad" /> {text}</li>{/each}
+      <ul class="stack">
+        {#each blocked as text (text)}<li><ToneLine tone="bad">{text}</ToneLine></li>{/each}
       </ul>
     {/if}
     {#if warnings.length > 0}
       <h3>{t().warningsTitle}</h3>
-      <ul>
+      <ul class="stack">
         {#each showsAll ? warnings : warnings.slice(0, WARNINGS_LISTED) as text, index (index)}
-          <li><ToneMark tone="warning" /> {text}</li>
+          <li><ToneLine tone="warning">{text}</ToneLine></li>
         {/each}
       </ul>
       {#if warnings.length > WARNINGS_LISTED}
@@ -63,9 +63,9 @@
     <InputDoubts {advice} {incident} />
   </section>
   {#if between !== null}
-    <section class="card">
+    <section class="card stack">
       <h2>{t().betweenTitle}</h2>
-      <p>{between.text}</p>
+      <p class="muted">{between.text}</p>
       <NextSteps steps={between.steps} />
       <LessonLink lesson={LESSONS.clusterRestart} />
     </section>
@@ -73,51 +73,14 @@
 </div>
 
 <style>
+  button {
+    justify-self: start;
+  }
   .plan {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 440px), 1fr));
     align-items: start;
-    gap: 20px;
-  }
-  section,
-  ol,
-  ul {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-  }
-  h2,
-  h3,
-  p,
-  ol,
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  h2 {
-    font-size: var(--text-l);
-  }
-  h3 {
-    margin-top: 6px;
-    font-size: var(--text-m);
-  }
-  p {
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  ol li {
-    display: grid;
-    padding: var(--space-2) var(--space-3);
-    border: 1px solid var(--line2);
-    border-radius: var(--radius-m);
-  }
-  ul li {
-    display: flex;
-    align-items: baseline;
-    gap: var(--space-2);
-  }
-  button {
-    justify-self: start;
+    gap: var(--space-4);
+    overflow-wrap: anywhere;
   }
 </style>

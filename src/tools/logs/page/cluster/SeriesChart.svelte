@@ -13,7 +13,7 @@
 </script>
 
 <figure class="card" data-testid="series-chart">
-  <figcaption>
+  <figcaption class="inline fine">
     <span class="short">{clusterPage().underReplicatedLegend}</span>
     {#if chart.offline !== null}
       <span class="offline">{peakText(story.series, 'offline')}</span>
@@ -53,23 +53,12 @@
 </figure>
 
 <style>
-  figure {
-    margin: 0;
-  }
-  figcaption {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 20px;
-    color: var(--ink2);
-    font-size: var(--text-s);
-    font-weight: 600;
-  }
   span::before {
     content: '';
     display: inline-block;
     width: 12px;
     height: 12px;
-    margin: 0 6px -2px 0;
+    margin: 0 var(--space-1) -2px 0;
     border: 1px solid var(--warn);
     background: var(--warn-bg);
   }

@@ -7,7 +7,7 @@
   import { ANSWER_TONES } from '../../explain/restart';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
-  import ToneMark from '../ToneMark.svelte';
+  import ToneLine from '../ToneLine.svelte';
   import { clusterPage } from './messages/cluster-page';
   import PartitionLinks from './PartitionLinks.svelte';
 
@@ -27,7 +27,7 @@
 </script>
 
 <div data-testid="stop-result">
-  <header>
+  <header class="inline spread">
     <h3>{t().without(someBrokers(choices.stopped))}</h3>
     <button type="button" onclick={onclear}>{clusterPage().clearButton}</button>
   </header>
@@ -39,52 +39,24 @@
     {/snippet}
     {#if partitions.length > 0}
       <details>
-        <summary class="row">{@render row()}</summary>
+        <summary class="row option">{@render row()}</summary>
         <PartitionLinks {incident} {partitions} />
       </details>
     {:else}
-      <div class="row">{@render row()}</div>
+      <div class="row option">{@render row()}</div>
     {/if}
   {/each}
-  <p>
-    <ToneMark tone={ANSWER_TONES[verdict]} />
-    <span><strong>{answer}</strong> {paragraph(reasons)}</span>
-  </p>
+  <ToneLine tone={ANSWER_TONES[verdict]}><strong>{answer}</strong> {paragraph(reasons)}</ToneLine>
   {#if isZoneStopped && unplaced.length > 0}
-    <p><ToneMark tone="warning" /> {t().mayBeInZone(someBrokers(unplaced))}</p>
+    <ToneLine tone="warning">{t().mayBeInZone(someBrokers(unplaced))}</ToneLine>
   {/if}
 </div>
 
 <style>
-  header,
-  .row,
-  p {
-    display: flex;
-    align-items: baseline;
-    gap: var(--space-2);
-  }
-  header {
-    justify-content: space-between;
-    margin-bottom: 2px;
-  }
-  h3 {
-    margin: 0;
-    font-size: var(--text-l);
-    font-weight: 600;
-  }
-  header button {
-    flex: none;
-  }
-  .row {
-    padding: 3px 0;
-  }
   .row::before {
     content: '';
     flex: 0 0 10px;
     color: var(--accent);
-  }
-  summary {
-    cursor: pointer;
   }
   summary::-webkit-details-marker {
     display: none;
@@ -98,10 +70,6 @@
   .row span {
     flex: auto;
   }
-  small {
-    color: var(--ink2);
-    font-size: var(--text-xs);
-  }
   small,
   b {
     white-space: nowrap;
@@ -112,17 +80,5 @@
   }
   .underReplicated {
     color: var(--warn);
-  }
-  p {
-    margin: 6px 0 0;
-    font-size: var(--text-s);
-  }
-  strong {
-    font-weight: 600;
-  }
-  @media (width < 700px) {
-    .row {
-      padding-block: 9px;
-    }
   }
 </style>

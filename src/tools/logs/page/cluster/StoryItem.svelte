@@ -26,7 +26,7 @@
 </script>
 
 <li class="card">
-  <div class="lead">
+  <div class="inline">
     {#if position === undefined}<ToneMark {tone} />{:else}<b>{position}</b>{/if}
     {#if when !== null}
       {@const clock = when.clock.slice(0, 8)}
@@ -45,11 +45,11 @@
       </PartitionLink>
     </span>
   {/if}
-  {#if details.length > 0}<p>{paragraph(details)}</p>{/if}
+  {#if details.length > 0}<p class="muted">{paragraph(details)}</p>{/if}
   <details>
     <summary>{lines.length > 0 ? t().linesAndNextStep : t().nextStep}</summary>
-    <div>
-      {#if reasoning?.length}<p>{paragraph(reasoning)}</p>{/if}
+    <div class="stack">
+      {#if reasoning?.length}<p class="muted">{paragraph(reasoning)}</p>{/if}
       <SourceLines {lines} />
       <NextSteps {steps} />
       <LessonLink {lesson} />
@@ -58,20 +58,6 @@
 </li>
 
 <style>
-  li {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
-    align-items: baseline;
-    gap: 2px 14px;
-  }
-  li.card.card {
-    padding-block: var(--space-3) var(--space-2);
-  }
-  .lead {
-    display: flex;
-    align-items: baseline;
-    gap: var(--space-3);
-  }
   b {
     min-width: 22px;
     border-radius: var(--radius-l);
@@ -85,37 +71,21 @@
     color: var(--ink2);
     font: var(--text-xs) var(--mono);
   }
-  h3 {
-    margin: 0;
-    font-size: var(--text-l);
-    font-weight: 600;
-  }
-  .example {
-    font-size: var(--text-s);
-    font-weight: 600;
-    white-space: nowrap;
-  }
   li > p,
   details {
     grid-column: 2 / -1;
   }
-  p {
-    margin: 0;
-    color: var(--ink2);
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: baseline;
+    gap: 2px var(--space-3);
   }
   summary {
-    width: fit-content;
-    padding: 3px 0;
     color: var(--accent);
-    font-size: var(--text-s);
-    cursor: pointer;
   }
-  details div {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    padding: var(--space-1) 0 var(--space-2);
-    font-size: var(--text-s);
+  .example {
+    white-space: nowrap;
   }
   @media (width < 700px) {
     .example {
@@ -125,9 +95,6 @@
     li > p,
     details {
       grid-column: 1 / -1;
-    }
-    summary {
-      padding-block: 10px;
     }
   }
 </style>

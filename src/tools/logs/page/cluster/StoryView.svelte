@@ -22,19 +22,19 @@
   );
 </script>
 
-<div class="story">
+<div class="stack">
   {#if story.cause !== null}<CauseCard cause={story.cause} />{/if}
   {#if isAsked}<LineAnswers {incident} />{/if}
   {#if story.series.length > 0}<SeriesChart {story} />{/if}
   {#if episodes.length > 0}
     <h2 class="visually-hidden">{clusterReport().episodesTitle}</h2>
-    <ol data-testid="episodes">
+    <ol class="stack" data-testid="episodes">
       {#each episodes as item, index (index)}
         <StoryItem {item} {incident} position={index + 1} {showsDates} />
       {/each}
     </ol>
     {#if omittedEpisodes > 0 || choices.showsAllEpisodes}
-      <p>
+      <p class="muted">
         {#if omittedEpisodes > 0}{clusterReport().omittedEpisodes(omittedEpisodes)}{/if}
         <button
           type="button"
@@ -46,48 +46,20 @@
     {/if}
   {/if}
   {#if story.historyCaveats.length > 0}
-    <p><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
+    <p class="muted"><ToneMark tone="warning" /> {paragraph(story.historyCaveats)}</p>
   {/if}
   <h2 class:visually-hidden={episodes.length === 0}>{clusterReport().findingsTitle}</h2>
-  {#if caveats.length > 0}<p data-testid="caveats">{paragraph(caveats)}</p>{/if}
-  <ul data-testid="findings">
+  {#if caveats.length > 0}<p class="muted" data-testid="caveats">{paragraph(caveats)}</p>{/if}
+  <ul class="stack" data-testid="findings">
     {#each findings as item, index (index)}
       <StoryItem {item} {incident} />
     {:else}
-      <li class="card none">
+      <li class="card option">
         <ToneMark tone={isInDoubt ? 'neutral' : 'good'} />
         {isInDoubt ? t().nothingSeen : t().nothingWrong}
       </li>
     {/each}
   </ul>
   {#if !isAsked}<LineAnswers {incident} />{/if}
-  {#if episodes.length === 0 && incident.origin === 'own'}<p>{t().noEpisodes}</p>{/if}
+  {#if episodes.length === 0 && incident.origin === 'own'}<p class="muted">{t().noEpisodes}</p>{/if}
 </div>
-
-<style>
-  .story,
-  ol,
-  ul {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: 10px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  h2 {
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-l);
-  }
-  p {
-    margin: 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-    overflow-wrap: anywhere;
-  }
-  .none {
-    display: flex;
-    align-items: baseline;
-    gap: 10px;
-  }
-</style>

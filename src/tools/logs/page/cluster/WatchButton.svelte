@@ -65,16 +65,11 @@
 </script>
 
 <button type="button" class="primary" onclick={() => void watch()}>{t().watchButton}</button>
-{#if failed === choices.stopped}<p role="alert">{t().noSample}</p>{/if}
+{#if failed === choices.stopped}<p class="callout" role="alert">{t().noSample}</p>{/if}
 
 <style>
   p {
     flex: 100%;
     order: 1;
-    margin: 0;
-    padding: var(--space-2) 10px;
-    border-radius: var(--radius-m);
-    background: var(--warn-bg);
-    font-size: var(--text-s);
   }
 </style>

@@ -27,16 +27,16 @@
   }
 </script>
 
-<section class="card" data-testid="what-if">
+<section class="card stack" data-testid="what-if">
   <header>
     <h2 tabindex="-1" bind:this={heading}>{t().whatIfTitle}</h2>
-    <p>
+    <p class="muted">
       {paragraph([
         ...asOf(cluster),
         choices.zones.size > 0 ? t().chooseBrokersOrZone : t().chooseBrokers,
       ])}
       {#if choices.zones.size === 0}
-        <button type="button" class="link" onclick={onassignzones}>
+        <button type="button" class="text-button" onclick={onassignzones}>
           {t().assignZonesTitle}
         </button>
       {/if}
@@ -46,7 +46,7 @@
   <div role="status" class:visually-hidden={!isChosen}>
     {#if isChosen}<StopResult {incident} onclear={clear} />{/if}
   </div>
-  <div class="buttons">
+  <div class="inline">
     {#if isChosen}<WatchButton {incident} />{/if}
     <button type="button" onclick={onplan}>
       {t().planButton}
@@ -54,39 +54,3 @@
   </div>
   <InputDoubts {advice} {incident} />
 </section>
-
-<style>
-  section {
-    display: grid;
-    grid-template-columns: 100%;
-    gap: var(--space-3);
-  }
-  h2 {
-    margin: 0;
-    outline: none;
-    font-size: var(--text-xl);
-  }
-  p {
-    margin: 2px 0 0;
-    color: var(--ink2);
-    font-size: var(--text-s);
-  }
-  .link {
-    min-height: 24px;
-    padding: 0;
-    border: 0;
-    color: var(--accent);
-    font-size: inherit;
-    text-decoration: underline;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 10px;
-  }
-  .buttons :global(button) {
-    flex: 1 1 150px;
-    padding: var(--space-2) var(--space-3);
-    font-size: var(--text-s);
-  }
-</style>

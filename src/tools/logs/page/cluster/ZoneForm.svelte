@@ -42,8 +42,8 @@
   }
 </script>
 
-<form onsubmit={assign}>
-  <label>
+<form class="inline" onsubmit={assign}>
+  <label class="inline">
     {t().zoneField}
     <input
       type="text"
@@ -55,7 +55,7 @@
       bind:value={zone}
     />
   </label>
-  <label>
+  <label class="inline">
     {t().brokersField}
     <input
       type="text"
@@ -70,30 +70,7 @@
   {#if choices.assigned.size > 0}
     <button type="button" onclick={reset}>{t().resetZonesButton}</button>
   {/if}
-  <span role="status" class:wrong={status?.wrong !== undefined}>{status?.text()}</span>
+  <span role="status" class={status?.wrong === undefined ? 'muted' : 'error'}>
+    {status?.text()}
+  </span>
 </form>
-
-<style>
-  form,
-  label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px var(--space-3);
-    font-size: var(--text-s);
-  }
-  label {
-    gap: 6px;
-  }
-  input,
-  button {
-    font-size: var(--text-s);
-  }
-  input::placeholder,
-  span {
-    color: var(--ink2);
-  }
-  .wrong {
-    color: var(--bad);
-  }
-</style>

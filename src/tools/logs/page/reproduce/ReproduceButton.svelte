@@ -61,14 +61,13 @@
 </script>
 
 {#key partition}
-  <div class="reproduce" data-testid="reproduce" {@attach () => cancel}>
+  <div class="inline" data-testid="reproduce" {@attach () => cancel}>
     {#if status.kind === 'searching'}
-      <label>{t().searching} <progress value={status.share}></progress></label>
+      <label class="inline">{t().searching} <progress value={status.share}></progress></label>
     {/if}
     <!-- One button for both, so that it keeps the focus. -->
     <button
       type="button"
-      class:primary={status.kind !== 'searching'}
       title={status.kind === 'searching' ? undefined : t().reproduceHint}
       onclick={({ detail }) => {
         if (status.kind !== 'searching') void start();
@@ -79,10 +78,10 @@
       {status.kind === 'searching' ? t().cancelButton : t().reproduceButton}
     </button>
     {#if status.kind === 'failed'}
-      <p role="alert">{t().searchFailed}</p>
+      <p class="callout inline" role="alert">{t().searchFailed}</p>
     {:else if status.kind === 'notFound'}
       {@const { goal, obstacle, run } = status}
-      <p role="alert">
+      <p class="callout inline" role="alert">
         {obstacleText(obstacle, goal)}
         {#if obstacle.kind === 'noHistory'}{t().noHistoryAdvice}{/if}
         {#if run !== null}
@@ -96,13 +95,6 @@
 {/key}
 
 <style>
-  .reproduce,
-  label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 10px;
-  }
   progress {
     width: 80px;
     accent-color: var(--accent);
@@ -110,14 +102,5 @@
   p {
     flex-basis: 100%;
     max-width: 70ch;
-    margin: 0;
-    padding: var(--space-2) 10px;
-    border-radius: var(--radius-m);
-    background: var(--warn-bg);
-    font-size: var(--text-s);
-  }
-  p button {
-    display: block;
-    margin-top: 6px;
   }
 </style>

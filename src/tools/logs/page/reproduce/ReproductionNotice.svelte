@@ -9,7 +9,7 @@
 </script>
 
 {#if reproduced !== undefined}
-  <div data-testid="reproduction-notice">
+  <div class="inline" data-testid="reproduction-notice">
     <details open={reproduced.departs}>
       <summary><b>{reproduced.label()}</b> {reproduced.explanation()}</summary>
       <ul>
@@ -22,32 +22,12 @@
 
 <style>
   div {
-    display: flex;
     align-items: baseline;
-    justify-content: space-between;
-    gap: var(--space-3);
-    padding: var(--space-1) var(--space-5);
+    padding: 2px var(--space-4);
     background: var(--isr);
-    font-size: var(--text-s);
-  }
-  summary {
-    padding: 2px 0;
-    cursor: pointer;
-  }
-  ul {
-    margin: 2px 0 var(--space-1);
-    padding-left: 32px;
     overflow-wrap: anywhere;
   }
-  a {
-    flex: none;
-    color: var(--accent);
-  }
-  @media (width < 700px) {
-    div {
-      flex-direction: column;
-      gap: 2px;
-      padding-inline: 14px;
-    }
+  details {
+    flex: 1 1 400px;
   }
 </style>
