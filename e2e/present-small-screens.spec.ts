@@ -1,4 +1,5 @@
 import { violations } from './axe';
+import { boxOf } from './box-of';
 import { scenariosOfModel, scenariosOfPart } from './scenario-files';
 import { expect, test } from './simulator-page';
 import { presentationProblems } from './presentation-layout';
@@ -45,6 +46,27 @@ for (const size of SIZES) {
       small: true,
     });
     expect(problems).toEqual([]);
+  });
+}
+
+for (const size of SIZES.filter(({ width, height }) => width > height)) {
+  test(`a Try it shows its brokers beside the slider at ${size.width}x${size.height}`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await simulator.open('#/kafka/follower-leaves-the-isr/try');
+    await page.keyboard.press('p');
+    await expect(page.getByTestId('room-sentence')).toBeInViewport();
+    const slider = page.getByTestId('try-it').getByRole('slider');
+    await expect(slider).toBeInViewport({ ratio: 1 });
+    for (const id of [1, 2, 3]) {
+      const broker = page.getByRole('button', { name: new RegExp(`^Broker ${id},`) });
+      await expect(broker).toBeInViewport({ ratio: 1 });
+      const { x, width } = await boxOf(broker);
+      expect(x + width).toBeLessThanOrEqual((await boxOf(slider)).x);
+    }
+    expect(await violations(page)).toEqual([]);
   });
 }
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
   import { STAGE_SHARE } from './layout/audience-view';
@@ -58,6 +59,11 @@
 
   /** Letters keep a least size, and the parts share the window by what they need. */
   const small = new SmallScreen();
+  const landscape = new MediaQuery('orientation: landscape');
+  /** A Try it needs the whole height of a small, wide window, so the caption moves under the stage. */
+  const isSplit = $derived(
+    small.current && landscape.current && slide === null && (session.run?.tryIt ?? null) !== null,
+  );
 
   function wake(): void {
     awake = true;
@@ -112,6 +118,7 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
+  class:split={isSplit}
   class:slide={showsOnlySlide}
   {@attach presentation.prepareAhead}
   style:--stage-height={`${STAGE_SHARE * 100}%`}
@@ -123,6 +130,7 @@
         {presentation}
         {pointing}
         phone={small.current}
+        {isSplit}
         onpoint={presentation.point}
       />
     {:else}
@@ -219,6 +227,23 @@
       max-height: none;
       border-left: 1px solid var(--line2);
     }
+  }
+  .split {
+    --target: clamp(24px, 5vw, 44px);
+    --least: var(--text-s);
+    grid-template: minmax(0, 1fr) 27% auto / 52% 48%;
+  }
+  .split .upper {
+    grid-area: 1 / 1 / -1 / -1;
+    grid-template: subgrid / subgrid;
+  }
+  .split .upper > :global([role='toolbar']) {
+    grid-area: 3 / 2;
+  }
+  .split .lower {
+    position: relative;
+    grid-area: 2 / 1 / -1;
+    border-left: 0;
   }
   main.slide {
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);

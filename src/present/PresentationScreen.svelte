@@ -17,7 +17,12 @@
   const scale = $derived(presentationScale({ ...size, phone }));
 </script>
 
-<div class="screen" class:phone {@attach observeSize((next) => (size = next))}>
+<div
+  class="screen"
+  class:phone
+  class:split={stage.isSplit}
+  {@attach observeSize((next) => (size = next))}
+>
   <PresentationStage {...stage} {phone} {scale} />
   {#if tryIt !== null}
     <div class="try"><div style:--scale={scale}><TryPanel {tryIt} isCompact /></div></div>
@@ -37,6 +42,13 @@
     grid: minmax(0, 1fr) / 100%;
     grid-auto-rows: min(310px, 60%);
   }
+  .split {
+    grid-area: 1 / 1 / 3 / 3;
+    grid-template: subgrid / subgrid;
+  }
+  .split .try {
+    grid-area: 1 / 2 / 3;
+  }
   .try {
     contain: strict;
     border-left: 1px solid var(--line2);
@@ -51,5 +63,9 @@
     overflow-y: auto;
     scale: var(--scale);
     transform-origin: 0 0;
+  }
+  .split .try div {
+    --row-height: 30px;
+    padding: var(--space-1) var(--space-2);
   }
 </style>

@@ -12,6 +12,7 @@
     presentation,
     pointing,
     phone = false,
+    isSplit = false,
     scale,
     onpoint,
   }: {
@@ -20,6 +21,8 @@
     pointing: boolean;
     /** Uses the phone layout, for a small screen. */
     phone?: boolean;
+    /** Shares a small screen with a Try it beside it, and fits all brokers without scrolling. */
+    isSplit?: boolean;
     scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
@@ -29,7 +32,7 @@
   let height = $state<number>(PROJECTOR_STAGE.height);
   /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
   const stageHeight = $derived(
-    phone
+    phone && !isSplit
       ? Math.max(
           height,
           phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals, session.run),
@@ -37,7 +40,7 @@
       : height,
   );
   /** Beside a chart, the cards would make the type too small for a room. */
-  const keepsScale = $derived(!phone && (session.run?.tryIt ?? null) !== null);
+  const keepsScale = $derived((!phone || isSplit) && (session.run?.tryIt ?? null) !== null);
   const zoom = $derived(
     brokerZoom({
       width,
