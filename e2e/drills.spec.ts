@@ -24,6 +24,25 @@ test('a drill fits a laptop and a phone, and is accessible @quick', async ({ pag
   expect(await violations(page)).toEqual([]);
 });
 
+test('the terminal wraps long lines, and many log entries fit', async ({ page }) => {
+  await page.goto('#/drills/paged-again');
+  await page.getByRole('button', { name: 'Log directories' }).click();
+  const terminal = page.getByRole('log');
+  await expect(terminal).toContainText('"logDirs"');
+  expect(await terminal.evaluate((node) => node.scrollWidth - node.clientWidth)).toBe(0);
+
+  await page.getByRole('button', { name: 'Broker logs' }).click();
+  const entries = page.getByRole('group', { name: 'Broker logs' }).locator('pre');
+  for (const at of [-1, -9]) await expect(entries.nth(at)).toBeInViewport({ ratio: 0.95 });
+  expect(await violations(page)).toEqual([]);
+
+  const shortened = () =>
+    entries.evaluateAll((all) => all.filter((one) => one.scrollHeight > one.clientHeight).length);
+  expect(await shortened()).toBeGreaterThan(0);
+  await page.getByRole('checkbox', { name: 'Show full entries' }).check();
+  await expect.poll(shortened).toBe(0);
+});
+
 test('an embedded drill reports its answer and its verdict', async ({ page, baseURL }) => {
   const server = await hostServer();
   const url = `${baseURL ?? ''}?embed=1&origin=${server.origin}#/drills/paged-again/4`;

@@ -43,7 +43,7 @@
 
 <style>
   .failure {
-    width: 31%;
+    width: 33%;
   }
   .writes {
     width: 16%;

@@ -38,7 +38,7 @@
     font: var(--text-l) var(--mono);
   }
   section {
-    min-height: 58px;
+    min-height: 54px;
     padding-block: var(--space-1);
   }
   .firing {

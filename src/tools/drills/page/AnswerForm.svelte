@@ -95,4 +95,8 @@
   .missing {
     flex: 1 1 auto;
   }
+  section,
+  [role='group'] {
+    gap: var(--space-1);
+  }
 </style>

@@ -66,6 +66,8 @@
     min-height: 0;
   }
   div {
+    --card-width: 290px;
+    gap: var(--space-2);
     overflow-y: auto;
   }
   select {

@@ -17,7 +17,7 @@
   );
 </script>
 
-<section class="card" data-theme="dark" aria-label={t().tools}>
+<section class="card" class:wide={shown !== 'terminal'} data-theme="dark" aria-label={t().tools}>
   <div class="inline">
     {#each VIEWS as view (view)}
       <button type="button" aria-pressed={shown === view} onclick={() => (shown = view)}>
@@ -40,6 +40,19 @@
     min-height: 0;
     padding: var(--space-2) var(--space-3);
     color: var(--ink);
+  }
+  /* The buttons stay in place when the console widens. */
+  div {
+    justify-content: end;
+  }
+  @media (width >= 1024px) {
+    section {
+      width: min(48vw, 870px);
+    }
+    /* Log entries are long, so they leave the charts only one column. */
+    .wide {
+      width: min(100vw - 380px, 1100px);
+    }
   }
   @media (width < 1024px) {
     section {

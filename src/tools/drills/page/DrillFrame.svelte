@@ -33,9 +33,10 @@
 
 <style>
   div {
+    gap: var(--space-1);
     max-width: 1800px;
     margin-inline: auto;
-    padding: var(--space-2) clamp(var(--space-2), 2vw, var(--space-5));
+    padding: var(--space-1) clamp(var(--space-2), 2vw, var(--space-5)) var(--space-2);
   }
   h1 {
     font-size: var(--text-l);

@@ -45,9 +45,6 @@
 </div>
 
 <style>
-  p {
-    max-width: 70ch;
-  }
   .card {
     height: 100%;
   }

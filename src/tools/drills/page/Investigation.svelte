@@ -74,7 +74,7 @@
 <style>
   @media (width >= 1024px) {
     .tools {
-      grid-template: minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) auto;
       height: var(--drill-tools-height, max(430px, 100dvh - 320px));
     }
   }

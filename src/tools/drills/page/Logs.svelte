@@ -6,6 +6,7 @@
   const { lines, label }: { lines: readonly LoggedLine[]; label: string } = $props();
   const SHOWN = 300;
   let file = $state('');
+  let showsFull = $state(false);
   let filter = $state('');
 
   const files = $derived([...new Set(lines.map((line) => line.file))].sort());
@@ -24,20 +25,28 @@
     {#each files as name (name)}<option>{name}</option>{/each}
   </select>
   <input type="search" aria-label={t().filter} placeholder={t().filter} bind:value={filter} />
+  <label class="option"><input type="checkbox" bind:checked={showsFull} />{t().fullEntries}</label>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="lines" role="group" aria-label={label} tabindex="0" {@attach scrollToEnd(matching)}>
+<div
+  class="lines divided"
+  role="group"
+  aria-label={label}
+  tabindex="0"
+  {@attach scrollToEnd(matching)}
+>
   {#if matching.length > SHOWN}<p class="muted">{t().lastLines(SHOWN, matching.length)}</p>{/if}
   {#each matching.slice(-SHOWN) as line, at (at)}
-    <pre>{#if file === ''}<span class="muted">{line.file}: </span>{/if}{line.text}</pre>
+    <pre class:shortened={!showsFull}>{#if file === ''}<span class="muted"
+          >{line.file}: </span>{/if}{line.text}</pre>
   {:else}
     <p class="muted">{t().noLines}</p>
   {/each}
 </div>
 
 <style>
-  input {
-    flex: 1 1 40%;
+  [type='search'] {
+    flex: 1 1 100px;
   }
   .lines {
     flex: 1;
@@ -45,9 +54,22 @@
     overflow-y: auto;
   }
   pre {
-    padding: 1px 0;
+    padding: 0;
     border-radius: 0;
     background: none;
     line-height: 1.3;
+  }
+  .shortened {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines, 2);
+    line-clamp: var(--lines, 2);
+    overflow: hidden;
+    word-break: break-all;
+  }
+  @media (width < 700px) {
+    .shortened {
+      --lines: 4;
+    }
   }
 </style>

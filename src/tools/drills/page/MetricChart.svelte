@@ -97,6 +97,7 @@
   }
   div {
     overflow: hidden;
+    padding-bottom: var(--space-1);
   }
   svg {
     display: block;

@@ -53,24 +53,24 @@
     {shortfalls.length === 0 ? t().solved : t().notSolved}
   </h2>
   <p>{paragraph(shortfalls.map((shortfall) => t()[shortfall]))}</p>
-  <h3>{t().truthHeading}</h3>
+  <h3 class="fine">{t().truthHeading}</h3>
   <p><b>{diagnosisText(truth)}</b></p>
   <p>{t().distraction}</p>
-  <h3>{t().clueHeading}</h3>
+  <h3 class="fine">{t().clueHeading}</h3>
   <p>{drillTexts()[`${drill.id}.clue`](place)}</p>
   {#if clue.evidence.length > 0}<pre class="card">{clue.evidence.join('\n')}</pre>{/if}
-  <h3>{t().answerHeading}</h3>
+  <h3 class="fine">{t().answerHeading}</h3>
   <p>{fit}</p>
   {#if shortfalls.includes('diagnosis') && verdict.statusOfChoice.length > 0}
     <pre class="card">{verdict.statusOfChoice.join('\n')}</pre>
   {/if}
-  <h3>{t().actionsHeading}</h3>
+  <h3 class="fine">{t().actionsHeading}</h3>
   {#each actions as action, at (at)}
     <p><code>{clockOf(action.atMs)} {action.input}</code><br />{costOf(action)}</p>
   {:else}
     <p>{t().noActions}</p>
   {/each}
-  <h3>{t().fixHeading}</h3>
+  <h3 class="fine">{t().fixHeading}</h3>
   <p>{drillTexts()[`${drill.id}.fix`]}</p>
 </div>
 

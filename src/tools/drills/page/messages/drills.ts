@@ -70,6 +70,7 @@ export const drills = messages('drills', {
   setMinimum: (topic: string) => `Set min.insync.replicas of ${topic}`,
   setThrottle: 'Change the throttle of a reassignment',
   filter: 'Filter',
+  fullEntries: 'Show full entries',
   file: 'Log file',
   allFiles: 'All files',
   noLines: 'No line matches.',

@@ -68,6 +68,7 @@ export const drills: Translation<typeof english> = {
   setMinimum: (topic) => `设置 ${topic} 的 min.insync.replicas`,
   setThrottle: '修改重分配的限流',
   filter: '筛选',
+  fullEntries: '显示完整条目',
   file: '日志文件',
   allFiles: '全部文件',
   noLines: '没有匹配的行。',
