@@ -149,7 +149,8 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const save = dialog.getByRole('link', { name: 'Save video' });
   await expect(save).toBeFocused();
   await expectProgressOfEncodedFrames(page);
-  const at = 1.9;
+  // By then, the animation to the last frame has ended.
+  const at = 7;
   const { size, duration, png } = await played(page, at);
   const cues = await captions(page);
   expect(cues[0]?.from).toBe(0);
