@@ -169,7 +169,6 @@
   }
   .differences {
     align-items: stretch;
-    --legend-font-size: var(--text-s);
   }
   .timeline {
     grid-column: 1 / -1;

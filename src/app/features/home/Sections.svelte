@@ -12,7 +12,13 @@
   );
 </script>
 
-<section class="stack" style:--card-width="220px" data-testid="next-steps">
+<section class="stack" data-testid="next-steps">
   <h2>{t().sectionsHeading}</h2>
   <LinkCards {links} />
 </section>
+
+<style>
+  section {
+    --card-width: 220px;
+  }
+</style>

@@ -48,7 +48,11 @@
   </UseCard>
   {#each ['video', 'lesson', 'embed'] as const as use (use)}
     <UseCard {use} scenarioId={chosen[use]} title={t()[use]} summary={t()[`${use}Summary`]}>
-      <select aria-label={t().lessonFor(t()[use])} bind:value={chosen[use]}>
+      <select
+        aria-label={t().lessonFor(t()[use])}
+        value={chosen[use]}
+        onchange={({ currentTarget }) => (chosen[use] = currentTarget.value)}
+      >
         {#each lessons.value ?? [] as { id, number, title } (id)}<option value={id}>
             {number}. {title}
           </option>{/each}

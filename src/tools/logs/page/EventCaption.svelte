@@ -65,7 +65,6 @@
   .buttons {
     display: flex;
     gap: var(--space-2);
-    --legend-font-size: var(--text-m);
   }
   button {
     flex: 1 1 auto;
