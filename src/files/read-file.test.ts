@@ -91,6 +91,19 @@ describe('defaults', () => {
     expect(runOf({ modelId: id, commands: [] }).config).toEqual(defaultConfig);
   });
 
+  test.each([
+    ['3.9', '3.7'],
+    [3.9, '3.7'],
+    ['v2.8.2', '2.7'],
+    [4, '4.0'],
+    ['4.1', '4.4'],
+    ['5.0', '4.4'],
+  ] as const)('of Kafka %j are the rules of %s', (version, generation) => {
+    expect(runOf({ config: { kafka: { version } }, commands: [] }).config).toMatchObject({
+      kafka: { behaviour: GENERATIONS[generation] },
+    });
+  });
+
   test('follow the brokers, and a switch overrides the version', () => {
     const kafka = { version: 0.1, behaviour: { epochInReply: 'true' } };
     expect(runOf({ config: { brokers: [7], kafka }, commands: [] }).config).toMatchObject({
@@ -208,7 +221,7 @@ describe('an error gives the position and the cause', () => {
       Buffer.from('{\n"\xb8\xb1\xb1\xbe"}', 'latin1'),
     ],
     ['this text is not in UTF-8', Buffer.from('{"\xc3\xa9 \xe9"}', 'latin1')],
-    ['“3.9” is not one of 0.10, 0.11', TYPED_RUN.replace('3.6', '3.9')],
+    ['a Kafka version from 0.10 on', TYPED_RUN.replace('3.6', '0.9')],
     ['the link is incomplete', '#/playlists/z.AAAA'],
   ])('%s', async (message, input) => {
     expect(await messageFor(input)).toContain(message);

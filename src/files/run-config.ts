@@ -1,15 +1,21 @@
 import * as v from 'valibot';
 import { BROKERS_MAX } from '../core/limits';
-import type { ClusterConfig } from '../core/model';
+import { InputError, type ClusterConfig } from '../core/model';
 import { validate } from '../input/validate';
 import { commonConfigEntries } from '../models/common/config';
 import type { ModelDefinition } from '../models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '../models/kafka/defaults';
 import { kafkaDefinition } from '../models/kafka/definition';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../models/kafka/versions';
+import {
+  generationNameOf,
+  GENERATIONS,
+  kafkaVersionOf,
+  type GenerationName,
+} from '../models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
-import { choose, fieldOf, normalize, withDefaults, withoutField } from './normalize';
+import { files as t } from './messages/files';
+import { fieldOf, normalize, withDefaults, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
 import { withTopicDefaults } from './topic-shorthand';
 
@@ -71,10 +77,9 @@ function splitVersion(typed: Fields): { config: Fields; version: GenerationName 
 }
 
 function versionNamed(typed: unknown, path: string): GenerationName {
-  // Without quotes, 0.10 arrives as 0.1 and 4.0 as 4.
-  const name =
-    typeof typed === 'number'
-      ? (GENERATION_NAMES.find((candidate) => Number(candidate) === typed) ?? typed)
-      : typed;
-  return validate(v.picklist(GENERATION_NAMES), choose(GENERATION_NAMES, name, path), path);
+  // Without quotes, 0.10 arrives as 0.1.
+  const text = typed === 0.1 ? '0.10' : typeof typed === 'number' ? String(typed) : typed;
+  const version = typeof text === 'string' ? kafkaVersionOf(text) : null;
+  if (version === null) throw new InputError(path, t().invalidKafkaVersion);
+  return generationNameOf(version);
 }

@@ -47,6 +47,7 @@ export const files = messages('files', {
 
   unknownField: (known: Value) => `there is no such field. The fields here are ${known}`,
   misspelledField: (likely: Value) => `there is no such field. You may mean “${likely}”`,
+  invalidKafkaVersion: 'must be a Kafka version from 0.10 on, such as 3.9',
   unknownChoice: (given: Value, known: Value) => `“${given}” is not one of ${known}`,
   misspelledChoice: (given: Value, likely: Value) =>
     `“${given}” is unknown. You may mean “${likely}”`,

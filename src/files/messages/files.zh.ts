@@ -45,6 +45,7 @@ export const files: Translation<typeof english> = {
 
   unknownField: (known) => `没有这个字段。此处可用的字段有 ${known}`,
   misspelledField: (likely) => `没有这个字段。你要写的可能是“${likely}”`,
+  invalidKafkaVersion: '必须是 0.10 或更新的 Kafka 版本，例如 3.9',
   unknownChoice: (given, known) => `“${given}”不是以下值之一：${known}`,
   misspelledChoice: (given, likely) => `无法识别“${given}”。你要写的可能是“${likely}”`,
   objectExpected: (example) => `此处应为一个对象。请写成 ${example}`,

@@ -96,6 +96,14 @@ export const GENERATIONS: Readonly<Record<GenerationName, KafkaBehaviour>> = {
   '4.4': KAFKA_4_4,
 };
 
+/** The major and minor version of a release such as `3.7.1`. Null if the text is no version from 0.10 on. */
+export function kafkaVersionOf(release: string): string | null {
+  const match = /^v?(\d{1,2})(?:\.(\d{1,2}))?(?:\.\d+){0,2}$/.exec(release.trim());
+  if (match === null) return null;
+  const [major, minor] = [Number(match[1]), Number(match[2] ?? 0)];
+  return major > 0 || minor >= 10 ? `${major}.${minor}` : null;
+}
+
 /** The generation of a Kafka version such as `3.6.2`: the newest one that is not newer. */
 export function generationNameOf(version: string): GenerationName {
   const [major = 4, minor = 4] = version.split('.').map(Number);

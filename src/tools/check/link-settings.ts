@@ -1,9 +1,9 @@
+import { kafkaVersionOf } from '../../models/kafka/versions';
 import {
   ACKS,
   CONTROLLER_PLACEMENTS,
   DEFAULT_SETTINGS,
   KAFKA_VERSIONS,
-  kafkaVersionOf,
   SETTING_MAX,
   withChange,
   type Alternatives,

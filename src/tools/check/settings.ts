@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { BROKERS_MAX } from '../../core/limits';
 import { whole } from '../../input/schemas';
+import { kafkaVersionOf } from '../../models/kafka/versions';
 
 const minors = (major: number, last: number) =>
   Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);
@@ -113,14 +114,6 @@ export function makesWritesNeedAll(
   const needsAll = ({ acks, minIsr, replicas }: CheckSettings) =>
     acks === 'all' && replicas > 1 && minIsr >= replicas;
   return needsAll({ ...settings, ...change }) && !needsAll(settings);
-}
-
-/** The major and minor version of a release such as `3.7.1`. Null if the text is no version from 0.10 on. */
-export function kafkaVersionOf(release: string): string | null {
-  const match = /^v?(\d{1,2})(?:\.(\d{1,2}))?(?:\.\d+){0,2}$/.exec(release.trim());
-  if (match === null) return null;
-  const version = `${Number(match[1])}.${Number(match[2] ?? 0)}`;
-  return isAtLeast(version, '0.10') ? version : null;
 }
 
 /** Orders releases by their first two numbers. */

@@ -1,4 +1,5 @@
-import { kafkaVersionOf, SETTING_MAX, type CheckSettings } from '../settings';
+import { kafkaVersionOf } from '../../../models/kafka/versions';
+import { SETTING_MAX, type CheckSettings } from '../settings';
 import { PRODUCTS } from './products';
 import { releaseOf } from './release';
 import type { Entry } from './syntax/entry';
