@@ -6,7 +6,6 @@ import { failWantedFigures } from './app/features/article/figure-state';
 import App from './app/shell/App.svelte';
 import { PAGE_TOOLS } from './app/tools';
 import { pageLanguage } from './app/ui/language.svelte';
-import { common as t } from './app/ui/messages/common';
 
 registerPageTools(PAGE_TOOLS);
 
@@ -22,7 +21,8 @@ if (target === null) {
   void import('./app/shell/embed/start').then(
     ({ start }) => start(target),
     () => {
-      target.textContent = t().chunkLoadFailed;
+      // public/check-browser.js shows the message, which needs no language chunk.
+      target.dispatchEvent(new Event('loadfailed'));
     },
   );
 } else {

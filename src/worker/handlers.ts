@@ -55,7 +55,7 @@ const DONE = { type: 'done' } as const;
 /** A handler for each request that protocol/requests.ts declares and describes. */
 export const handlers: Handlers<keyof SimulatorRequests> = {
   language: queued(async (_context, { language }) => {
-    if (language !== chosen().language) choose(await loadLanguageAndLessons(language));
+    if (language !== chosen().language) choose(await loaded(loadLanguageAndLessons(language)));
     return DONE;
   }),
   catalogue: async ({ queue, scenarios, exercises, repository }) => {

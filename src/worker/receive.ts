@@ -30,6 +30,7 @@ function problemOf(message: unknown, simulation: Simulation): Failure | null {
       field: 'version',
       reason: t.twoVersions(shown(version), PROTOCOL_VERSION),
       advice: t.reloadBoth,
+      needsReload: true,
     };
   }
   const type = fieldOf(fieldOf(message, 'request'), 'type');

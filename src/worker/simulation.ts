@@ -108,7 +108,7 @@ export class Simulation {
 
   /** Comparisons are a chunk of their own, like their routes and the dozen scenarios that they import. */
   private async loadComparisons(): Promise<ComparisonRunner> {
-    this.comparisons ??= new (await import('./compare/comparison-runner')).ComparisonRunner(
+    this.comparisons ??= new (await loaded(import('./compare/comparison-runner'))).ComparisonRunner(
       this.context,
     );
     return this.comparisons;

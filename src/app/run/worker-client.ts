@@ -89,7 +89,7 @@ function failureOf(error: unknown): Failure {
   const isUnreadable = error instanceof WorkerFailure && error.cause instanceof MessageEvent;
   const message = error instanceof Error ? error.message : String(error);
   const reason = isUnreadable ? t().workerMessageUnreadable : message || t().workerStartFailed;
-  return { kind: 'bug', field: null, reason, advice: t().reloadAdvice };
+  return { kind: 'bug', field: null, reason, advice: t().reloadAdvice, needsReload: true };
 }
 
 /** Starts the worker of this page. With `stores` false it keeps runs in memory only and ignores other tabs. */

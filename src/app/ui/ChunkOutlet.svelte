@@ -1,7 +1,12 @@
+<script lang="ts" module>
+  import { common as t } from './messages/common';
+
+  export { loadFailure, reloadButton };
+</script>
+
 <script lang="ts" generics="Module">
   import type { Snippet } from 'svelte';
   import type { Chunk } from './chunk.svelte';
-  import { common as t } from './messages/common';
 
   interface Props {
     readonly chunk: Chunk<Module>;
@@ -13,10 +18,25 @@
   const loaded = $derived(chunk.load());
 </script>
 
+{#snippet reloadButton()}
+  <button
+    type="button"
+    onclick={() => {
+      location.reload();
+    }}
+  >
+    {t().reload}
+  </button>
+{/snippet}
+
+{#snippet loadFailure()}
+  <p role="alert">{t().chunkLoadFailed} {@render reloadButton()}</p>
+{/snippet}
+
 {#if loaded.module !== null}
   {@render children(loaded.module)}
 {:else if loaded.failed && failed !== undefined}
   {@render failed()}
 {:else if loaded.failed}
-  <p role="alert">{t().chunkLoadFailed}</p>
+  {@render loadFailure()}
 {/if}

@@ -8,7 +8,7 @@ export const rejections = messages('rejections', {
   openOneFirst: 'Open a scenario or a run first.',
   partNotLoaded: 'a part of isrscope could not be loaded',
   scenarioNotLoaded: 'the scenario could not be loaded',
-  checkConnection: 'Check your connection and try again.',
+  reloadForChunk: 'The site may have been updated, or you may be offline. Reload the page.',
   noSuch: (what: Value, id: Value) =>
     what === 'scenario'
       ? `there is no scenario “${id}” in this browser`

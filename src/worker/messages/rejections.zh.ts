@@ -9,7 +9,7 @@ export const rejections: Translation<typeof english> = {
   openOneFirst: '请先打开一个场景或一次运行。',
   partNotLoaded: 'isrscope 的一部分无法加载',
   scenarioNotLoaded: '无法加载该场景',
-  checkConnection: '请检查网络，然后再试一次。',
+  reloadForChunk: '网站可能已更新，也可能是网络已断开。请重新加载页面。',
   noSuch: (what, id) =>
     what === 'scenario' ? `这个浏览器里没有场景“${id}”` : `这个浏览器里没有运行“${id}”`,
   chooseFromTheList: '请从列表中选择。',

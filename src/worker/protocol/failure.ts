@@ -17,6 +17,8 @@ export interface Failure {
   readonly advice: string;
   /** For a file: the whole message with its line and column, shown in place of `field` and `reason`. */
   readonly sentence?: string;
+  /** Code is missing or out of date, as after a new deployment, so the message offers a reload. */
+  readonly needsReload?: true;
   /** A stored run of the user that was too large to open unasked, or whose opening was cancelled. */
   readonly unopenedRunId?: string;
 }

@@ -61,8 +61,8 @@ export class Scenarios {
 }
 
 function scenarioNotLoaded(): Rejection {
-  return new Rejection({ kind: 'not-found', field: 'scenario' }, (t) => ({
+  return new Rejection({ kind: 'not-found', field: 'scenario', needsReload: true }, (t) => ({
     reason: t.scenarioNotLoaded,
-    advice: t.checkConnection,
+    advice: t.reloadForChunk,
   }));
 }

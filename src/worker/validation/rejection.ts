@@ -1,4 +1,5 @@
 import { InputError, LimitError } from '../../core/model';
+import { ModelNotLoaded } from '../../models/load';
 import { rejections } from '../messages/rejections';
 import type { Failure } from '../protocol';
 
@@ -7,7 +8,7 @@ type Messages = ReturnType<typeof rejections>;
 /** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
-    readonly of: Pick<Failure, 'kind' | 'field' | 'unopenedRunId'>,
+    readonly of: Pick<Failure, 'kind' | 'field' | 'needsReload' | 'unopenedRunId'>,
     readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
@@ -67,6 +68,7 @@ function nameOf(error: unknown): string {
 export function failureOf(error: unknown): Failure {
   const t = rejections();
   if (error instanceof Rejection) return { ...error.of, ...error.describe(t) };
+  if (error instanceof ModelNotLoaded) return failureOf(chunkNotLoaded());
   if (error instanceof LimitError) {
     const sentence = t.limitReached(error.reason);
     return { kind: 'limit', field: error.field, reason: sentence, sentence, advice: '' };
@@ -84,11 +86,15 @@ export async function loaded<Part>(chunk: Promise<Part>): Promise<Part> {
   try {
     return await chunk;
   } catch {
-    throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
-      reason: t.partNotLoaded,
-      advice: t.checkConnection,
-    }));
+    throw chunkNotLoaded();
   }
+}
+
+function chunkNotLoaded(): Rejection {
+  return new Rejection({ kind: 'not-found', field: null, needsReload: true }, (t) => ({
+    reason: t.partNotLoaded,
+    advice: t.reloadForChunk,
+  }));
 }
 
 /** Without Web Locks, another tab has extended or deleted the run that this tab shows. */

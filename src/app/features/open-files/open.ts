@@ -21,5 +21,6 @@ export async function openFiles(
     reason,
     sentence: reason,
     advice: '',
+    needsReload: true,
   };
 }

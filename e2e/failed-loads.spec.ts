@@ -1,0 +1,25 @@
+// These tests do not use the `simulator` fixture, because a failed request logs a console error.
+import { expect, test } from './simulator-page';
+
+const LESSON = '#/kafka/slow-follower';
+const MISSING = { status: 404 };
+const CUT_OFF = { contentType: 'text/javascript', body: 'function (' };
+
+for (const [what, file, response, url, name] of [
+  ['a missing entry script', 'index', MISSING, LESSON, 'Reload'],
+  ['a damaged entry script', 'index', CUT_OFF, `?lang=zh${LESSON}`, '重新加载'],
+  ['a missing embed', 'start', MISSING, `?embed=1${LESSON}`, 'Reload'],
+  ['a missing chunk', 'ContentPage', MISSING, '#/glossary', 'Reload'],
+] as const) {
+  test(`the page offers a reload after ${what}`, async ({ page }) => {
+    const pattern = `**/assets/${file}-*.js`;
+    await page.route(pattern, (route) => route.fulfill(response));
+    await page.goto(`./${url}`);
+    const button = page.getByRole('alert').getByRole('button', { name });
+    await expect(button).toBeVisible();
+    await page.unroute(pattern);
+    await Promise.all([page.waitForEvent('load'), button.click()]);
+    await page.locator('[data-idle="true"]').waitFor();
+    await expect(button).toBeHidden();
+  });
+}
