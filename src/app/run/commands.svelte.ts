@@ -219,12 +219,14 @@ export class Commands {
   /** Advances the clock by `to` ms, until a condition holds, or (null) to the next event. */
   readonly runClock = (to: number | RunCondition | null): void => {
     void this.enqueue(async (playback) => {
-      const command = await clockCommand(this.session, to);
-      if (typeof command === 'string') this.ui.toast.show(command);
-      else
-        await this.performAndReplay(command, {
-          waitedMs: typeof to === 'number' ? playback.waitedMs : 0,
-        });
+      await this.session.attempt(async () => {
+        const command = await clockCommand(this.session, to);
+        if (typeof command === 'string') this.ui.toast.show(command);
+        else
+          await this.performAndReplay(command, {
+            waitedMs: typeof to === 'number' ? playback.waitedMs : 0,
+          });
+      });
     });
   };
 

@@ -18,7 +18,12 @@ export class FaultGesture {
     private readonly onrejected: () => void,
   ) {
     this.departures = session.departures;
-    this.runId = session.run?.runId ?? '';
+    const { run } = session;
+    // The bar may have been pressed, or its form opened, in a run that has been replaced since.
+    const hasBar = run?.faults?.bars.some(
+      ({ position, fromMs }) => position === bar.position && fromMs === bar.fromMs,
+    );
+    this.runId = run !== null && hasBar === true ? run.runId : '';
     this.shownMs = session.moment?.frame.view.nowMs ?? 0;
   }
 

@@ -116,7 +116,7 @@ export class Playhead {
   /** A frame, which is fetched if necessary; null if it cannot be loaded. */
   async frameAt(index: number): Promise<FrameData | null> {
     const { frameStore } = this;
-    while (!frameStore.has(index)) {
+    while (!frameStore.has(index) && untrack(() => this.owner.run) !== null) {
       const { contents } = frameStore;
       await this.requests.attempt(() => frameStore.load(index));
       // Frames are dropped if their contents changed while they were on their way.

@@ -1,4 +1,5 @@
-import type { Failure, Request, RequestType, ResponseTo } from '../../worker/protocol';
+import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '../../worker/protocol';
+import { run as t } from './messages/run';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
 /** The requests that are about the open partition. */
@@ -15,6 +16,34 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'experiment',
 ] as const);
 
+/** The requests that mean something only in the run that was on screen when they were made. */
+const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
+  ...OF_PARTITION,
+  'notableFrames',
+  'debrief',
+  'verdict',
+  'challengeClock',
+  'preview',
+  'outcome',
+  'nextEvent',
+  'skipAhead',
+  'perform',
+  'branch',
+  'keepRun',
+  'undo',
+  'redo',
+  'editFault',
+  'advanceLive',
+  'trimLive',
+] as const);
+
+/** Ends the action that made an outdated request. {@link RequestState.attempt} shows nothing for it. */
+class OutdatedRequest extends RejectedRequest {
+  constructor() {
+    super({ kind: 'cancelled', field: null, reason: t().runReplaced, advice: '' });
+  }
+}
+
 /** Sends one session's requests, and tracks whether any is pending and which failure to show. */
 export class RequestState {
   failure = $state.raw<Failure | null>(null);
@@ -24,8 +53,45 @@ export class RequestState {
   partition: string | null = null;
   /** Not reactive, so that only the first request and the last response update the page. */
   private pending = 0;
+  /** The run on screen as the worker described it last, which is ahead of the screen while its frames load. */
+  private current: RunInfo | null = null;
 
   constructor(private readonly simulator: Simulator) {}
+
+  /** Call this when a run, or none, is put on screen. */
+  noteShown(run: RunInfo | null): void {
+    this.current = run;
+  }
+
+  /** Call this as soon as the worker has described a run. */
+  noteSnapshot(run: RunInfo): void {
+    if (run.runId === this.current?.runId) this.current = run;
+  }
+
+  /**
+   * Sends a request that was made while `seen` was on screen, and drops it if it is outdated: another run has taken
+   * that one's place, or the request fails after an undo or a pause has shortened the run.
+   */
+  async sendAbout<Type extends RequestType>(
+    seen: RunInfo | null,
+    request: Request & { type: Type },
+  ): Promise<ResponseTo<Type>> {
+    if (!OF_SHOWN_RUN.has(request.type)) return await this.send<Type>(request);
+    const dropIfOutdated = ({ hasFailed = false } = {}): void => {
+      const { current } = this;
+      if (seen === null || current === null) throw new OutdatedRequest();
+      const isReplaced = (seen.draftOf ?? seen.runId) !== (current.draftOf ?? current.runId);
+      const isShortened = seen.runId === current.runId && current.frames < seen.frames;
+      if (isReplaced || (isShortened && hasFailed)) throw new OutdatedRequest();
+    };
+    dropIfOutdated();
+    const response = await this.send<Type>(request).catch((error: unknown) => {
+      dropIfOutdated({ hasFailed: true });
+      throw error;
+    });
+    dropIfOutdated();
+    return response;
+  }
 
   /** Rejects with RejectedRequest, and leaves it to the caller to show the failure. */
   async send<Type extends RequestType>(
@@ -53,7 +119,7 @@ export class RequestState {
       return true;
     } catch (error) {
       if (!(error instanceof RejectedRequest)) throw error;
-      this.failure = error.failure;
+      if (!(error instanceof OutdatedRequest)) this.failure = error.failure;
       return false;
     }
   }

@@ -1,6 +1,6 @@
 import type { FrameIndex } from '../../core/ids';
 import type { Selection } from '../../core/model';
-import type { Answer } from '../../worker/protocol';
+import type { Answer, RunInfo } from '../../worker/protocol';
 import type { RequestState } from './request-state.svelte';
 
 const FRAME: Selection = { kind: 'frame' };
@@ -25,7 +25,7 @@ export class SelectionState {
     this.current = FRAME;
   }
 
-  async explain(runId: string, frame: FrameIndex): Promise<void> {
+  async explain(run: RunInfo, frame: FrameIndex): Promise<void> {
     const selection = this.current;
     this.latest += 1;
     const { latest, requests } = this;
@@ -34,8 +34,8 @@ export class SelectionState {
       return;
     }
     await requests.attempt(async () => {
-      const request = { type: 'explain', runId, frame, selection } as const;
-      const { answer } = await requests.send(request);
+      const request = { type: 'explain', runId: run.runId, frame, selection } as const;
+      const { answer } = await requests.sendAbout(run, request);
       if (latest === this.latest) this.answer = answer;
     });
   }

@@ -143,8 +143,11 @@ export class Session {
     request: SessionRequest & { type: Type },
   ): Promise<ResponseTo<Type>> {
     // Untracked, so that an effect does not come to depend on the run just by sending a request.
-    const runId = untrack(() => this.run?.runId ?? '');
-    return this.requests.send<Type>({ runId, ...request });
+    const run = untrack(() => this.run);
+    const named = { runId: run?.runId ?? '', ...request };
+    return 'runId' in request
+      ? this.requests.send<Type>(named)
+      : this.requests.sendAbout<Type>(run, named);
   }
 
   /** Runs an action and shows the failure if one of its requests is rejected. Returns whether it succeeded. */
@@ -195,8 +198,12 @@ export class Session {
   ): Promise<boolean> {
     if (request.type !== 'undo' && request.type !== 'redo') this.departures += 1;
     const failure = keepFailure ? this.failure : null;
+    const seen = untrack(() => this.run);
     const done = await this.change(async () => {
-      await this.adopt(await this.request(request), { keepFailure });
+      const named = { runId: this.run?.runId ?? '', ...request };
+      await this.adopt(await this.requests.sendAbout<OpeningRequest['type']>(seen, named), {
+        keepFailure,
+      });
       onshown?.();
     });
     // A Try it or a draft adds nothing to the catalogue, and dragging must not wait for that.
@@ -256,19 +263,21 @@ export class Session {
 
   /** Runs the clock at the end of the run towards a cluster time. The position stays. */
   async advanceLive(untilMs: Ms): Promise<boolean> {
-    const runId = this.run?.runId;
+    const seen = this.run;
+    const runId = seen?.runId ?? '';
     return await this.change(async () => {
       if (this.run?.runId !== runId) return;
-      await this.shown.showLive(await this.request({ type: 'advanceLive', untilMs }), false);
+      const snapshot = await this.requests.sendAbout(seen, { type: 'advanceLive', runId, untilMs });
+      await this.shown.showLive(snapshot, false);
     });
   }
 
   /** Drops what live play has computed after a moment. A playhead in the dropped part moves to the new end. */
   async trimLive(runId: string, at: LiveMoment): Promise<void> {
-    const { wanted } = this;
+    const { run: seen, wanted } = this;
     await this.change(async () => {
       if (this.run?.runId !== runId) return;
-      const snapshot = await this.request({ type: 'trimLive', at });
+      const snapshot = await this.requests.sendAbout(seen, { type: 'trimLive', runId, at });
       // The frame that was being animated to is now the one that closes the run, and it shows the same picture.
       const isReplaced = 'nowMs' in at && Math.ceil(wanted) >= snapshot.run.frames - 1;
       if (isReplaced && this.wanted === wanted)
@@ -354,7 +363,7 @@ export class Session {
   /** Selects something, or deselects it if it is already selected, and requests its explanation. */
   async select(selection: Selection): Promise<void> {
     this.selected.toggle(selection);
-    if (this.run !== null) await this.selected.explain(this.run.runId, this.index);
+    if (this.run !== null) await this.selected.explain(this.run, this.index);
   }
 
   async refreshCatalogue(): Promise<void> {
@@ -412,7 +421,7 @@ export class Session {
     if (this.run === null) return;
     if (this.isLive) this.playheadSaver.keepUp(this.run.runId, this.index);
     else this.playheadSaver.schedule(this.run.runId, this.index);
-    void this.selected.explain(this.run.runId, this.index);
+    void this.selected.explain(this.run, this.index);
   }
 
   private async onNotice(notice: SimulatorNotice): Promise<void> {
@@ -423,6 +432,7 @@ export class Session {
       this.rescued = notice.text;
       return;
     }
+    this.requests.noteSnapshot(notice.run);
     const frame = this.followsWriter ? notice.frame : null;
     await this.change(async () => {
       // Checked in the queue, because the notice can be about a run that this session is still opening.

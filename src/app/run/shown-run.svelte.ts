@@ -64,6 +64,7 @@ export class ShownRun {
     frame: number | null,
     { keepFailure = false } = {},
   ): Promise<void> {
+    this.requests.noteSnapshot(run);
     const { frameStore } = this;
     const { wanted } = this.playhead;
     const { runId } = run;
@@ -89,6 +90,7 @@ export class ShownRun {
     this.generation += 1;
     this.revision = revision;
     this.run = run;
+    this.requests.noteShown(run);
     this.overview = overview;
     this.partition = partition;
     frameStore.replace(runId, frames);
@@ -118,6 +120,7 @@ export class ShownRun {
 
   /** Shows a longer or shorter end of the same run, without interrupting playback. */
   async showLive({ run, revision }: RunSnapshot, isTrimmed: boolean): Promise<void> {
+    this.requests.noteSnapshot(run);
     const { frameStore } = this;
     const last = run.frames - 1;
     const changedFrom = Math.min(this.lastFrame, last);
@@ -133,7 +136,10 @@ export class ShownRun {
     frameStore.replaceFrom(changedFrom, frames);
     // Playback continues in a replaced frame by itself, from the same cluster time.
     if (!isTrimmed) return;
-    await this.playhead.seek(this.playhead.wanted);
+    const { wanted } = this.playhead;
+    // The seek may wait for its frames, and a removed frame must not stay on screen until then.
+    if (this.playhead.index > last) this.playhead.reset(index);
+    await this.playhead.seek(wanted);
     this.onFrameChanged();
   }
 
@@ -155,6 +161,7 @@ export class ShownRun {
     this.listeners.onLeave();
     this.generation += 1;
     this.run = null;
+    this.requests.noteShown(null);
     this.overview = null;
     this.partition = this.requests.partition = null;
     this.frameStore.replace('', NO_FRAMES);

@@ -56,8 +56,6 @@ export class SpaceTimePages {
     await session.attempt(async () => {
       const { partition } = session;
       const { spaceTime } = await session.request({ type: 'spaceTime', ...range, partition });
-      // Another run may be open by now.
-      if (this.keyOf(range) !== key) return;
       this.pages.set(key, spaceTime);
       const [oldest] = this.pages.keys();
       if (this.pages.size > KEPT && oldest !== undefined) this.pages.delete(oldest);

@@ -14,6 +14,7 @@ export const run = messages('run', {
   workerStartFailed: 'the simulation could not be started',
   reloadAdvice: 'Reload the page. Your saved runs are not affected.',
   timeAlreadyPassed: 'Your last command already advanced the clock past that time.',
+  runReplaced: 'The run has changed in the meantime.',
   noRun: 'No run is open.',
   noMessagesInFlight: (model: Value) =>
     `${model} has no messages in flight, because every call completes immediately.`,

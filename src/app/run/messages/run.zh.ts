@@ -13,6 +13,7 @@ export const run: Translation<typeof english> = {
   workerStartFailed: '后台线程无法启动',
   reloadAdvice: '请重新加载页面；已保存的内容仍然在。',
   timeAlreadyPassed: '你的上一条命令已让时钟走过了那个时刻。',
+  runReplaced: '运行在此期间已经改变。',
   noRun: '没有打开的运行。',
   noMessagesInFlight: (title) => `${title} 中没有在途的东西：它的每次调用都立即完成。`,
   onlyBackgroundTraffic: '一分钟之内只有后台流量。',
