@@ -241,7 +241,7 @@ test.describe('11978bbb', () => {
     await simulator.open('#/recap');
     const recap = page.getByTestId('recap');
     await expect(recap).toContainText(/finished 2 of \d+ lessons and solved 1 of/);
-    const lessons = markedAt('#/recap').map((id) => `li:has(a[href*="/${id}"]) .status`);
+    const lessons = markedAt('#/recap').map((id) => `li:has(a[href*="/${id}"]) .fine`);
     await expect(recap.locator(lessons.join(','))).toHaveText([
       /^Finished/,
       /^Not finished/,

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { reloadButton } from '../ui/ChunkOutlet.svelte';
+  import { common } from '../ui/messages/common';
   import { shell as t } from './messages/shell';
   import { fieldName } from '../features/configuration/field-names';
   import { getRunContext } from '../run/context';
@@ -58,6 +60,7 @@
         </button>
       </span>
     {/if}
+    {#if failure.needsReload}{@render reloadButton()}{/if}
     {#if rescued !== null}
       <button
         type="button"
@@ -100,7 +103,7 @@
       {offer === 'ready' ? t().updateReady : t().updatedInAnotherTab}
     </p>
     <button type="button" onclick={updates.useNow}>
-      {offer === 'ready' ? t().updateNow : t().reload}
+      {offer === 'ready' ? t().updateNow : common().reload}
     </button>
   </div>
 {/if}

@@ -13,7 +13,7 @@
   import LinkDialog from '../features/share/LinkDialog.svelte';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
-  import ChunkOutlet from '../ui/ChunkOutlet.svelte';
+  import ChunkOutlet, { loadFailure } from '../ui/ChunkOutlet.svelte';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import { videoExport, type VideoExport } from '../../video/export/chunk';
 
@@ -59,9 +59,7 @@
     {/snippet}
     {#snippet failed()}
       <Dialog title={t().exportVideoTitle} onclose={dialogs.close}>
-        <p role="alert">
-          {common().chunkLoadFailed}
-        </p>
+        {@render loadFailure()}
       </Dialog>
     {/snippet}
   </ChunkOutlet>

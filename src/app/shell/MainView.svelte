@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { StagePlaces } from '../drawing/layout';
   import StageGuess from '../features/lesson/StageGuess.svelte';
-  import { shell as t } from './messages/shell';
   import type { Moment } from '../run/moment';
   import { Stage } from '../drawing';
   import type { RunInfo } from '../../worker/protocol';
@@ -38,9 +37,6 @@
   <ChunkOutlet chunk={spaceTimeView}>
     {#snippet children({ default: SpaceTimeView })}
       <SpaceTimeView {run} {width} {height} {phone} {onshown} />
-    {/snippet}
-    {#snippet failed()}
-      <p role="alert">{t().spaceTimeCouldNot}</p>
     {/snippet}
   </ChunkOutlet>
 {:else}

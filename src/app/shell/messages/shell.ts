@@ -15,10 +15,7 @@ export const shell = messages('shell', {
   closeMessage: 'Close this message',
   view: 'View',
   spaceTime: 'Space-time',
-  spaceTimeCouldNot:
-    'The space-time view could not be loaded. Check your connection and try again.',
   otherLanguageTag: 'zh-CN',
-  languageNotLoaded: 'The language could not be loaded. Check your connection and try again.',
   saveRun: 'Save the run as a file',
   openAnyway: 'Open anyway',
   deleteRun: 'Delete…',
@@ -26,7 +23,6 @@ export const shell = messages('shell', {
   updatedInAnotherTab:
     'Another tab is using a newer version of isrscope. Reloading updates this tab and keeps your runs and your position.',
   updateNow: 'Update now',
-  reload: 'Reload',
   openInAnotherTab:
     'This run is open in another tab. This tab mirrors it, and takes over when the other tab closes. Running a command here starts a branch.',
   lessonNumber: (number: string) => `Lesson ${number}`,
@@ -59,4 +55,6 @@ export const shell = messages('shell', {
   clickToAct: 'Click a broker or the controller to crash, pause or disconnect it.',
   search: 'Search',
   sections: 'Sections of the site',
+  languageNotLoaded:
+    'The language could not be loaded. The site may have been updated, or you may be offline. Reload the page.',
 });

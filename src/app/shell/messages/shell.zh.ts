@@ -15,9 +15,7 @@ export const shell: Translation<typeof english> = {
   closeMessage: '关闭这条消息',
   view: '视图',
   spaceTime: '时空图',
-  spaceTimeCouldNot: '时空图没能加载。请检查网络后重试。',
   otherLanguageTag: 'en',
-  languageNotLoaded: '语言没能加载。请检查网络后重试。',
   saveRun: '把运行存为文件',
   openAnyway: '仍然打开',
   deleteRun: '删除…',
@@ -25,7 +23,6 @@ export const shell: Translation<typeof english> = {
   updatedInAnotherTab:
     '另一个标签页在用较新的 isrscope。重新加载即可更新本页，你的运行和当前位置都会保留。',
   updateNow: '立即更新',
-  reload: '重新加载',
   openInAnotherTab:
     '这次运行在另一个标签页中打开着。本页跟随它，那一页关闭后由本页接管。在这里下命令或“从这里分支”会开始你自己的运行。',
   lessonNumber: (number) => `第 ${number} 课`,
@@ -58,4 +55,5 @@ export const shell: Translation<typeof english> = {
   clickToAct: '点击 broker 或 controller，让它崩溃、暂停或断开连接。',
   search: '搜索',
   sections: '网站栏目',
+  languageNotLoaded: '语言没能加载。网站可能已更新，也可能是网络已断开。请重新加载页面。',
 };
