@@ -91,9 +91,15 @@ describe('defaults', () => {
     expect(runOf({ modelId: id, commands: [] }).config).toEqual(defaultConfig);
   });
 
+  test('of Kafka 3.9 heed the unclean setting', () => {
+    expect(runOf({ config: { kafka: { version: '3.9' } }, commands: [] }).config).toMatchObject({
+      kafka: { behaviour: { ...GENERATIONS['3.7'], uncleanElectionSetting: true } },
+    });
+  });
+
   test.each([
-    ['3.9', '3.7'],
-    [3.9, '3.7'],
+    ['3.8', '3.7'],
+    [3.8, '3.7'],
     ['v2.8.2', '2.7'],
     [4, '4.0'],
     ['4.1', '4.4'],

@@ -6,12 +6,7 @@ import { commonConfigEntries } from '../models/common/config';
 import type { ModelDefinition } from '../models/common/model-definition';
 import { kafkaDefaults, settingsOf } from '../models/kafka/defaults';
 import { kafkaDefinition } from '../models/kafka/definition';
-import {
-  generationNameOf,
-  GENERATIONS,
-  kafkaVersionOf,
-  type GenerationName,
-} from '../models/kafka/versions';
+import { behaviourOfRelease, kafkaVersionOf } from '../models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
 import { files as t } from './messages/files';
@@ -52,18 +47,18 @@ function withBothClientLists(config: Fields): Fields {
   return { ...config, clients: { ...clients, ...lists } };
 }
 
-function kafkaSettings(brokers: readonly number[], version: GenerationName | null) {
+function kafkaSettings(brokers: readonly number[], version: string | null) {
   const settings = settingsOf(kafkaDefinition.defaultConfig);
   return {
     ...settings,
     replicas: brokers,
     metadataMs: kafkaDefaults(brokers).metadataMs,
-    behaviour: version === null ? settings.behaviour : GENERATIONS[version],
+    behaviour: version === null ? settings.behaviour : behaviourOfRelease(version),
   };
 }
 
 /** Takes `kafka.version` out of a configuration. It selects the defaults of the behaviour switches, and is not stored. */
-function splitVersion(typed: Fields): { config: Fields; version: GenerationName | null } {
+function splitVersion(typed: Fields): { config: Fields; version: string | null } {
   const kafka = fieldOf(typed, 'kafka');
   const isShorthand = typeof kafka === 'string' || typeof kafka === 'number';
   const version = isShorthand ? kafka : fieldOf(kafka, 'version');
@@ -76,10 +71,10 @@ function splitVersion(typed: Fields): { config: Fields; version: GenerationName 
   };
 }
 
-function versionNamed(typed: unknown, path: string): GenerationName {
+function versionNamed(typed: unknown, path: string): string {
   // Without quotes, 0.10 arrives as 0.1.
   const text = typed === 0.1 ? '0.10' : typeof typed === 'number' ? String(typed) : typed;
   const version = typeof text === 'string' ? kafkaVersionOf(text) : null;
   if (version === null) throw new InputError(path, t().invalidKafkaVersion);
-  return generationNameOf(version);
+  return version;
 }

@@ -119,6 +119,11 @@ export function generationOf(version: string): KafkaBehaviour {
   return GENERATIONS[generationNameOf(version)];
 }
 
+/** The rules of a major and minor version. 3.9 has no generation of its own, but already heeds the unclean setting. */
+export function behaviourOfRelease(version: string): KafkaBehaviour {
+  return { ...generationOf(version), ...(version === '3.9' && { uncleanElectionSetting: true }) };
+}
+
 /** The release that had exactly these rules; undefined for a combination that none had. */
 export function releaseOf(behaviour: KafkaBehaviour): GenerationName | undefined {
   const rules = Object.keys(KAFKA_0_10) as (keyof KafkaBehaviour)[];
