@@ -38,10 +38,10 @@
     font-size: var(--heading-xl);
   }
   /* Running text, which leaves the figures alone. */
-  :where(main) :global(:where(p, li):where(:not(figure *, nav *, .stack *, .inline *))) {
+  :where(main) :global(:is(p, li):where(:not(figure *, nav *, .stack *, .inline *))) {
     margin-bottom: var(--space-3);
   }
-  :where(main) :global(:where(h2, h3):where(:not(figure *, .stack *, [role='status'] *))) {
+  :where(main) :global(:is(h2, h3):where(:not(figure *, .stack *, [role='status'] *))) {
     margin: 1.6em 0 var(--space-2);
     line-height: 1.25;
     break-after: avoid;
