@@ -35,7 +35,7 @@ export function configurationPage(): string {
     '## `kafka.topics`',
     fieldTable({ type: 'object', entries: topic }, topicFields, {}),
     '## `kafka.behaviour`',
-    '`kafka.version` sets these switches as in one of the columns. Any other version from 0.10 on uses the column before it, except that 4.1 and later use 4.4.',
+    '`kafka.version` sets these switches as in one of the columns. Any other version from 0.10 on uses the column before it, except that 3.9 heeds the unclean setting, and 4.1 and later use 4.4.',
     switchTable(),
     '## `clients`',
     '`producers` and `consumers` list the clients that a run starts with. They take the fields of ' +

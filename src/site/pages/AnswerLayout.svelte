@@ -7,12 +7,14 @@
     readonly root: string;
     readonly translation: string | null;
     readonly parent: { readonly path: string; readonly title: string };
+    /** The entry of the top bar that is marked. */
+    readonly section?: string;
     readonly children: Snippet;
   }
-  const { root, translation, parent, children }: Props = $props();
+  const { root, translation, parent, section = 'library', children }: Props = $props();
 </script>
 
-<Layout {root} {translation}>
+<Layout {section} {root} {translation}>
   <p class="place"><a href={root + parent.path}>{parent.title}</a></p>
   {@render children()}
 </Layout>

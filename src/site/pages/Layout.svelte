@@ -6,13 +6,15 @@
   interface Props {
     readonly root: string;
     readonly translation: string | null;
+    /** The entry of the top bar that is marked. */
+    readonly section?: string;
     readonly children: Snippet;
   }
-  const { root, translation, children }: Props = $props();
+  const { root, translation, section = 'library', children }: Props = $props();
 </script>
 
 <div class="page">
-  <SiteBar {root} section="library" {translation} />
+  <SiteBar {root} {section} {translation} />
   <main>{@render children()}</main>
 </div>
 

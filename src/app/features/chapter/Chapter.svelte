@@ -30,7 +30,7 @@
 <article class="flow" {@attach entries.load} {@attach experiment.load}>
   <h1 tabindex="-1">{contentTitle('chapter')}</h1>
   <p class="muted">{t().whatItIs}</p>
-  <p>{t().notKafka} <a href="#/">{t().courseLink}</a></p>
+  <p>{t().notKafka} <a href="#/library">{t().courseLink}</a></p>
 
   <h2>{t().objectivesHeading}</h2>
   <ol class="stack" data-testid="objectives">

@@ -19,7 +19,12 @@
   const { root, translation, answer, excerpt }: Props = $props();
 </script>
 
-<AnswerLayout {root} {translation} parent={{ path: messagePath(null), title: t().messagesTitle }}>
+<AnswerLayout
+  section="your-cluster"
+  {root}
+  {translation}
+  parent={{ path: messagePath(null), title: t().messagesTitle }}
+>
   <h1 lang={foreign('en')}><BreakableName text={answer.title} /></h1>
   <p>
     <span class="visually-hidden">{t().exampleHeading}</span>

@@ -22,10 +22,15 @@
   };
 </script>
 
-<AnswerLayout {root} {translation} parent={{ path: contents(), title: site().bookTitle }}>
+<AnswerLayout
+  section="your-cluster"
+  {root}
+  {translation}
+  parent={{ path: contents(), title: site().bookTitle }}
+>
   <h1>{t().messagesTitle}</h1>
   <p>{t().messagesDescription}</p>
-  <p><a href="#/library">{t().searchForLine}</a></p>
+  <p><a href="#/library/search">{t().searchForLine}</a></p>
   {#each MESSAGE_GROUPS as group (group)}
     <h2>{headings[group]}</h2>
     <ul>
