@@ -8,7 +8,7 @@
     var wanted = [(/[?&]lang=([^&]*)/.exec(window.location.search) || [])[1]];
     try {
       wanted.push(window.localStorage.getItem('isrscope.language'));
-      // eslint-disable-next-line no-unused-vars -- ES5 needs the binding.
+      // eslint-disable-next-line @typescript-eslint/no-unused-vars -- ES5 needs the binding.
     } catch (_denied) {
       // Without storage, the browser's languages decide.
     }

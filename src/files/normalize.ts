@@ -185,7 +185,7 @@ function firstValid(options: readonly v.GenericSchema[], value: unknown, path: s
 }
 
 /** The choice that a value spells. Throws InputError for a string or a number that spells none. */
-export function choose(choices: readonly unknown[], value: unknown, path: string): unknown {
+function choose(choices: readonly unknown[], value: unknown, path: string): unknown {
   if (choices.includes(value) || (typeof value !== 'string' && typeof value !== 'number')) {
     return value;
   }

@@ -42,6 +42,8 @@ test('the search takes the focus, and keeps it while one types', async () => {
   await fill(search, 'ISR');
   await find('search-results');
   expect(search).toHaveFocus();
+  await click(link('Search', navigation()));
+  await expect.poll(() => search).toHaveFocus();
 });
 
 test('Teach embeds the chosen lesson, and edits a copy', async () => {

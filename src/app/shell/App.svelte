@@ -142,11 +142,7 @@
   onhashchange={({ newURL }: HashChangeEvent) => addressBar.follow(new URL(newURL).hash)}
 />
 
-<div
-  class="page"
-  class:reading={router.content !== null}
-  data-idle={idle ? 'true' : undefined}
->
+<div class="page" class:reading={router.content !== null} data-idle={idle ? 'true' : undefined}>
   {#if !presentation.active || windowKind === 'presenter' || router.content !== null}<ProgressHost
     />{/if}
   {#if router.content !== null}

@@ -21,8 +21,10 @@
 
   function scrollToChosen(content: HTMLElement): void {
     dependOn(inspector.panel);
-    content.scrollTop =
-      content.querySelector<HTMLElement>(':scope > .folded[open]')?.offsetTop ?? 0;
+    const part =
+      content.querySelector<HTMLElement>('.folded[open]') ??
+      document.activeElement?.closest<HTMLElement>('.folded');
+    content.scrollTop = part?.offsetTop ?? 0;
   }
 
   function takeFocus(panel: HTMLElement): void {

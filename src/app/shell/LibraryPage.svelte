@@ -4,17 +4,17 @@
   import SitePage from './SitePage.svelte';
 
   const { router, route, progress }: SitePageProps = $props();
-  // Derived, so that typing does not count as navigation.
-  const id = $derived(route.id);
 </script>
 
-<SitePage page="library" {id}>
+<SitePage page="library">
   <Library
     {progress}
+    part={route.id}
+    onreached={() => (router.content = { ...route, id: null })}
     bind:query={
       () => router.content?.query ?? '',
       (query: string) => {
-        router.content = { page: 'library', id, at: null, query };
+        router.content = { page: 'library', id: null, at: null, query };
       }
     }
   />

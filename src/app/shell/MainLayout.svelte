@@ -412,9 +412,6 @@
     min-height: 0;
     background: var(--surface);
   }
-  .editor[hidden] {
-    display: none;
-  }
 
   @media (width >= 1024px) {
     main {

@@ -23,9 +23,8 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
   const key = formatContentRoute({ ...place, at: null });
   return (scroller) => {
     document.title = `${contentTitle(place.page)} · isrscope`;
-    // A link to a rule or to the search always shows it, wherever the last visit ended.
-    const isPointedAt = place.page === 'rules' || (place.page === 'library' && place.id !== null);
-    const known = isPointedAt ? undefined : left.get(key);
+    // A link to a rule always shows that rule, wherever the last visit ended.
+    const known = place.page === 'rules' ? undefined : left.get(key);
     let link: string | null = null;
     const noteLink = (event: MouseEvent): void => {
       const target = event.target instanceof Element ? event.target.closest('a') : null;
@@ -34,6 +33,8 @@ export function keepScrollPosition(place: Omit<ContentRoute, 'at'>): Attachment<
     scroller.addEventListener('click', noteLink);
     // The page's part of the program may still be on its way.
     const arrive = (): boolean => {
+      // The user, or the page itself, has been quicker.
+      if (place.id === null && scroller.contains(document.activeElement)) return true;
       const wanted = targetIn(scroller, place, known?.link ?? null);
       if (wanted === null) return false;
       wanted.focus({ preventScroll: known !== undefined });

@@ -1,9 +1,11 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import fidelity from 'virtual:fidelity';
   import { questionGroups } from '../../../content/questions';
   import { getRunContext } from '../../run/context';
   import { pageTools } from '../../run/page-tool';
   import { getUiContext } from '../../ui/context';
+  import { dependOn } from '../../ui/depend-on';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
   import { pageLanguage } from '../../ui/language.svelte';
@@ -22,9 +24,12 @@
   interface Props {
     readonly progress: LessonProgress;
 
+    /** The id of the part that a link has named. It is forgotten once it is reached, so that the link works again. */
+    readonly part: string | null;
+    readonly onreached: () => void;
     query: string;
   }
-  let { progress, query = $bindable() }: Props = $props();
+  let { progress, part, onreached, query = $bindable() }: Props = $props();
   const context = getRunContext();
   const { session, runs } = context;
   const { dialogs } = getUiContext();
@@ -87,13 +92,22 @@
   ]);
   let input = $state<HTMLInputElement>();
 
+  function goToPart(): void {
+    dependOn(isLoading, catalogue);
+    const target = part === null ? null : document.getElementById(part);
+    if (target === null) return;
+    target.focus();
+    target.scrollIntoView();
+    untrack(onreached);
+  }
+
   function searchFor(text: string): void {
     query = text;
     input?.focus();
   }
 </script>
 
-<div class="library" {@attach entries.load} {@attach glossary.load}>
+<div class="library" {@attach entries.load} {@attach glossary.load} {@attach goToPart}>
   <div class="flow">
     <h1 tabindex="-1">{contentTitle('library')}</h1>
     <div role="search">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import { COURSE } from '../../../content/course/order';
   import { getRunContext } from '../../run/context';
   import { listingsIn } from '../../run/page-tool';
@@ -26,8 +27,14 @@
     embed: 'log-truncation',
   });
 
+  /** Only the last click counts, and none once the user has left the page. */
+  let clicks = 0;
+  onDestroy(() => (clicks += 1));
+
   async function begin(use: keyof typeof chosen): Promise<void> {
-    if (!(await session.open({ type: 'openScenario', scenarioId: chosen[use], at: 0 }))) return;
+    const click = (clicks += 1);
+    const isOpen = await session.open({ type: 'openScenario', scenarioId: chosen[use], at: 0 });
+    if (!isOpen || click !== clicks) return;
     onopen();
     if (use === 'lesson') await startEditing(context);
     else dialogs.open({ kind: use === 'video' ? 'export' : 'embed' });

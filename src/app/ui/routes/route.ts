@@ -46,7 +46,7 @@ export type Route =
   | { readonly kind: 'wrong'; readonly field: string; readonly reason: string };
 
 /** Opens a new cluster. It stays the hash of that run until the run is stored. */
-export const SANDBOX_HASH = '#/sandbox';
+const SANDBOX_HASH = '#/sandbox';
 /** The same with several partitions. */
 export const CLUSTER_SANDBOX_HASH = '#/sandbox/cluster';
 

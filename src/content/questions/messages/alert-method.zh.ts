@@ -6,7 +6,7 @@ export const alertMethod: Translation<typeof english> = {
   belief: '发出告警的 broker 就是出故障的 broker。',
   summary:
     'Leader 上报的是它缺少的副本，所以告警往往来自健康的 broker。在重启任何东西之前，依次检查：不上报指标的 broker、最近的重启、离线的日志目录、不完整的 ISR 的共同点，最后是配置。',
-  practice: '在值班演练中练习这个方法',
+  practice: '在演练中练习这个方法',
   silentQuestion: '每个 broker 都在上报指标吗？',
   silentAdvice:
     '看 Uptime 有没有中断。宕机或暂停的 broker 什么也不上报，所以告警总是来自其他 broker。然后运行 systemctl status。进程已失败说明是崩溃；进程未激活（inactive）说明是有人停止了它，应查看还有哪些 broker 重启过；进程在运行却没有指标说明是暂停，通常会自行恢复。如果一个可用区的机器都无法访问，就是该可用区宕机了。',
