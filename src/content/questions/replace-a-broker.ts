@@ -12,7 +12,7 @@ export const replaceABroker: AskedQuestion = {
   sections: [
     {
       title: 'First, look for offline partitions',
-      text: 'Run kafka-topics.sh --describe --unavailable-partitions. If it lists a partition of the dead broker, that broker may have had the only complete log. Do not start its id with an empty disk: it can be elected, and the other replicas then truncate their logs to match. Recover the disk if you can, and copy the partition’s directory on every other replica before you go on.',
+      text: 'Run kafka-topics.sh --describe --unavailable-partitions. If it lists a partition of the dead broker, that broker may have had the only complete log. Do not start its id with an empty disk: it can be elected, and the other replicas then truncate their logs to match. Recover the disk, and copy the partition’s directory on every replica. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order. If the disk is lost, any election can lose acknowledged records.',
       messages: ['OFFLINE_PARTITIONS'],
       shown: [beat('trusted-and-empty', 'read')],
     },
