@@ -26,6 +26,8 @@
   b {
     display: block;
     color: var(--ink);
-    font: 700 1em / calc(34 * var(--u)) var(--mono);
+    font-family: var(--mono);
+    font-weight: 700;
+    line-height: calc(34 * var(--u));
   }
 </style>

@@ -11,7 +11,6 @@ import {
   fill,
   find,
   frame,
-  library,
   load,
   more,
   open,

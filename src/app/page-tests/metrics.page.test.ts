@@ -127,7 +127,7 @@ describe('the Metrics panel', () => {
 
 describe('the Client panel', () => {
   test('shows the describe output and the state that no tool shows', async () => {
-    await at('slow-follower/38', 'Client');
+    await at('slow-follower/38', 'Client view');
     await expectText('describe', 'Isr: 1,2,3 Elr:');
     await expectText('hidden', 'A pending AlterPartition');
     await expectText('hidden', 'Records above the high watermark');
@@ -135,7 +135,7 @@ describe('the Client panel', () => {
   });
 
   test('after an election the new leader knows no latest offset yet', async () => {
-    await at('leader-crash/36', 'Client');
+    await at('leader-crash/36', 'Client view');
     const broker = await byRole('combobox', undefined, 'client');
     expect(broker).toHaveValue('2');
     await fill(broker, '1');
@@ -149,7 +149,7 @@ describe('the Client panel', () => {
   });
 
   test('an error has Kafka’s own words and says whether the record is written', async () => {
-    await at('last-replica-standing/29', 'Client');
+    await at('last-replica-standing/29', 'Client view');
     await expectText('describe', 'Leader: none');
     await open('#/minikafka/shrink-recover-fence/refuse');
     await expectText(

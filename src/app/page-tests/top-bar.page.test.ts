@@ -25,7 +25,9 @@ async function menuText(): Promise<string> {
 test('the sandbox’s top bar has at most 4 controls beside the navigation, and names the model once', async () => {
   await open('#/sandbox');
   const bar = await topBar();
-  expect(bar.querySelectorAll('a:not(nav a), :scope > div button').length).toBeLessThanOrEqual(4);
+  const navigation = 'nav, [aria-label="Sections of the site"]';
+  const others = [...bar.querySelectorAll('a, button')].filter((each) => !each.closest(navigation));
+  expect(others.length).toBeLessThanOrEqual(4);
   expect(textOf(bar)).toContain('Sandbox, Apache Kafka 4.4');
   expect(within(bar).queryByRole('button', { name: 'Picture' })).toBeNull();
   expect(await menuText()).toContain('Picture');

@@ -73,7 +73,7 @@
       display: none;
     }
     .takeaway {
-      font-size: 10pt;
+      font-size: var(--text-xs);
     }
   }
 </style>

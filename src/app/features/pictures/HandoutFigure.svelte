@@ -88,7 +88,7 @@
     p,
     ul {
       margin-top: 2px;
-      font-size: 10pt;
+      font-size: var(--text-xs);
     }
   }
 </style>

@@ -16,8 +16,10 @@ function matches(pattern: RegExp, among: typeof files): string[] {
   );
 }
 
-test('outside the drawings, font sizes come from the tokens', () => {
-  const pages = files.filter(({ text }) => !text.includes('namespace="svg"'));
+test('outside the drawings and the scaled slides, font sizes come from the tokens', () => {
+  const pages = files.filter(
+    ({ path, text }) => !text.includes('namespace="svg"') && !path.endsWith('Slide.svelte'),
+  );
   expect(matches(/ font(-size)?: (\d00 )?[\d.]+(px|pt|r?em)/g, pages)).toEqual([]);
 });
 

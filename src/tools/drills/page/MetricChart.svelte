@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MediaQuery } from 'svelte/reactivity';
+  import { innerHeight } from 'svelte/reactivity/window';
   import type { Ms } from '../../../core/ids';
   import { clockOf, SAMPLE_MS, type MetricName } from '../metrics';
   import type { DrillScreen } from '../report';
@@ -18,9 +18,9 @@
   const { metric, screen, cursorMs, onremove }: Props = $props();
 
   const TIMES_HEIGHT = 22;
-  const tallScreen = new MediaQuery('height >= 1000px');
+  const roomyHeight = $derived(Math.min(260, Math.max(128, (innerHeight.current ?? 0) - 780)));
   // The reveal needs that room for its stage.
-  const height = $derived(cursorMs !== null ? 88 : tallScreen.current ? 260 : 128);
+  const height = $derived(cursorMs !== null ? 88 : roomyHeight);
   let width = $state(320);
 
   const lines = $derived(linesOf(metric, screen.series));
