@@ -64,7 +64,7 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
       const hidden = await simulator.caption
         .locator('.text')
         .evaluate((text) => text.scrollHeight - text.clientHeight);
-      expect(hidden, await simulator.captionText.innerText()).toBeLessThanOrEqual(1);
+      expect(hidden, await simulator.caption.innerText()).toBeLessThanOrEqual(1);
       expect(await simulator.stage.boundingBox()).toEqual(stage);
     }
   });

@@ -38,10 +38,12 @@ test('each reference page opens by URL and by link, is accessible, and Back retu
   await simulator.open('#/kafka/slow-follower/proposed');
   const frame = await simulator.frame();
   for (const [hash, title] of PAGES) {
-    await simulator.more(title);
+    await (await simulator.library()).getByTestId('reference').getByText(title).click();
     await expect(heading).toHaveText(title);
     await expect(heading).toBeFocused();
     expect(new URL(page.url()).hash).toBe(hash);
+    await goBack(page);
+    await expect(heading).toHaveText('Learn');
     await goBack(page);
     await expect(simulator.title).toContainText('A lagging follower is removed');
     await simulator.idle();

@@ -142,6 +142,9 @@ test('long texts fit the top bar and the inspector', async ({ simulator, page })
     for (const width of [1366, 1280, 1200, 1024]) {
       await page.setViewportSize({ width, height: 720 });
       await expect.poll(() => cutOff(simulator.title)).toBe(0);
+      expect(await simulator.title.evaluate((node) => node.scrollHeight - node.clientHeight)).toBe(
+        0,
+      );
     }
   });
 

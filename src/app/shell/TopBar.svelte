@@ -138,6 +138,15 @@
   .model:not(.badge) {
     flex: 1 1 0;
   }
+  h1.title {
+    display: -webkit-box;
+    padding-block: 0;
+    line-height: 1.3;
+    white-space: normal;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
   .icon svg {
     display: block;
   }
@@ -148,15 +157,9 @@
       display: none;
     }
     h1.title {
-      display: -webkit-box;
       padding: 0;
       border: 0;
       font-size: var(--text-s);
-      line-height: 1.2;
-      white-space: normal;
-      -webkit-box-orient: vertical;
-      -webkit-line-clamp: 2;
-      line-clamp: 2;
     }
   }
 </style>
