@@ -7,7 +7,7 @@ const any = (patterns) => patterns.join('|');
 
 const SVELTE = [npm('svelte'), '[.]css$'];
 const D3 = npm('d3[a-z-]*');
-const MODEL_TABLE = '^src/models/index[.]ts$';
+const MODEL_TABLE = '^src/models/(index|basics)[.]ts$';
 const CLUSTER_INPUTS = '^src/tools/logs/bench/cluster-inputs[.]ts$';
 const PROTOCOL = '^src/worker/protocol/';
 const MOTION = '^src/app/run/motion[.]ts$';
@@ -15,7 +15,8 @@ const MOTION = '^src/app/run/motion[.]ts$';
 const VIRTUAL = '^virtual:';
 const MESSAGES = '/messages/[^/]+$';
 /** What runs a model. Only the worker and the command line may load it. */
-const MODEL_RULES = '^src/models/(load[.]ts$|[^/]+/(rules/|explain|(model|decide|create)[.]ts$))';
+const MODEL_RULES =
+  '^src/models/((load|explainers)[.]ts$|[^/]+/(rules/|explain|(model|decide|create)[.]ts$))';
 /** What the page may know of the models: their table, and what describes commands and words events. */
 const MODEL_FRONT = [
   MODEL_TABLE,
@@ -33,7 +34,7 @@ const LOGS_FRONT =
 const SETTINGS_READER =
   '^src/tools/check/settings-text/(findings|configured|syntax/(assignments|targets))[.]ts$';
 /** The public interface of the drawing layer. Pure code may use only the part without components. */
-const DRAWING = '^src/app/drawing/(index|layout|parts)[.]ts$';
+const DRAWING = '^src/app/drawing/(index|legend|layout|parts)[.]ts$';
 const PURE_DRAWING = '^src/app/drawing/(layout|parts)[.]ts$';
 const BASE = [src('core', 'i18n', 'input'), npm('valibot')];
 const PAGE = [...BASE, src('rpc', 'engine', 'lessons', 'files'), ...MODEL_FRONT, ...SVELTE];
@@ -391,7 +392,7 @@ module.exports = {
         path: any([
           ...MODEL_FRONT,
           src('lessons', 'content', 'files', 'tools/drills/(content|homework)'),
-          '^src/models/[^/]+/(definition|commands|config-|defaults|metrics)',
+          '^src/models/[^/]+/(basics|definition|commands|config-|defaults|metrics)',
         ]),
         pathNot: TEST,
       },
@@ -436,7 +437,7 @@ module.exports = {
     },
     {
       name: 'drawing-has-one-interface',
-      comment: 'Import from app/drawing/index.ts, layout.ts or parts.ts.',
+      comment: 'Import from app/drawing/index.ts, legend.ts, layout.ts or parts.ts.',
       severity: 'error',
       from: { path: '^src/', pathNot: any([TEST, src('app/drawing')]) },
       to: { path: src('app/drawing'), pathNot: DRAWING },

@@ -3,12 +3,25 @@ import { expect, test } from './simulator-page';
 
 const LESSON = '#/kafka/slow-follower';
 
-test('the first frame waits neither for fonts nor for the tools @rest', async ({ page }) => {
-  await page.route(/\.woff2$|\/(InspectorPanel|DialogHost|SandboxControls)-/, () => undefined);
+test('a lesson plays before the fonts and what investigates have loaded @rest', async ({
+  page,
+}) => {
+  const held: string[] = [];
+  await page.route(/\.woff2$|\/(InspectorPanel|DialogHost|investigate)-/, (route) => {
+    held.push(route.request().url());
+  });
   await page.goto(`./${LESSON}`, { waitUntil: 'commit' });
   await expect(page.getByTestId('stage').getByRole('button').first()).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Timeline' })).toBeVisible();
   await expect(page.getByTestId('caption-text')).toBeVisible();
+  // The page's and the worker's are both fetched without a click.
+  await expect.poll(() => held.filter((url) => /investigate-.*js$/.test(url)).length).toBe(2);
+  const slider = page.getByRole('slider', { name: 'Timeline' });
+  await slider.press('End');
+  await expect(slider).toHaveAttribute(
+    'aria-valuenow',
+    (await slider.getAttribute('aria-valuemax')) ?? '',
+  );
 });
 
 for (const [chunk, url, key] of [

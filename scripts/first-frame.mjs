@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 /** An alarm in kB of gzip, not a target: it catches a large module that reached the first frame by mistake. */
-export const ALARM_KB = 560;
+export const ALARM_KB = 500;
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*(["'`])\.\/([^"'`]+\.js)\1/g;
 const SCENARIO_CHUNK = /^(\w+)-(?:\w+-)?scenarios-/;

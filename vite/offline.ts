@@ -25,7 +25,9 @@ export function offline(): Plugin {
         fileName: SERVICE_WORKER,
       });
     },
-    closeBundle() {
+    closeBundle(error) {
+      // The missing files would hide the reason why the build failed.
+      if (error !== undefined) return;
       const files = readdirSync(folder, { recursive: true, withFileTypes: true })
         .filter(
           (entry) => entry.isFile() && ![SERVICE_WORKER, ...HOST_SETTINGS].includes(entry.name),

@@ -15,7 +15,6 @@ import type { Situation, ViolationReason } from '../core/invariant';
 /** A model, with what the timeline needs to know about its events. */
 export interface TimelineModel<State, Config = ClusterConfig, Past extends History = History>
   extends Omit<Model<State, Config, Past>, 'sentenceOf'>, EventReader {
-  readonly explainer: Explainer<State>;
   /** How this frame could violate an invariant; null if the run does not show that. */
   reasonForViolation?(
     invariant: string,
@@ -30,13 +29,13 @@ export interface TimelineModel<State, Config = ClusterConfig, Past extends Histo
 }
 
 /** A model's answers to Why. */
-interface Explainer<State> {
+export interface Explainer<State> {
   /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
   explain(state: State, selection: Selection): Explanation | null;
   /** What the selected thing is waiting for; null if it is as it should be. */
   whyNotOf(state: State, selection: Selection): WhyNot | null;
   /** What keeps an aim from being reached; null if nothing does. This and `messages` need the `network` capability. */
-  readonly whyNot?: (state: State, aim: Aim) => WhyNot | null;
+  whyNot?(state: State, aim: Aim): WhyNot | null;
   readonly messages?: MessageExplainer;
 }
 

@@ -32,7 +32,7 @@ import {
 } from './track';
 import type { Frame } from './frame';
 import type { Traffic } from './traffic';
-import type { MessageExplainer, TimelineModel } from './timeline-model';
+import type { Explainer, MessageExplainer, TimelineModel } from './timeline-model';
 import { previewSteps, type PreviewedEvent } from './preview';
 import type { EventSubject } from './meaning';
 
@@ -76,7 +76,8 @@ export interface TrackHandle {
   isSplit(step: StepNumber): boolean;
   /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
   replaceClock(command: Command): void;
-  explainer(): TrackExplainer;
+  /** The explainer must be that of the track's model. */
+  explainedBy(explainer: Explainer<unknown>): TrackExplainer;
   /** The frame that made this one happen, or null when its own command did. */
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
@@ -145,8 +146,7 @@ function handleOf<State>(
   /** The rows of the partition that was asked for last. Those of all would take too much memory. */
   let spread: { readonly partition: PartitionIndex; readonly rows: Rows } | null = null;
 
-  function explainerOf(handle: TrackHandle): TrackExplainer {
-    const { explainer } = model;
+  function explainerOf(handle: TrackHandle, explainer: Explainer<State>): TrackExplainer {
     const stateOf = (frame: FrameIndex): State => {
       const partition = handle.partition ?? track.rows.partitions[frame] ?? 0;
       return model.partitions?.scopedTo(stateAfter(frame), partition) ?? stateAfter(frame);
@@ -192,7 +192,7 @@ function handleOf<State>(
       frames: (range) => whole.frames(range).map((frame) => one.frame(frame)),
       frame: (index) => one.frame(whole.frame(index)),
       traffic: (range) => one.traffic(whole.traffic(range)),
-      explainer: () => explainerOf(handle),
+      explainedBy: (explainer) => explainerOf(handle, explainer),
       causeOf: (frame) => (one.frameBehind(frame.event) ? null : causeOf(frame, partition)),
       sentenceOf(event, before, after) {
         const other = one.frameBehind(event);
@@ -274,7 +274,7 @@ function handleOf<State>(
         implied = { from: -1, messages: [] };
       }
     },
-    explainer: () => explainerOf(whole),
+    explainedBy: (explainer) => explainerOf(whole, explainer),
     causeOf: (frame) => causeOf(frame, frame.event.partition ?? 0),
     sentenceOf(event, before, after) {
       const sentence = model.sentenceOf(event, before, after);

@@ -3,8 +3,6 @@ import type { ConfigForm } from './common/config-form';
 import { configForm as kafka } from './kafka/config-form';
 import { configForm as minikafka } from './minikafka/config-form';
 
-export { followTopic } from './kafka/topics/follow-topic';
-
 /** Apart from the definitions, because only the settings dialog needs a form. */
 const CONFIG_FORMS: Readonly<Record<string, ConfigForm<ClusterConfig>>> = { kafka, minikafka };
 

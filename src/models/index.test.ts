@@ -3,6 +3,7 @@ import type { Command } from '../core/command';
 import { ALL_COMMANDS, commandName, commandSentence, modelOf, MODELS, offeredTypes } from './index';
 import { typeOf } from './common/command-definition';
 import { openTrack } from './load';
+import { explainerOf } from './explainers';
 
 describe.each(MODELS)('the model $id', ({ id, capabilities, commandGroups, defaultConfig }) => {
   it('opens with its default configuration, and its views say what it declares', async () => {
@@ -10,7 +11,7 @@ describe.each(MODELS)('the model $id', ({ id, capabilities, commandGroups, defau
     expect(track.modelId).toBe(id);
     expect(track.end.view).toMatchObject({ modelId: id, capabilities });
     expect(track.end.view.controller !== null).toBe(capabilities.controller);
-    expect(track.explainer().messages !== null).toBe(capabilities.network);
+    expect(explainerOf(track).messages !== null).toBe(capabilities.network);
   });
 
   it('has each command once, with the meaning that its type has in every model', () => {

@@ -11,6 +11,7 @@ import { choose, ENGLISH } from '../i18n/messages';
 import { textOf } from '../i18n/phrases';
 import type { Frame } from '../engine/frame';
 import type { TrackExplainer } from '../engine/track-handle';
+import { explainerOf } from '../models/explainers';
 import { sampled } from '../testing/sweep';
 import { explainSelection } from './frames/explain-selection';
 import type { Answer } from './protocol';
@@ -103,7 +104,8 @@ async function englishOf({ modelId, config, steps }: Scenario): Promise<readonly
   const track = await openTrack(modelId, config);
   for (const { command } of steps) track.perform(command);
   const found = new Set<string>();
-  for (const text of textsOfRun(track.explainer())) if (englishIn(text).length > 0) found.add(text);
+  for (const text of textsOfRun(explainerOf(track)))
+    if (englishIn(text).length > 0) found.add(text);
   return [...found];
 }
 

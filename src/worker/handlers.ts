@@ -3,19 +3,14 @@ import { partitionNamed } from '../engine/partitions/each-partition';
 import type { TrackHandle } from '../engine/track-handle';
 import { choose, chosen } from '../i18n/messages';
 import { isShareCode } from '../input/share-code';
-import { debriefResponse } from './debrief/request';
-import { nextEventResponse, outcomeResponse } from './frames/outcome';
-import { previewResponse } from './frames/preview';
 import {
   durationsResponse,
-  explainResponse,
   framesResponse,
   highlightResponse,
   metricChangesResponse,
   notableFramesResponse,
   overviewResponse,
   sentencesResponse,
-  spaceTimeResponse,
   timeRangeResponse,
 } from './frames/queries';
 import {
@@ -35,15 +30,13 @@ import { lastVisit } from './library/last-visit';
 import { libraryEntryOf } from './library/library';
 import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
-import { runExperiment } from './runs/sandbox-requests';
 import { scriptOf, type Script } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
-import { clockAfterAction } from './scenarios/attempt';
-import { verdictOf } from './scenarios/verdict';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
 
 // A lesson's first frame needs none of these.
+const investigate = () => loaded(import('./investigate'));
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
 const home = () => loaded(import('./home/requests'));
@@ -72,6 +65,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     return await queue.run(
       () => ({ type: 'library', entries: found.map(libraryEntryOf) }) as const,
     );
+  },
+  prefetch: async () => {
+    await investigate();
+    return DONE;
   },
   lastVisit: queued(
     async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
@@ -111,14 +108,15 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   advanceLive: queued(advanceLive),
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
-  experiment: opening(runExperiment),
-  debrief: query(debriefResponse),
-  challengeClock: queued((context, { runId }) => {
-    const command = clockAfterAction(...lessonRun(context, runId));
+  experiment: opening(async (...asked) => (await investigate()).runExperiment(...asked)),
+  debrief: query(async (...asked) => (await investigate()).debriefResponse(...asked)),
+  challengeClock: queued(async (context, { runId }) => {
+    const command = (await investigate()).clockAfterAction(...lessonRun(context, runId));
     return { type: 'challengeClock', command } as const;
   }),
-  verdict: queued((context, { runId }) => {
-    return { type: 'verdict', verdict: verdictOf(...lessonRun(context, runId)) } as const;
+  verdict: queued(async (context, { runId }) => {
+    const verdict = (await investigate()).verdictOf(...lessonRun(context, runId));
+    return { type: 'verdict', verdict } as const;
   }),
   keepRun: opening(async ({ runs }, { runId, frame }) => {
     const active = runs.get(runId);
@@ -166,15 +164,18 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   notableFrames: query(notableFramesResponse),
   overview: scriptedQuery(overviewResponse),
   timeRange: scriptedQuery(timeRangeResponse),
-  spaceTime: partitionQuery(spaceTimeResponse),
+  spaceTime: partitionQuery(async (...asked) => (await investigate()).spaceTimeResponse(...asked)),
   sentences: partitionQuery(sentencesResponse),
   highlight: partitionQuery(highlightResponse),
   durations: scriptedQuery(durationsResponse),
-  explain: partitionQuery(explainResponse),
+  explain: partitionQuery(async (...asked) => (await investigate()).explainResponse(...asked)),
+  explainState: partitionQuery(async (...asked) =>
+    (await investigate()).explainStateResponse(...asked),
+  ),
   metricChanges: partitionQuery(metricChangesResponse),
-  preview: whenIdle(query(previewResponse)),
-  outcome: query(outcomeResponse),
-  nextEvent: query(nextEventResponse),
+  preview: whenIdle(query(async (...asked) => (await investigate()).previewResponse(...asked))),
+  outcome: query(async (...asked) => (await investigate()).outcomeResponse(...asked)),
+  nextEvent: query(async (...asked) => (await investigate()).nextEventResponse(...asked)),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>

@@ -119,7 +119,7 @@ describe('questions about frames', () => {
     expect(frames[7]?.view.brokers.map(({ log }) => log.endOffset)).toEqual([1, 1]);
     expect(frames[5]?.event.type).toBe('ProduceRejected');
     expect(frames[5]?.answer).toMatchObject({ cause: { frame: 3 }, why: { rule: 'MK-2.5' } });
-    expect(frames[5]?.answer.cause?.sentence).toBe(frames[3]?.sentence);
+    expect(frames[5]?.answer?.cause?.sentence).toBe(frames[3]?.sentence);
     expect(frames[2]?.produceRequests).toMatchObject({ total: 1, counts: { acknowledged: 1 } });
     expect(await tab.fail({ type: 'frames', from: 0.5, to: 2, columns: 2 })).toMatchObject({
       field: 'from',

@@ -1,7 +1,6 @@
 // The components that features draw with. Pure code cannot import Svelte, and uses layout.ts and parts.ts.
 export { default as Caption } from './caption/Caption.svelte';
 export type { CaptionButton } from './caption/caption-button';
-export { default as MarkList } from './stage/MarkList.svelte';
 export { default as PlainStage } from './stage/PlainStage.svelte';
 export { default as Stage } from './stage/Stage.svelte';
 export { default as StageDrawing } from './stage/StageDrawing.svelte';
@@ -9,7 +8,6 @@ export { default as Texts } from './stage/marks/Texts.svelte';
 export { getStage } from './stage/marks/context';
 export { default as RunTimeline } from './timeline/RunTimeline.svelte';
 export { default as Timeline } from './timeline/Timeline.svelte';
-export { default as TimelineKey } from './timeline/TimelineKey.svelte';
 export { default as Tracks } from './timeline/Tracks.svelte';
 export { default as Transport } from './timeline/Transport.svelte';
 export { isMark, scrub } from './timeline/scrub';

@@ -1,7 +1,7 @@
 import type { Command, CommandType } from '../../core/command';
 import type { Experiment } from '../../core/experiment';
 import type { RunCondition } from '../../models/kafka/commands/time';
-import { modelOf } from '../../models';
+import { basicsOf } from '../../models/basics';
 import type { ClusterConfig } from '../../core/model';
 import type { Debriefing } from './debriefing.svelte';
 import { run as t } from './messages/run';
@@ -147,7 +147,7 @@ export class Commands {
   private aimed(command: Command): Command {
     const { run, partition } = this.session;
     if (run === null || partition === null) return command;
-    return modelOf(run.modelId).partitions?.aimedAt(command, partition) ?? command;
+    return basicsOf(run.modelId).partitions?.aimedAt(command, partition) ?? command;
   }
 
   /** Whether the clock should start after a command in a paused run. */

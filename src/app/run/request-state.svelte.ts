@@ -12,6 +12,7 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'highlight',
   'durations',
   'explain',
+  'explainState',
   'metricChanges',
   'experiment',
 ] as const);

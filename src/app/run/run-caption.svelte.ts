@@ -91,7 +91,7 @@ export class RunCaption {
   readonly isState: boolean = $derived.by(
     () => this.step === null && this.session.moment?.frame.summary?.frame === null,
   );
-  /** What Why says about the frame that the playhead is at or heading for. */
+  /** What Why says about the frame that the playhead is at or heading for; null if that is a state. */
   readonly answer: Answer | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
     if (frame === undefined) return null;

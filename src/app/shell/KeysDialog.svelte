@@ -3,7 +3,7 @@
   import { keyTable } from './key-table';
   import { common } from '../ui/messages/common';
   import Dialog from '../ui/Dialog.svelte';
-  import { MarkList } from '../drawing';
+  import { MarkList } from '../drawing/legend';
 
   const {
     modelId,

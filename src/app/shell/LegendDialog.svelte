@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MarkList } from '../drawing';
+  import { MarkList } from '../drawing/legend';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
   import Dialog from '../ui/Dialog.svelte';

@@ -3,7 +3,6 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { Caption, RunTimeline } from '../drawing';
   import { stageColumns, phoneStageHeight } from '../drawing/layout';
-  import DebriefPanel from '../features/debrief/DebriefPanel.svelte';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
@@ -11,12 +10,9 @@
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
-  import ActionMenu from '../features/sandbox/ActionMenu.svelte';
   import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/new-sandbox';
-  import Tour from '../features/tour/Tour.svelte';
   import type { TourState } from '../features/tour/tour-state.svelte';
-  import UpcomingBar from '../features/upcoming/UpcomingBar.svelte';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
@@ -25,7 +21,7 @@
   import { keepFocus } from '../ui/keep-focus';
   import { observeSize } from '../ui/observe-size';
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
-  import { inspectorPanel, lessonEditor, prefetched, sandboxControls, tryPanel } from './chunks';
+  import { inspectorPanel, lessonEditor, prefetched, investigate, tryPanel } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainView from './MainView.svelte';
   import { shell as t } from './messages/shell';
@@ -145,7 +141,10 @@
   }
 
   function prefetch(): void {
-    if (hasFrame) for (const chunk of prefetched) chunk.load();
+    if (!hasFrame) return;
+    for (const chunk of prefetched) chunk.load();
+    // A failure is shown when a click needs that code.
+    untrack(() => void session.request({ type: 'prefetch' }).catch(() => undefined));
   }
 
   /** The number of visible offsets follows the size of the stage. */
@@ -171,8 +170,8 @@
 {#snippet sandbox()}
   {#if run !== null && (ending.part === null ? run.isOwn || task !== null : ending.offersAllCommands)}
     <div class="sandbox">
-      <ChunkOutlet chunk={sandboxControls}>
-        {#snippet children({ default: SandboxControls })}<SandboxControls {run} />{/snippet}
+      <ChunkOutlet chunk={investigate}>
+        {#snippet children({ SandboxControls })}<SandboxControls {run} />{/snippet}
       </ChunkOutlet>
     </div>
   {/if}
@@ -209,7 +208,7 @@
 {/snippet}
 
 {#snippet ahead()}
-  <UpcomingBar />
+  {#if investigate.module !== null}<investigate.module.UpcomingBar />{/if}
 {/snippet}
 
 <main
@@ -281,7 +280,11 @@
       <div class="caption" tabindex="-1" {@attach keepFocus} {@attach startTabbing}>
         {#if debriefing.shown !== null}
           {@const { shown } = debriefing}
-          {#key shown}<DebriefPanel {shown} />{/key}
+          <ChunkOutlet chunk={investigate}>
+            {#snippet children({ DebriefPanel })}{#key shown}<DebriefPanel
+                  {shown}
+                />{/key}{/snippet}
+          </ChunkOutlet>
         {:else}
           <Caption
             hasSteps={!isLive}
@@ -344,10 +347,13 @@
     </section>
   {/if}
 </main>
-{#if hasFrame}<ActionMenu />{/if}
-{#if tour.step !== null && hasFrame}
-  <Tour {tour} showsCluster={session.moment?.frame.cluster !== undefined} />
-{/if}
+{#if hasFrame}<ChunkOutlet chunk={investigate}>
+    {#snippet children({ ActionMenu, Tour })}
+      <ActionMenu />
+      {#if tour.step !== null}
+        <Tour {tour} showsCluster={session.moment?.frame.cluster !== undefined} />
+      {/if}{/snippet}
+  </ChunkOutlet>{/if}
 
 <style>
   main {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { COURSE } from '../../content/course/order';
-  import { modelOf } from '../../models';
+  import { basicsOf } from '../../models/basics';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
@@ -39,7 +39,7 @@
   /** A sandbox's title ends with its model's name, so only the version is added to it. */
   const model = $derived.by(() => {
     if (run === null || title.startsWith(run.modelTitle)) return '';
-    const { name } = modelOf(run.modelId);
+    const { name } = basicsOf(run.modelId);
     return inSandbox && title.endsWith(name)
       ? run.modelTitle.replace(name, '').trim()
       : run.modelTitle;

@@ -47,12 +47,10 @@ export const inspectorPanel = new Chunk(() => import('./InspectorPanel.svelte'))
 
 export const dialogHost = new Chunk(() => import('./DialogHost.svelte'));
 
-export const sandboxControls = new Chunk(
-  () => import('../features/sandbox/SandboxControls.svelte'),
-);
+export const investigate = new Chunk(() => import('./investigate'));
 
 /**
  * What one key or click opens beside a run. It is fetched as soon as the run is on screen, because the next key must
  * reach it: a letter that is typed after `/` would otherwise be a shortcut.
  */
-export const prefetched = [inspectorPanel, dialogHost, sandboxControls];
+export const prefetched = [inspectorPanel, dialogHost, investigate];

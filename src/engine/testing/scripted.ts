@@ -50,7 +50,6 @@ export function scriptedModel(
     view: ({ picture }) => clusterView(picture),
     assertWellFormed: () => undefined,
     sentenceOf: ({ type }) => type,
-    explainer: { explain: () => null, whyNotOf: () => null },
   };
 }
 

@@ -6,17 +6,12 @@ import type { FaultRules } from '../../core/fault';
 import type { MetricSet } from '../../core/metric';
 import type { CommandGroup } from './command-definition';
 
-/** What the page and the worker know about a model without loading its rules. */
-export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
+/** What the page knows about a model from its first frame on. */
+export interface ModelBasics<Config extends ClusterConfig = ClusterConfig> {
   /** As in URLs and files; also the name of its folder. */
   readonly id: string;
   readonly name: string;
   readonly capabilities: Capabilities;
-  readonly commandGroups: readonly CommandGroup[];
-  readonly faults: FaultRules<Config>;
-  readonly metrics: MetricSet;
-  /** Rejects a malformed configuration. Whether its values make sense is checked when the run is created. */
-  readonly configSchema: v.GenericSchema<unknown, Config>;
   /** The configuration of a new, empty run. */
   readonly defaultConfig: Config;
   /** Only in a model whose runs can have several partitions. */
@@ -28,6 +23,17 @@ export interface ModelDefinition<Config extends ClusterConfig = ClusterConfig> {
     /** One key for each partition of the first topic, in order. Empty if the run lists no topics. */
     keysFor(config: Config): readonly string[];
   };
+}
+
+/** What the page and the worker know about a model without loading its rules. */
+export interface ModelDefinition<
+  Config extends ClusterConfig = ClusterConfig,
+> extends ModelBasics<Config> {
+  readonly commandGroups: readonly CommandGroup[];
+  readonly faults: FaultRules<Config>;
+  readonly metrics: MetricSet;
+  /** Rejects a malformed configuration. Whether its values make sense is checked when the run is created. */
+  readonly configSchema: v.GenericSchema<unknown, Config>;
   /** Present if the model has background traffic, such as heartbeats, that a run may turn into frames. */
   readonly backgroundTraffic?: {
     isShown(config: Config): boolean;

@@ -5,9 +5,6 @@ import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
 import { KAFKA_4_4, olderRules } from './defaults';
-import { explain } from './explain';
-import { messageExplainer } from './explain/message-journey';
-import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { MEANINGS } from './meanings';
@@ -56,7 +53,6 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   },
   assertWellFormed,
   ...readerOf(MEANINGS),
-  explainer: { explain, whyNot, whyNotOf, messages: messageExplainer },
 };
 
 export default kafka;

@@ -1,6 +1,6 @@
 import type { CommandType } from '../../core/command';
 import type { ModelDefinition } from '../common/model-definition';
-import { CAPABILITIES } from './capabilities';
+import { miniKafkaBasics } from './basics';
 import { COMMANDS, type MiniKafkaCommand } from './commands';
 import { configSchema, type MiniKafkaConfig } from './config-schema';
 import type { MiniKafkaEvent } from './events';
@@ -22,9 +22,7 @@ const OPERATOR_COMMANDS: ReadonlySet<CommandType> = new Set([
 ]);
 
 export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
-  id: 'minikafka',
-  name: 'MiniKafka',
-  capabilities: CAPABILITIES,
+  ...miniKafkaBasics,
   commandGroups: [{ title: () => '', commands: COMMANDS }],
   faults: {
     faultOf: ({ type }) => (OPERATOR_COMMANDS.has(type) ? { repair: [], isRequest: true } : null),
@@ -33,12 +31,4 @@ export const miniKafkaDefinition: ModelDefinition<MiniKafkaConfig> = {
   },
   metrics: MINIKAFKA_METRICS,
   configSchema,
-  defaultConfig: {
-    brokers: [1, 2, 3],
-    minInsyncReplicas: 2,
-    replicaLagMaxOffsets: 0,
-    replicaFetchMaxBytes: 1_048_576,
-    replicaLagTimeMaxMs: 10_000,
-    startMs: 0,
-  },
 };

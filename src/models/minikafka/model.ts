@@ -8,8 +8,6 @@ import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
 import { evolve } from './evolve';
-import { explain } from './explain';
-import { whyNotOf } from './explain-why-not';
 import { history, type MiniKafkaHistory } from './history';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
@@ -62,7 +60,6 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   view,
   assertWellFormed,
   ...readerOf(MEANINGS),
-  explainer: { explain, whyNotOf },
   impliedMessages,
 };
 

@@ -4,6 +4,7 @@ import type { BrokerId, FrameIndex, Ms } from '../../core/ids';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
 import { brokersNamed, capitalized, ended, paragraph } from '../../i18n/words';
+import { explainerOf } from '../../models/explainers';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { frameAt, framesIn, headlineOf, type Span, type Step } from './step';
 import { longestOf, obstacleOf, stretchesOf } from './waits';
@@ -122,7 +123,7 @@ function whyItLeft(
     cause === 'fenced'
       ? (['keepSession', controller?.sessionTimeoutMs ?? 0] as const)
       : (['keepUp', settings.replicaLagTimeMaxMs] as const);
-  const explainer = track.explainer();
+  const explainer = explainerOf(track);
   const toMs = Math.max(nowMs, frame.after.view.nowMs - 1);
   const ask = (at: FrameIndex) => explainer.whyNot(Math.min(at, frame.index - 1), { of, broker });
   const main = longestOf(stretchesOf(track, { fromMs: toMs - limitMs, toMs }, ask))?.whyNot;

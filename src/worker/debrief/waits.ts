@@ -4,6 +4,7 @@ import type { Selection } from '../../core/model';
 import { slice } from '../../core/vector';
 import type { WhyNot } from '../../core/why-not';
 import type { TrackHandle } from '../../engine/track-handle';
+import { explainerOf } from '../../models/explainers';
 import { frameAt, timeOf, type Span } from './step';
 
 /** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */
@@ -124,7 +125,7 @@ export function whyWaiting(
 ): WhyNot | null {
   const { clients } = track.end.view;
   const names = (role === 'producer' ? clients?.producers : clients?.consumers) ?? [];
-  const explainer = track.explainer();
+  const explainer = explainerOf(track);
   const firstAnswer = (selections: readonly Selection[]): WhyNot | null =>
     selections.reduce<WhyNot | null>((found, one) => found ?? explainer.whyNotOf(frame, one), null);
   const ofClient = firstAnswer(names.map(({ name }) => ({ kind: 'client', role, name })));

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../core/view';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { targets } from '../../models/common/messages/targets';
+import { explainerOf } from '../../models/explainers';
 import type { Answer } from '../protocol';
 import { explainSelection } from './explain-selection';
 
@@ -18,9 +19,9 @@ export function explainInCluster(
   selection: Selection,
 ): Answer | null {
   if (track.partition !== null || track.partitionNames.length === 0)
-    return explainSelection(track.explainer(), frame, selection);
+    return explainSelection(explainerOf(track), frame, selection);
   const own = track.rows.partitions[frame] ?? 0;
-  const explainers = eachPartition(track).map((one) => one.explainer());
+  const explainers = eachPartition(track).map((one) => explainerOf(one));
   const ranks = explainers.map((explainer, partition) => {
     const closeness = closenessOf(selection, explainer.track.frame(frame).after.view);
     const isWaiting = closeness > 0 && explainer.whyNotOf(frame, selection) !== null;

@@ -6,6 +6,7 @@ import { slice } from '../../core/vector';
 import { openTrack } from '../../models/load';
 import { produceSpans } from '../../engine/produce-spans';
 import { sampled } from '../../testing/sweep';
+import { explainerOf } from '../../models/explainers';
 import { explainSelection } from './explain-selection';
 
 async function played(id: string) {
@@ -15,7 +16,7 @@ async function played(id: string) {
   for (const { command } of scenario.steps) track.perform(command);
   return {
     track,
-    explainer: track.explainer(),
+    explainer: explainerOf(track),
     frames: track.frames({ from: 0, to: track.frameCount }),
   };
 }

@@ -23,7 +23,7 @@ import { frameOnTopic, subjectOf } from './subject/subject';
 import { groupTransition, mainFrameOf, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '../../engine/importance';
 import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
-import { headlineAt, reasonFor } from './headline';
+import { headlineAt } from './headline';
 import { violationsAt } from './violations';
 
 export interface FrameOptions {
@@ -55,11 +55,11 @@ export function frameData(
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
   const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
-  const onTopic = frameOnTopic(track, last, script.stepEndingAt(last));
+  const told = frameOnTopic(track, last, script.stepEndingAt(last)) ?? headline?.frame;
   const summary = headline && {
     sentence: headline.text,
     frame: headline.frame?.index ?? null,
-    answer: onTopic ? frameAnswer(track, onTopic) : reasonFor(track, headline, last),
+    answer: told === undefined ? null : frameAnswer(track, told),
   };
   // That time has passed is nothing to tell.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';

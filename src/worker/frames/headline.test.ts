@@ -13,6 +13,7 @@ import { configOf } from '../../models/kafka/testing/options';
 import { anyTopicsWalk, anyWalk, anyZoneWalk, walk } from '../../models/kafka/testing/walk';
 import { miniKafka } from '../../models/minikafka/model';
 import { sampled } from '../../testing/sweep';
+import { explainStateResponse } from '../investigate';
 import { clusterStateAt } from './cluster-state';
 import { frameData } from './frame-data';
 import { headlineAt } from './headline';
@@ -150,7 +151,8 @@ test('Why explains a step in which only the lag grows by the follower’s number
     lesson.steps.map(({ command }) => command),
   );
   const script = scriptOf(lesson, track, lesson.steps.length);
-  const { answer } = frameData(track, track.frame(24), { columns: 4, script });
+  expect(frameData(track, track.frame(24), { columns: 4, script }).answer).toBeNull();
+  const { answer } = explainStateResponse(track, { frame: 24 });
   expect(answer.sentence).toMatch(/Broker 3/);
   expect(answer.why.compared.map(({ right }) => right.name)).toContain('replica.lag.time.max.ms');
 });

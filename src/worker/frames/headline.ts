@@ -7,10 +7,8 @@ import { type Stretch, isLiveAt, stretchTo, stillTrueIn } from '../../engine/str
 import type { TrackHandle } from '../../engine/track-handle';
 import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
 import { clusterState as t } from '../messages/cluster-state';
-import type { Answer } from '../protocol';
 import { type ClusterState, clusterStateAt } from './cluster-state';
-import { explainSelection } from './explain-selection';
-import { captionOf, frameAnswer } from './frame-answer';
+import { captionOf } from './frame-answer';
 
 /** The caption of a stretch: its most important event, or else the state that the cluster is in. */
 export type Headline =
@@ -50,15 +48,6 @@ export function playingCaption(track: TrackHandle, stretch: Stretch): string | n
   const from = endsSoon ? Math.min(stretch.from, stretchTo(track, last).from) : stretch.from;
   const main = stillTrueIn(track, { ...stretch, from });
   return main === null && endsSoon ? null : headlineFor(track, main, stretch).text;
-}
-
-/** The reason behind a headline: its event's, or why the cluster stays as it is. */
-export function reasonFor(track: TrackHandle, { frame, state }: Headline, at: FrameIndex): Answer {
-  if (frame !== undefined) return frameAnswer(track, frame);
-  const found = explainSelection(state.track.explainer(), at, state.selection);
-  if (found === null) return frameAnswer(track, track.frame(at));
-  // The fields of a broker and the opening of the cluster explain nothing about a step.
-  return { ...found, facts: [], cause: found.cause?.frame === 0 ? null : found.cause };
 }
 
 function headlineFor(track: TrackHandle, main: FrameIndex | null, { to }: Stretch): Headline {

@@ -1,16 +1,13 @@
 import type { FrameIndex } from '../../core/ids';
 import { WINDOW_RECORDS_MAX } from '../../core/limits';
-import type { Selection } from '../../core/model';
 import { PLAYING_AXIS_FRAMES_MAX, type TimeRange } from '../../engine/frame-times';
 import { notableFrames } from '../../engine/notable-frames';
 import { overviewOf } from '../../engine/overview';
 import { lastMetricChanges } from '../../engine/partitions/metric-totals';
-import { spaceTimeOf } from '../../engine/space-time';
 import { modelOf } from '../../models';
 import type { TrackHandle } from '../../engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { clusterAxisOf, framesAround, playingAxisOf } from './axes';
-import { explainInCluster } from './explain-in-cluster';
 import { frameSentence, shownTransition } from './frame-data';
 import { framesWithPassages } from './passages';
 import type { Script } from './subject/script';
@@ -21,7 +18,7 @@ import { playingCaption } from './headline';
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
 /** Frames per response. More do not fit on any screen, and the page can request the rest. */
-const FRAMES_MAX = 400;
+export const FRAMES_MAX = 400;
 /** Sentences per response. */
 const SENTENCES_MAX = 1_000;
 /** Columns of the widest timeline. */
@@ -44,15 +41,6 @@ export function framesResponse(track: TrackHandle, params: FramesParams, script:
 /** Clamps the width of a log window. Throws a Rejection if it is not a number. */
 export function columnsOf(columns: number): number {
   return clamp(columns, 'columns', WINDOW_RECORDS_MAX);
-}
-
-/** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
-export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
-  const spaceTime = spaceTimeOf(
-    track.inPartition(track.partition ?? 0),
-    rangeOf(range, FRAMES_MAX),
-  );
-  return { type: 'spaceTime', spaceTime } as const;
 }
 
 /** At most {@link SENTENCES_MAX} lines of the Events list. */
@@ -119,17 +107,7 @@ export function metricChangesResponse(track: TrackHandle, { frame }: { frame: Fr
   return { type: 'metricChanges', last } as const;
 }
 
-/** Why the selected thing is in its state at a frame. */
-export function explainResponse(
-  track: TrackHandle,
-  { frame, selection }: { frame: FrameIndex; selection: Selection },
-) {
-  checkFrame(track, frame, 'frame');
-  const answer = explainInCluster(track, frame, selection);
-  return { type: 'explained', answer } as const;
-}
-
-function rangeOf(range: FrameRange, maxLength: number): FrameRange {
+export function rangeOf(range: FrameRange, maxLength: number): FrameRange {
   for (const field of ['from', 'to'] as const) {
     if (!Number.isInteger(range[field])) {
       throw wrongInput(field, (t) => t.notWhole(String(range[field])));

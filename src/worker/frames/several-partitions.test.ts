@@ -7,6 +7,7 @@ import type { TrackHandle } from '../../engine/track-handle';
 import { settingsOf } from '../../models/kafka/defaults';
 import { kafkaDefinition } from '../../models/kafka/definition';
 import { openTrack } from '../../models/load';
+import { explainerOf } from '../../models/explainers';
 import { frameData } from './frame-data';
 import { outcomeResponse } from './outcome';
 import { previewResponse } from './preview';
@@ -41,7 +42,7 @@ const placeOf = (name: string, broker: number | null): number =>
   METRICS.findIndex((metric) => metric.name === `name=${name}` && metric.broker === broker);
 
 function explained(track: TrackHandle, selection: Selection) {
-  return defined(track.explainer().explain(last(track), selection));
+  return defined(explainerOf(track).explain(last(track), selection));
 }
 
 test.each([null, 0, 3])('MP-12: gauges count every partition when %s is open', async (open) => {

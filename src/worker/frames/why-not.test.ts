@@ -6,6 +6,7 @@ import type { ClusterView } from '../../core/view';
 import { kafkaCluster } from '../../models/kafka/scenario-config';
 import { openTrack } from '../../models/load';
 import { sampled } from '../../testing/sweep';
+import { explainerOf } from '../../models/explainers';
 import { explainSelection } from './explain-selection';
 
 const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
@@ -77,7 +78,7 @@ test.each<[Command[], Selection, string | RegExp | undefined]>([
 ])('why not, after %j, for %j', async (commands, selection, expected) => {
   const track = await openTrack('kafka', kafkaCluster());
   for (const command of commands) track.perform(command);
-  const { whyNot } = explainSelection(track.explainer(), track.frameCount - 1, selection) ?? {};
+  const { whyNot } = explainSelection(explainerOf(track), track.frameCount - 1, selection) ?? {};
   expect(whyNot).toEqual(expected instanceof RegExp ? expect.stringMatching(expected) : expected);
 });
 
@@ -97,7 +98,7 @@ function waitingIn(view: ClusterView): readonly Selection[] {
 test('at the end of every step of every scenario, whatever waits has one sentence on why', async () => {
   for (const { id, modelId, config, steps } of sampled(scenarios, 8, 3)) {
     const track = await openTrack(modelId, config);
-    const explainer = track.explainer();
+    const explainer = explainerOf(track);
     for (const { command, beat } of steps) {
       track.perform(command);
       if (beat === undefined) continue;

@@ -107,6 +107,9 @@ export interface SimulatorRequests {
   /** Reloads a run as its writer after a `promoted` notice. As a request, the replay has progress and can be cancelled. */
   takeOver: Call<OfRun, Done>;
 
+  /** Fetches the code that investigates a run, so that the first click need not wait for it. */
+  prefetch: Call<unknown, Done>;
+
   /**
    * Opens a scenario's own run. `at` is a frame, a step label, a position of its Try it, or null for the scenario's opening step. `scenarioId` can
    * also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where the user left it.
@@ -242,6 +245,8 @@ export interface SimulatorRequests {
     OfPartition & { frame: FrameIndex; selection: Selection },
     Tagged<'explained', { answer: Answer | null }>
   >;
+  /** Why the cluster stays as it is at a frame whose summary tells no event. */
+  explainState: Call<OfPartition & { frame: FrameIndex }, Tagged<'explained', { answer: Answer }>>;
   metricChanges: Call<
     OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>

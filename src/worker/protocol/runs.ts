@@ -354,7 +354,7 @@ export interface FrameData {
     readonly offset: Offset;
   }[];
   /** The event's reason with the frame that caused it. */
-  readonly answer: Answer;
+  readonly answer: Answer | null;
   /** Last offset, exclusive, that an ordinary consumer can read. */
   readonly readableEnd: Offset;
   readonly lastRead: History['lastRead'];
@@ -393,7 +393,8 @@ export interface Summary {
   readonly sentence: string;
   /** The frame that it tells; null for a state. */
   readonly frame: FrameIndex | null;
-  readonly answer: Answer;
+  /** Null for a state, whose reason is the response to `explainState`. */
+  readonly answer: Answer | null;
 }
 
 /** Why an invariant could break, and whether that did harm. */

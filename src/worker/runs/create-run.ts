@@ -3,7 +3,7 @@ import type { FrameIndex } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
 import { sharedSteps } from '../scenarios/lesson';
-import { followTopic } from '../../models/config-forms';
+import { followTopic } from '../../models';
 import { replayInput } from './replay';
 import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';

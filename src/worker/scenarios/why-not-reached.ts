@@ -24,6 +24,7 @@ import {
   type Milestone,
   type PartitionCount,
 } from '../../lessons/scenario';
+import { explainerOf } from '../../models/explainers';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
@@ -131,7 +132,7 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
 }
 
 function whyNotAim(aim: Aim | null, track: TrackHandle): Obstacle | null {
-  return aim && track.explainer().whyNot(track.frameCount - 1, aim);
+  return aim && explainerOf(track).whyNot(track.frameCount - 1, aim);
 }
 
 function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {

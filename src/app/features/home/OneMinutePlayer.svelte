@@ -3,7 +3,8 @@
   import { on } from 'svelte/events';
   import { prefersReducedMotion } from 'svelte/motion';
   import { ONE_MINUTE } from '../../../content/one-minute';
-  import { RunTimeline, Stage, TimelineKey } from '../../drawing';
+  import { RunTimeline, Stage } from '../../drawing';
+  import { TimelineKey } from '../../drawing/legend';
   import { captionText, withUnitsJoined } from '../../drawing/layout';
   import { createRunContext, getRunContext, setRunContext } from '../../run/context';
   import { performPlayerKey } from '../../run/player-keys';

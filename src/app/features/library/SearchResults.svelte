@@ -10,7 +10,7 @@
   import ScenarioRow from './ScenarioRow.svelte';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
-  import { MarkList } from '../../drawing';
+  import { MarkList } from '../../drawing/legend';
   import { common } from '../../ui/messages/common';
 
   interface Props {

@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../../core/model';
-import { modelOf } from '../../../models';
+import { basicsOf } from '../../../models/basics';
 import type { RunInfo } from '../../../worker/protocol';
 import { sandboxBar as t } from './messages/sandbox-bar';
 
@@ -14,7 +14,7 @@ interface Sandbox {
 
 /** What a sandbox of a model starts with. MiniKafka has no clients, and makes its own calls in live play. */
 export function newSandbox(modelId = 'kafka'): Sandbox {
-  const { name, defaultConfig, capabilities } = modelOf(modelId);
+  const { name, defaultConfig, capabilities } = basicsOf(modelId);
   const clients = {
     producers: [{ client: 'producer', intervalMs: SEND_INTERVAL_MS }],
     consumers: [{ client: 'consumer', config: { 'auto.offset.reset': 'earliest' }, polling: true }],
@@ -26,7 +26,7 @@ export function newSandbox(modelId = 'kafka'): Sandbox {
 /** A Kafka sandbox with several partitions. */
 export function newClusterSandbox(): Sandbox {
   const { modelId, config } = newSandbox();
-  const cluster = { ...config, ...modelOf(modelId).partitions?.defaultConfig };
+  const cluster = { ...config, ...basicsOf(modelId).partitions?.defaultConfig };
   return { modelId, config: withKeys(modelId, cluster, config), title: t().newClusterTitle };
 }
 
@@ -40,7 +40,7 @@ export function withKeys(
   before: ClusterConfig,
 ): ClusterConfig {
   if (!('clients' in config)) return config;
-  const keysFor = (of: ClusterConfig) => modelOf(modelId).partitions?.keysFor(of) ?? [];
+  const keysFor = (of: ClusterConfig) => basicsOf(modelId).partitions?.keysFor(of) ?? [];
   const [usual, fitting] = [keysFor(before).join(), keysFor(config)];
   const producers = config.clients.producers.map(({ keys: own = [], ...producer }) => {
     const keys = own.join() === usual ? fitting : own;

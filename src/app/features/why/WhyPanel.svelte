@@ -28,7 +28,8 @@
     /** The language of the narration. */
     language: Language;
     selection: Selection;
-    answer: Answer | null;
+    /** Undefined until it has arrived. */
+    answer: Answer | null | undefined;
     broken: readonly (InvariantInfo & { readonly account: string })[];
     /** Whether the page has no caption for the narration. */
     narrates: boolean;
@@ -101,7 +102,7 @@
   {/if}
   {#if answer === null}
     <p class="muted">{t().noExplanation(nameOf(selection))}</p>
-  {:else}
+  {:else if answer !== undefined}
     <h2>
       <Terms text={answer.sentence} onterm={open} />
     </h2>

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Answer, FrameData } from '../../../worker/protocol';
   import { MediaQuery } from 'svelte/reactivity';
   import { clockText } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
@@ -28,7 +30,30 @@
       account: narrative.accountOf(each.id, each.broken)?.account ?? '',
     })),
   );
+
+  let stateReason = $state.raw<{ of: FrameData; answer: Answer | null } | null>(null);
+  let lastAnswer: Answer | null | undefined;
+  /** The last answer stays until the worker has sent the next, so that the panel does not flicker. */
+  const frameAnswer = $derived.by(() => {
+    lastAnswer = caption.answer ?? (stateReason?.of === frame ? stateReason.answer : lastAnswer);
+    return lastAnswer;
+  });
+
+  /** A frame carries the reason for its event. The reason for a state must be asked for. */
+  function explainState(): void {
+    if (caption.answer !== null) return;
+    const of = frame;
+    const at = of.cluster === undefined ? of.index : (of.group?.last ?? of.index);
+    untrack(() => {
+      void session.attempt(async () => {
+        const { answer } = await session.request({ type: 'explainState', frame: at });
+        stateReason = { of, answer };
+      });
+    });
+  }
 </script>
+
+<svelte:document {@attach explainState} />
 
 {#if player.waitedMs !== null}
   <p data-testid="why-ahead">
@@ -41,7 +66,7 @@
   beat={narrative.step}
   language={run.language}
   selection={session.selection}
-  answer={session.selection.kind === 'frame' ? caption.answer : session.selectedAnswer}
+  answer={session.selection.kind === 'frame' ? frameAnswer : session.selectedAnswer}
   {broken}
   narrates={(asksQuestions || stacked.current) && !isPredicting}
   onseek={player.seek}

@@ -1,5 +1,5 @@
 /** The chart of under-replicated and offline partitions, as shapes for the page and the report. */
-import { area, curveStepAfter, max, scaleLinear, scaleUtc } from 'd3';
+import { area, curveStepAfter, max, scaleLinear, utcTicks } from 'd3';
 import { number } from '../../../../i18n/format';
 import { timeParts } from '../../explain/time';
 import { provenAt, type Counts, type Point } from '../history/series';
@@ -52,7 +52,7 @@ export function chartOf(
   const bottom = height - MARGIN.bottom;
   // A little room at both ends shows the first and the last counts as levels, not only as edges.
   const room = (to - from) * 0.03;
-  const x = scaleUtc([from - room, to + room], [left, right]);
+  const x = scaleLinear([from - room, to + room], [left, right]);
   const y = scaleLinear([0, peak], [bottom, MARGIN.top]);
   const drawn = [...series, ...series.slice(-1).map((last) => ({ ...last, time: to + room }))];
   const proven = drawn.map((point) => ({ ...point, ...point.proven }));
@@ -69,7 +69,8 @@ export function chartOf(
       )
       .curve(curveStepAfter)
       .digits(1)(points) ?? '';
-  const ticks = x.ticks(Math.max(2, Math.floor((right - left) / TICK_WIDTH))).map(Number);
+  const tickCount = Math.max(2, Math.floor((right - left) / TICK_WIDTH));
+  const ticks = utcTicks(new Date(from - room), new Date(to + room), tickCount).map(Number);
   let nextFree = -Infinity;
   const marks = episodes.flatMap(({ time }, index) => {
     if (time === null) return [];

@@ -1,0 +1,20 @@
+import type { Explainer } from '../engine/timeline-model';
+import type { TrackExplainer, TrackHandle } from '../engine/track-handle';
+import { explain } from './kafka/explain';
+import { messageExplainer } from './kafka/explain/message-journey';
+import { whyNot, whyNotOf } from './kafka/explain/why-not';
+import { explain as explainMiniKafka } from './minikafka/explain';
+import { whyNotOf as whyNotOfMiniKafka } from './minikafka/explain-why-not';
+
+/** Apart from the models, because a run plays without them. */
+const EXPLAINERS: Readonly<Record<string, Explainer<unknown>>> = {
+  kafka: { explain, whyNot, whyNotOf, messages: messageExplainer },
+  minikafka: { explain: explainMiniKafka, whyNotOf: whyNotOfMiniKafka },
+};
+
+/** Answers Why and Why not about a run. */
+export function explainerOf(track: TrackHandle): TrackExplainer {
+  const explainer = EXPLAINERS[track.modelId];
+  if (explainer === undefined) throw new Error(`${track.modelId} has no explainer`);
+  return track.explainedBy(explainer);
+}

@@ -1,0 +1,51 @@
+/** The requests that investigate a run. It plays without them, so this module is fetched after the first frame. */
+import type { FrameIndex } from '../core/ids';
+import type { Selection } from '../core/model';
+import { spaceTimeOf } from '../engine/space-time';
+import type { TrackHandle } from '../engine/track-handle';
+import { explainerOf } from '../models/explainers';
+import { clusterStateAt } from './frames/cluster-state';
+import { explainInCluster } from './frames/explain-in-cluster';
+import { explainSelection } from './frames/explain-selection';
+import { frameAnswer } from './frames/frame-answer';
+import { FRAMES_MAX, rangeOf } from './frames/queries';
+import type { FrameRange } from './protocol';
+import { checkFrame } from './validation/check-frame';
+
+export { debriefResponse } from './debrief/request';
+export { nextEventResponse, outcomeResponse } from './frames/outcome';
+export { previewResponse } from './frames/preview';
+export { runExperiment } from './runs/sandbox-requests';
+export { clockAfterAction } from './scenarios/attempt';
+export { verdictOf } from './scenarios/verdict';
+
+/** The data of the space-time diagram for at most {@link FRAMES_MAX} frames. */
+export function spaceTimeResponse(track: TrackHandle, range: FrameRange) {
+  const spaceTime = spaceTimeOf(
+    track.inPartition(track.partition ?? 0),
+    rangeOf(range, FRAMES_MAX),
+  );
+  return { type: 'spaceTime', spaceTime } as const;
+}
+
+/** Why the selected thing is in its state at a frame. */
+export function explainResponse(
+  track: TrackHandle,
+  { frame, selection }: { frame: FrameIndex; selection: Selection },
+) {
+  checkFrame(track, frame, 'frame');
+  const answer = explainInCluster(track, frame, selection);
+  return { type: 'explained', answer } as const;
+}
+
+/** Why the cluster stays as it is at a frame. */
+export function explainStateResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
+  const state = clusterStateAt(track, checkFrame(track, frame, 'frame'));
+  const found = explainSelection(explainerOf(state.track), frame, state.selection);
+  // The fields of a broker and the opening of the cluster explain nothing about a step.
+  const answer =
+    found === null
+      ? frameAnswer(track, track.frame(frame))
+      : { ...found, facts: [], cause: found.cause?.frame === 0 ? null : found.cause };
+  return { type: 'explained', answer } as const;
+}
