@@ -1,3 +1,4 @@
+import { chosen } from '../../i18n/messages';
 import { minutesOf } from '../../lessons/duration';
 import { labelOf } from '../../lessons/grading';
 import { kafkaVersionOf } from '../../lessons/kafka-version';
@@ -31,6 +32,7 @@ export function libraryEntryOf(scenario: Scenario): LibraryEntry {
     minutes: minutesOf(scenario),
     version: kafkaVersionOf(scenario),
     terms: termsOf(scenario),
+    keyPoints: keyPointsOf(scenario),
     texts: textsOf(scenario),
     recap: recapOf(scenario),
   };
@@ -66,6 +68,13 @@ function sourceName(source: Source): readonly string[] {
   return [source.of === 'proposal' ? source.id : source.title];
 }
 
+function keyPointsOf(scenario: Scenario): readonly string[] {
+  const versions = [chosen().lessons?.scenarios[scenario.id], scenario];
+  return versions
+    .flatMap((texts) => [texts?.conclusion?.takeaway, texts?.tryIt?.question])
+    .filter((text) => text !== undefined);
+}
+
 function textsOf(scenario: Scenario): readonly string[] {
   const localized = localizeScenario(scenario);
   const { start, steps, summary } = scenario;
@@ -76,5 +85,8 @@ function textsOf(scenario: Scenario): readonly string[] {
   const captions = [...beats.map((beat) => localized.beat(beat)), ...beats].flatMap(
     ({ text, name }) => (name === undefined ? [text] : [text, name]),
   );
-  return [...new Set([...captions, ...questions, summary])];
+  const rules = [chosen().lessons?.scenarios[scenario.id], scenario].flatMap(
+    (texts) => texts?.tryIt?.explanation ?? [],
+  );
+  return [...new Set([...captions, ...questions, ...rules, summary])];
 }

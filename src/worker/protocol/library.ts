@@ -22,7 +22,9 @@ export interface LibraryEntry {
   readonly version: KafkaVersion | null;
   /** Keywords, sources and error names, for the search. */
   readonly terms: readonly string[];
-  /** Step names, captions and questions, for the search. A translated scenario also has its English here. */
+  /** The takeaway and the question of Try it, for the search, in the same languages as `texts`. */
+  readonly keyPoints: readonly string[];
+  /** Step names, captions, questions and explanations, for the search. A translated scenario also has its English here. */
   readonly texts: readonly string[];
   /** What the course's recap shows of a lesson; null for a scenario without a conclusion. */
   readonly recap: LessonRecap | null;
