@@ -16,6 +16,8 @@ export const CHINESE_TERMS: ReadonlyMap<string, string> = new Map(
     不同步: 'out of sync',
     副本因子: 'replication factor',
     增加: 'increase',
+    更换: 'replace',
+    替换: 'replace',
     副本数: 'replication factor',
     副本: 'replica',
     复制: 'replication',

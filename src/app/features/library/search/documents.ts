@@ -1,8 +1,10 @@
+import { commentaryOf } from '../../../../content/commentary';
 import type { AskedQuestion, QuestionGroup } from '../../../../content/questions/entry';
 import type { LibraryEntry } from '../../../../worker/protocol/library';
 import type { AdvicePage } from '../../../run/page-tool';
 import { plainText } from '../../../ui/documents/document';
 import type { Term, TermPart } from '../../../ui/glossary/glossary';
+import type { PageKind } from './priors';
 import type { Fields } from './ranking';
 
 /** What a document stands for. */
@@ -15,18 +17,14 @@ export type Findable =
 export interface SearchDocument {
   readonly found: Findable;
   readonly fields: Fields;
-  /** Multiplies the score, so that of two equally good matches the one that assumes least comes first. */
+  readonly kind: PageKind;
+  /** Multiplies the score, so that of two equally good matches of one kind the one that assumes least comes first. */
   readonly factor: number;
-  /** It says what to do, and not how something works. */
-  readonly isAdvice?: boolean;
 }
 
-const GROUP_FACTORS = { course: 1.2, kafka: 1, minikafka: 0.7, history: 0.75 };
 const LEVEL_FACTORS = { beginner: 1.05, intermediate: 1, advanced: 0.9 };
-const PAGE_FACTOR = 0.75;
-const TERM_FACTOR = 0.9;
 /** Few questions are about the terms of isrscope and MiniKafka, and many of those are everyday words. */
-const OWN_TERM_FACTOR = 0.55;
+const OWN_TERM_FACTOR = 0.6;
 
 export function scenarioDocument(entry: LibraryEntry): SearchDocument {
   return {
@@ -34,10 +32,15 @@ export function scenarioDocument(entry: LibraryEntry): SearchDocument {
     fields: {
       title: [entry.title],
       keywords: [...entry.terms, entry.number],
-      summary: [entry.summary],
-      body: [entry.chapter, ...entry.texts],
+      summary: [entry.summary, ...entry.keyPoints],
+      body: [
+        entry.chapter,
+        ...entry.texts,
+        ...commentaryOf(entry.id).flatMap(({ title, text, today }) => [title, text, today]),
+      ],
     },
-    factor: GROUP_FACTORS[entry.group] * (entry.level === null ? 1 : LEVEL_FACTORS[entry.level]),
+    kind: entry.group,
+    factor: LEVEL_FACTORS[entry.level ?? 'intermediate'],
   };
 }
 
@@ -47,7 +50,8 @@ export function termDocuments(glossary: readonly TermPart[]): readonly SearchDoc
     terms.map((term) => ({
       found: { kind: 'term', term },
       fields: { title: term.names, keywords: [], summary: [plainText(term.meaning)], body: [] },
-      factor: part === 0 ? TERM_FACTOR : OWN_TERM_FACTOR,
+      kind: 'term',
+      factor: part === 0 ? 1 : OWN_TERM_FACTOR,
     })),
   );
 }
@@ -63,11 +67,11 @@ export function questionDocuments(groups: readonly QuestionGroup[]): readonly Se
         fields: {
           title: [ask],
           keywords,
-          summary: [belief, exact],
-          body: [title, ...sections.flatMap((section) => [section.title, section.text])],
+          summary: [belief, exact, ...sections.map((section) => section.title)],
+          body: [title, ...sections.map(({ text }) => text)],
         },
+        kind: sections.length > 0 ? 'guide' : 'question',
         factor: 1,
-        isAdvice: sections.length > 0,
       };
     }),
   );
@@ -77,7 +81,7 @@ export function pageDocument(page: AdvicePage): SearchDocument {
   return {
     found: { kind: 'page', page },
     fields: { title: [page.title], keywords: [], summary: [page.summary], body: [page.advice] },
-    factor: PAGE_FACTOR,
-    isAdvice: true,
+    kind: 'message',
+    factor: 1,
   };
 }

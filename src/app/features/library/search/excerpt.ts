@@ -11,7 +11,9 @@ export function excerptOf(
     const tokens = new Set(tokensOf(text));
     return query.reduce((sum, token) => sum + (tokens.has(token) ? rarityOf(token) : 0), 0);
   };
-  const sentences = entry.texts.flatMap((text) => text.split(/(?<=[.?!])\s+|(?<=[。？！])/));
+  const sentences = [...entry.keyPoints, ...entry.texts].flatMap((text) =>
+    text.split(/(?<=[.?!])\s+|(?<=[。？！])/),
+  );
   let best = { text: null as string | null, relevance: relevanceOf(shownText(entry)) };
   for (const text of [...entry.terms, ...sentences]) {
     const relevance = relevanceOf(text);

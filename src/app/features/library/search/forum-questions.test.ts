@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Search } from './search';
+import { BASIC_QUESTIONS, HELD_OUT_QUESTIONS } from './testing/basic-questions';
 import {
   MORE_TUNING_QUESTIONS,
   TUNING_QUESTIONS,
@@ -24,6 +25,16 @@ test.each([
     expect(count - missed.length, missed.join('\n')).toBeGreaterThanOrEqual(least);
   },
 );
+
+test.each([
+  { name: 'basic', questions: BASIC_QUESTIONS, least: 49 },
+  { name: 'held-out', questions: HELD_OUT_QUESTIONS, least: 40 },
+])('at least $least of the $name questions have a right answer first', ({ questions, least }) => {
+  const missed = questions.filter(
+    ([question, answers]) => !answers.includes(search.find(question).map(idOf)[0] ?? ''),
+  );
+  expect(questions.length - missed.length, missed.join('\n')).toBeGreaterThanOrEqual(least);
+});
 
 test('“not modelled” is the right answer to at most eight of the tuning questions', () => {
   const leftOut = TUNING_QUESTIONS.filter(([, answers]) =>

@@ -17,15 +17,15 @@ export interface Match<Item> {
 const FIELDS = {
   title: { weight: 3, usual: 6 },
   keywords: { weight: 2, usual: 20 },
-  summary: { weight: 1.5, usual: 16 },
+  summary: { weight: 1, usual: 16 },
   body: { weight: 0.3, usual: 120 },
 } as const;
 /** BM25's k1: the weighted count at which a token earns half of what it can. */
 const SATURATION = 2;
 /** BM25's b: how much a field's length matters. */
-const LENGTH_EFFECT = 0.4;
+const LENGTH_EFFECT = 0.75;
 /** What two neighbouring tokens earn for being neighbours in the text too. */
-const PAIR_WEIGHT = 0.5;
+const PAIR_WEIGHT = 0.4;
 /** The rarity of a word that no text has. It is often a name from the asker's own system. */
 const UNKNOWN_RARITY = 2;
 /** How much a number counts, or a word that is in no title and no keyword. Such a word is rare only by chance. */

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import fidelity from 'virtual:fidelity';
 import chineseGlossary from 'virtual:glossary.zh';
+import { scenarios } from '../../../../content/catalogue';
+import { commentaryOf } from '../../../../content/commentary';
 import { sampled } from '../../../../testing/sweep';
 import { glossaryParts } from '../../../ui/glossary/glossary';
+import { scenarioDocument } from './documents';
 import { leftOutSubjects } from './left-out';
 import { Search } from './search';
 import { idOf, SOURCES } from './testing/sources';
@@ -25,6 +28,7 @@ test.each([
   ['K2.2', 'slow-follower'],
   ['数据丢失', 'unclean-leader-election'],
   ['日志为什么截断', 'log-truncation'],
+  ['更换broker', 'question:how-do-i-replace-a-dead-broker'],
 ])('“%s” finds %s among the first three', (query, id) => {
   expect(found(query).slice(0, 3)).toContain(id);
 });
@@ -84,6 +88,29 @@ test.each([
 ])('“%s” gives the definition first, and little else', (query, terms) => {
   expect(found(query).slice(0, terms.length)).toEqual(terms);
   expect(found(query).length).toBeLessThanOrEqual(5);
+});
+
+test('an article’s takeaway, Try it and commentary are searched', () => {
+  const indexed = new Set(
+    entries.flatMap((entry) => Object.values(scenarioDocument(entry).fields).flat()),
+  );
+  const texts = scenarios.flatMap(({ id, conclusion, tryIt }) => [
+    conclusion?.takeaway,
+    tryIt?.question,
+    tryIt?.explanation,
+    ...commentaryOf(id).map(({ text }) => text),
+  ]);
+  expect(texts.filter((text) => text !== undefined && !indexed.has(text))).toEqual([]);
+});
+
+test.each([
+  ['what is an offline partition', 'term:offline-partition'],
+  ['fix offline partitions', 'message:OFFLINE_PARTITIONS'],
+  ['分区离线怎么办', 'message:OFFLINE_PARTITIONS'],
+  ['what happens when a broker fails', 'leader-failover'],
+  ['how to recover from a broker failure', 'question:how-do-i-replace-a-dead-broker'],
+])('the form of “%s” decides which kind of page comes first', (query, id) => {
+  expect(found(query)[0]).toBe(id);
 });
 
 test('a Chinese question finds the Chinese definition', () => {

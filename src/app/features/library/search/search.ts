@@ -14,6 +14,7 @@ import {
 import { excerptOf } from './excerpt';
 import { namedSubjects, type LeftOutSubject } from './left-out';
 import { inModelledSense } from './modelled-senses';
+import { acceptsDefinition, ASKS_FOR_DEFINITION, priorsFor, type Priors } from './priors';
 import { Ranking, type Match } from './ranking';
 import { Speller } from './spelling';
 import { tokensOf, tokensOfWords } from './tokens';
@@ -43,12 +44,8 @@ const WHOLE_MATCHES_KEPT = 3;
 /** What is ranked beside a definition or a subject that is left out is only further reading. */
 const FURTHER_RESULTS_MAX = 3;
 const FURTHER_COVERAGE_MIN = 0.7;
-const ASKS_FOR_DEFINITION =
-  /\bwhat(?:['’]?s| is| are| does| do)\b|\b(?:means?|meaning|defin\w+|explain|difference|vs|versus)\b|是什么|什么是|意思|区别/i;
-/** Advice comes first for whoever has something to repair, and a lesson for everybody else. */
-const ASKS_FOR_ADVICE =
-  /\b(?:fix|resolve|repair|replace|troubleshoot|debug|diagnose|what (?:to|should i|do i) do)\b|怎么办|解决|修复|排查|更换/i;
-const ADVICE_FACTORS = { wanted: 1.9, unwanted: 0.9 };
+/** How many hits precede the definition of a query's subject when the query asks for more than that. */
+const BEFORE_UNWANTED_DEFINITION = 2;
 /** What a question about Kafka or its replication as a whole consists of, apart from stop words. */
 const INTRODUCTORY: ReadonlySet<string> = new Set(
   tokensOf('Apache replication basics intro introduction overview tutorial beginner'),
@@ -58,9 +55,6 @@ const ONE_NAME = /^\s*[\w.-]+\s*$/;
 /** An alert as monitoring systems word it, a metric's full name, or a metric above a threshold. Its labels would mislead the ranking. */
 const PASTED_ALERT =
   /\b(?:FIRING|ALARM|alertname)\b|\[(?:Firing|Triggered|Alerting)|\bkafka[._](?:server|controller|cluster|log)[:_]|[a-z][A-Z]\w{1,60} ?(?:>=?|is above) ?\d/;
-/** A KIP or an issue. The historical scenarios are the ones that show what it changed. */
-const PROPOSAL = /^(?:kip|kafka)\d/;
-const HISTORY_FACTOR_FOR_PROPOSAL = 1.8;
 
 /** Answers queries from the scenarios, the glossary, the questions and the list of what the model leaves out. */
 export class Search {
@@ -98,30 +92,39 @@ export class Search {
     const words = inModelledSense(this.speller.wordsOf(query));
     const tokens = tokensOfWords(words);
     const { named, rest } = namedSubjects(words, this.leftOut);
-    const asksForAdvice = ASKS_FOR_ADVICE.test(query);
-    const ranked = this.rank(tokens, asksForAdvice);
+    const priors = priorsFor(query);
+    const ranked = this.rank(tokens, priors);
     const asksForDefinition = ASKS_FOR_DEFINITION.test(query);
-    const definitions = asksForAdvice ? [] : definitionsOf(ranked, words, asksForDefinition);
+    const definitions = definitionsOf(ranked, words, asksForDefinition);
     const others = ranked.filter((match) => !definitions.includes(match));
     const tagged = others.filter(({ item }) =>
       item.fields.keywords.some((keyword) => isSame(tokensOf(keyword), tokens)),
     );
-    const isDefined = asksForDefinition && definitions.length > 0;
+    const isDefined = asksForDefinition && acceptsDefinition(priors) && definitions.length > 0;
     const strong = strongOf(
       ONE_NAME.test(query) ? others.filter(({ hasPhrase }) => hasPhrase) : others,
       COVERAGE_MIN,
     );
     const further =
       named.length > 0
-        ? this.furtherReading(tokensOfWords(rest))
+        ? this.furtherReading(tokensOfWords(rest), priors)
         : strong.slice(0, isDefined ? FURTHER_RESULTS_MAX : RESULTS_MAX);
     // The words that tell such a question from the others, such as “should”, are stop words.
     const asked = others.filter(
       ({ item: { found } }) =>
         found.kind === 'question' && isSame(wordsOf(found.question.ask), wordsOf(query)),
     );
+    const beforeDefinitions = acceptsDefinition(priors)
+      ? []
+      : further.slice(0, BEFORE_UNWANTED_DEFINITION);
     // Whoever looks up an error name, a config key or a KIP wants every scenario that is tagged with it.
-    const matches = [...asked, ...definitions, ...further, ...(asksForDefinition ? [] : tagged)];
+    const matches = [
+      ...asked,
+      ...beforeDefinitions,
+      ...definitions,
+      ...further,
+      ...(asksForDefinition ? [] : tagged),
+    ];
     const introduction = [
       ...(asksForIntroduction(query) ? this.firstLesson : []),
       ...(PASTED_ALERT.test(query) ? this.method : []),
@@ -138,22 +141,21 @@ export class Search {
   }
 
   /** What matches the rest of a query that names a left-out subject. One word is too little to go by. */
-  private furtherReading(tokens: readonly string[]): readonly Match<SearchDocument>[] {
+  private furtherReading(
+    tokens: readonly string[],
+    priors: Priors,
+  ): readonly Match<SearchDocument>[] {
     if (tokens.length < 2) return [];
-    return strongOf(this.rank(tokens), FURTHER_COVERAGE_MIN).slice(0, FURTHER_RESULTS_MAX);
+    return strongOf(this.rank(tokens, priors), FURTHER_COVERAGE_MIN).slice(0, FURTHER_RESULTS_MAX);
   }
 
-  private rank(tokens: readonly string[], asksForAdvice = false): readonly Match<SearchDocument>[] {
-    const namesProposal = tokens.some((token) => PROPOSAL.test(token));
+  private rank(tokens: readonly string[], priors: Priors): readonly Match<SearchDocument>[] {
     return this.ranking
       .matches(tokens)
-      .map((match) => {
-        const { found, factor, isAdvice = false } = match.item;
-        const isHistory = found.kind === 'scenario' && found.entry.group === 'history';
-        const history = namesProposal && isHistory ? HISTORY_FACTOR_FOR_PROPOSAL : 1;
-        const advice = isAdvice ? ADVICE_FACTORS[asksForAdvice ? 'wanted' : 'unwanted'] : 1;
-        return { ...match, score: match.score * factor * history * advice };
-      })
+      .map((match) => ({
+        ...match,
+        score: match.score * match.item.factor * priors[match.item.kind],
+      }))
       .toSorted((one, other) => other.score - one.score);
   }
 

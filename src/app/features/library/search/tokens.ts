@@ -9,6 +9,9 @@ const TOKEN_BY_STEMS: ReadonlyMap<string, string> = new Map(
     return ways.map((way) => [way, ways[0] ?? way] as const);
   }),
 );
+const PROCESSES: ReadonlySet<string> = new Set(
+  ['broker', 'leader', 'follower', 'replica', 'controller'].map(stemOf),
+);
 const SYNONYM_WORDS_MAX = Math.max(
   ...[...TOKEN_BY_STEMS.keys()].map((stems) => stems.split(' ').length),
 );
@@ -25,7 +28,10 @@ export function tokensOfWords(words: readonly string[]): readonly string[] {
     if (token !== undefined) tokens.push(token);
     at += length;
   }
-  return tokens;
+  // A broker that fails has crashed, unlike a write or a disk that fails.
+  return tokens.map((token, at) =>
+    token === 'fail' && PROCESSES.has(tokens[at - 1] ?? '') ? 'crash' : token,
+  );
 }
 
 export function tokensOf(text: string): readonly string[] {

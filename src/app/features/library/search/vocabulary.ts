@@ -1,11 +1,13 @@
 /** Words that say nothing about the subject of a question. */
-export const STOP_WORDS = `a about actually again also always am an and any anybody anyone are as at be because been being
-  between both best but by can could define definition did difference do does doing each even ever exactly exception explain
-  fix for from get gets getting good got had happen happened happens has have having he help how i if im in into is issue it
-  its itself just kafka keep keeps know like make makes m many may me mean meaning means might much my need of on or our please possible
-  problem purpose re really s same seeing should so some someone still than that the their them then there these they
-  this those though to too understand up us use used using ve versus vs want was way we were what whats when where
-  whether which while who why will with work works would you your`;
+export const STOP_WORDS = `a about achieve actually again also always am an and any anybody anyone are as at basically
+  be because been being best between both but by can concept constantly could define definition did difference do does
+  doing during each ensure even ever exactly example exception explain fix for from get gets getting good got guarantee
+  had handle handles happen happened happens has have having he help how i if im in into is issue it its itself just
+  kafka keep keeps know like m make makes many may me mean meaning means might much my need now of often on or our
+  please possible problem properly purpose re really role s same seeing should simple simply so some someone stand
+  stands still suddenly tell terms than that the their them then there these they thing things this those though to too
+  understand up us use used using usually ve versus vs want was way we were what whats when where whether which while
+  who why will with work works would you your`;
 
 /**
  * Ways to say one thing. Texts and queries are both rewritten to the first of a line, the longest match first, so each
@@ -24,6 +26,7 @@ export const SYNONYMS: readonly string[] = [
   'record, message, msg, data, event',
   'broker, node, server, machine, pod',
   'replica, copy, copies',
+  'catch up, caught up, keep up',
   'follower, slave, standby, secondary',
   'leader, master, primary, leadership',
   'write, produce, send, sent, publish, written, wrote',
@@ -53,12 +56,12 @@ export const SYNONYMS: readonly string[] = [
   'crash, die, dies, died, dying, dead, down, go down, goes down, went down, kill',
   'fail, failure, outage',
   'shutdown, shut down, shuts down',
-  'graceful, gracefully, cleanly, controlled',
+  'graceful, cleanly, controlled',
   'restart, reboot, bounce',
   'pause, freeze, frozen',
   'stuck, hang, hung, stall, block',
   'lag, behind, fall behind, out of sync, not in sync',
-  'slow, slower, slowly',
+  'slow, slower',
   'diskfull, disk full, disk is full, full disk, out of disk space, out of space, no space left, enospc',
   'timeout, time out',
   'duplicate, twice, more than once, multiple times, duplication',
@@ -68,7 +71,7 @@ export const SYNONYMS: readonly string[] = [
   'zombie, split brain, two leaders, deposed',
   'former, old, previous',
   'rejoin, back in sync, back into sync',
-  'return, come back, came back',
+  'return, come back, came back, get back',
   'remove, kick, evict, drop out, drop from, dropped from, fall out, leave',
   'delete, wipe, erase, purge',
   'reject, refuse',
@@ -77,6 +80,7 @@ export const SYNONYMS: readonly string[] = [
   'enable, turn on',
   'disable, turn off',
   'prevent, avoid',
+  'safe, safer, safest, safety',
   'backward, rewind',
   'flap, churn, shrink and expand, in and out',
   'every, all, entire, whole',

@@ -42,6 +42,8 @@ function pairsOf(run: string): readonly string[] {
 export function stemOf(word: string): string {
   return word
     .replace(/(?<=[a-z]{2}[^s\d])s$/, '')
+    .replace(/(?<=[a-z]{3})bility$/, 'ble')
+    .replace(/(?<=[a-z]{3}[^n])ly$|(?<=[a-z]{3}er)y$/, '')
     .replace(/(?<=[a-z]{3})(?:ing|ed|e)$|(?<=[a-z]{4})(?:ion|ment)$/, '')
     .replace(/(?<=[a-z]{3})y$/, 'i')
     .replace(/(?<=[a-z]{2})([bgmnpt])\1$/, '$1');

@@ -3,7 +3,7 @@ export type ForumQuestion = readonly [question: string, answers: readonly string
 
 /**
  * Questions in the style of public forums, with model-labelled answers. The search was tuned on these. An answer is a
- * scenario's id, or `term:ID`, `question:ID` or `left-out:` and a word of the subject.
+ * scenario's id, or `term:ID`, `question:ID`, `message:NAME` or `left-out:` and a word of the subject.
  */
 // prettier-ignore
 export const TUNING_QUESTIONS: readonly ForumQuestion[] = [

@@ -2,16 +2,25 @@ import fidelity from 'virtual:fidelity';
 import glossary from 'virtual:glossary';
 import { scenarios } from '../../../../../content/catalogue';
 import { questionGroups } from '../../../../../content/questions';
+import { waitUntil } from '../../../../../testing/wait-until';
 import { libraryEntryOf } from '../../../../../worker/library/library';
+import { PAGE_TOOLS } from '../../../../tools';
 import { glossaryParts } from '../../../../ui/glossary/glossary';
 import { leftOutSubjects } from '../left-out';
 import type { SearchResult, SearchSources } from '../search';
+
+const tools = await Promise.all(
+  PAGE_TOOLS.flatMap(({ search }) => search?.load() ?? []).map((chunk) =>
+    waitUntil(() => chunk.module),
+  ),
+);
 
 /** Everything that the English page searches. */
 export const SOURCES: SearchSources = {
   entries: scenarios.map(libraryEntryOf),
   glossary: glossaryParts(glossary),
   questions: questionGroups,
+  pages: tools.flatMap(({ pages }) => pages()),
   leftOut: leftOutSubjects(fidelity),
 };
 
@@ -26,7 +35,7 @@ export function idOf(result: SearchResult): string {
     case 'left-out':
       return `left-out:${result.subject.title}`;
     case 'page':
-      return result.page.href;
+      return result.page.href.replace(/^\.\/messages\/(\w+)\/$/, 'message:$1');
     case 'legend':
       return 'legend';
     default:
