@@ -74,7 +74,7 @@ test('a search is kept in the URL, and Back returns to its results', async ({
   await expect(results.nth(4)).toBeFocused();
 });
 
-test('the home page leads to the chapter, and Learn pictures each lesson', async ({
+test('the home page leads to the chapter, and Learn lists the course', async ({
   simulator,
   page,
 }) => {
@@ -88,15 +88,13 @@ test('the home page leads to the chapter, and Learn pictures each lesson', async
     await expect(simulator.stage).toContainText('NOT_ENOUGH_REPLICAS');
   });
 
-  await test.step('a picture is drawn once it is in view', async () => {
-    await simulator.open('#/library');
-    const pictures = page.getByTestId('lesson-picture');
-    await expect(pictures).toHaveCount(17);
-    await expect(pictures.last().locator('svg')).toHaveCount(0);
-    for (const picture of await pictures.all()) {
-      await picture.scrollIntoViewIfNeeded();
-      await expect(picture.locator('svg.stage')).toBeVisible();
-    }
+  await test.step('the whole course fits on one screen, and marks where to begin', async () => {
+    await simulator.open('#/library/course');
+    const course = page.getByTestId('course');
+    await expect(course.getByRole('listitem')).toHaveCount(17);
+    for (const list of await course.getByRole('list').all())
+      await expect(list).toBeInViewport({ ratio: 1 });
+    await expect(course.locator('[aria-current]')).toContainText('Leader and followers');
     await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
     await expect(page.getByTestId('sandbox-bar')).toBeVisible();
   });
@@ -153,5 +151,16 @@ test('the first screen has the whole experiment and at most 70 words @rest', asy
     });
     expect(words).toContain('order');
     expect(words.length, words.join(' ')).toBeLessThanOrEqual(70);
+  }
+});
+
+test('a phone shows three cards of a section at once', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const section of ['teach', 'your-cluster']) {
+    await simulator.open(`#/${section}`);
+    await expect(page.getByTestId(section).getByRole('listitem').nth(2)).toBeInViewport({
+      ratio: 1,
+    });
+    expect(await violationsInBothThemes(page)).toEqual([]);
   }
 });

@@ -93,6 +93,7 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
     for (const [hash, part] of [
       [`${LESSON}/38?view=space-time`, 'svg.space-time'],
       ['#/library', 'main h2'],
+      ['#/teach', 'main h2'],
       ['#/kips', 'main a'],
       ['#/questions', 'main a'],
       ['#/fidelity', 'main a'],

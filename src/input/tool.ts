@@ -12,16 +12,16 @@ export interface Tool {
   /** The first is the tool's main page, to which the menus link. */
   readonly routes: readonly [ToolRoute, ...ToolRoute[]];
   readonly fileKinds?: readonly ToolFileKind[];
-  /** A tool for a real cluster is listed under Your cluster. One for practice has its own place in the top bar. */
-  readonly purpose: 'cluster' | 'practice';
-  /** The text of a link to it, and a sentence about it. */
-  readonly texts: () => Readonly<Record<'invitation' | 'summary', string>>;
+  /** The picture on its card. */
+  readonly sketch: 'chart' | 'settings' | 'timeline';
+  /** The text of a link to it, a sentence about it, and the label of its card's button. */
+  readonly texts: () => Readonly<{ invitation: string; summary: string; action?: string }>;
 }
 
 export interface ToolRoute {
   readonly page: keyof ToolPages;
   readonly title: () => string;
-  /** The entry of the top bar under which it is found. */
+  /** The entry of the top bar under which it is found. A main page that names itself gets its own entry. */
   readonly section: 'teach' | 'your-cluster' | keyof ToolPages;
   readonly link?: {
     /** `#/PAGE?a=1` carries settings, and `#/PAGE/z.CODE` a file of the tool's kind. */
@@ -69,14 +69,14 @@ export function toolFileKinds(): readonly ToolFileKind[] {
   return registered.flatMap(({ fileKinds = [] }) => fileKinds);
 }
 
-/** The main page of each tool, or of those with one purpose, with its texts in the chosen language. */
-export function toolLinks(wanted?: Tool['purpose']) {
-  return registered
-    .filter(({ purpose }) => wanted === undefined || purpose === wanted)
-    .map(({ routes: [{ page, title }], texts }) => ({
-      ...texts(),
-      page,
-      href: `#/${page}`,
-      title: title(),
-    }));
+/** The main page of each tool, with its texts in the chosen language. */
+export function toolLinks() {
+  return registered.map(({ routes: [{ page, title, section }], sketch, texts }) => ({
+    ...texts(),
+    page,
+    section,
+    sketch,
+    href: `#/${page}`,
+    title: title(),
+  }));
 }

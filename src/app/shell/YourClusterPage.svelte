@@ -1,19 +1,27 @@
 <script lang="ts">
   import { toolLinks } from '../../input/tool';
   import { listingsIn } from '../run/page-tool';
-  import LinkCards from '../ui/LinkCards.svelte';
   import { contentTitle } from '../ui/routes/content-pages';
+  import SketchCard from '../ui/SketchCard.svelte';
   import { yourCluster as t } from './messages/your-cluster';
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 
   const { route }: SitePageProps = $props();
+  const links = $derived([
+    ...toolLinks().filter(({ section }) => section === 'your-cluster'),
+    ...listingsIn('your-cluster').map((listing) => ({ ...listing, sketch: 'lookup' as const })),
+  ]);
 </script>
 
 <SitePage page={route.page}>
-  <div class="stack loose">
-    <h1 tabindex="-1">{contentTitle(route.page)}</h1>
-    <p class="muted">{t().lead}</p>
-    <LinkCards links={[...toolLinks('cluster'), ...listingsIn('your-cluster')]} />
-  </div>
+  <h1 tabindex="-1">{contentTitle(route.page)}</h1>
+  <p class="muted">{t().lead}</p>
+  <ul class="cards" style:--card-width="30%">
+    {#each links as { href, sketch, title, summary, action }, at (href)}
+      <SketchCard {sketch} {title} {summary}>
+        <a class="button large" class:primary={at === 0} {href}>{action ?? title}</a>
+      </SketchCard>
+    {/each}
+  </ul>
 </SitePage>

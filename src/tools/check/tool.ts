@@ -17,6 +17,6 @@ export const tool: Tool = {
       link: { carries: 'settings', advice: 'This link has settings to check. Use isrscope check.' },
     },
   ],
-  purpose: 'cluster',
+  sketch: 'settings',
   texts: t,
 };

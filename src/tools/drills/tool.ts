@@ -24,6 +24,6 @@ export const tool: Tool = {
     { page: 'submission', title: () => t().submissionTitle, section: 'teach' },
     { page: 'grade', title: () => t().gradeTitle, section: 'teach' },
   ],
-  purpose: 'practice',
+  sketch: 'chart',
   texts: t,
 };

@@ -30,6 +30,6 @@ export const tool: Tool = {
     },
   ],
   fileKinds: [INCIDENT_FILE],
-  purpose: 'cluster',
+  sketch: 'timeline',
   texts: t,
 };

@@ -1,15 +1,21 @@
 <script lang="ts">
-  import LinkCards from '../../ui/LinkCards.svelte';
   import { siteSections } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
+  import SketchCard from '../../ui/SketchCard.svelte';
   import { library } from '../library/messages/library';
   import { home as t } from './messages/home';
 
+  const SKETCH_OF = {
+    library: 'replicas',
+    sandbox: 'crash',
+    teach: 'talk',
+    'your-cluster': 'servers',
+  } as const;
   const links = $derived(
     siteSections().map((section) =>
       'summary' in section
         ? section
-        : { ...section, href: `#/${section.page}`, summary: t()[section.page] },
+        : { ...section, sketch: SKETCH_OF[section.page], summary: t()[section.page] },
     ),
   );
 </script>
@@ -19,7 +25,11 @@
     <h2>{t().sectionsHeading}</h2>
     <a href={CLUSTER_SANDBOX_HASH}>{library().clusterLink}</a>
   </div>
-  <LinkCards {links} />
+  <ul class="cards">
+    {#each links as { page, sketch, title, summary } (page)}
+      <SketchCard {sketch} {title} {summary} heading="h3" href="#/{page}" />
+    {/each}
+  </ul>
 </section>
 
 <style>

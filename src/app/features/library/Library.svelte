@@ -10,7 +10,7 @@
   import { glossaryText } from '../../ui/glossary/glossary-text';
   import { pageLanguage } from '../../ui/language.svelte';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import CourseCards from './CourseCards.svelte';
+  import CourseList from './CourseList.svelte';
   import { libraryEntries, requestLocalized } from './entries.svelte';
   import LibraryGroups from './LibraryGroups.svelte';
   import { library as t } from './messages/library';
@@ -145,7 +145,7 @@
           <a class="button" href="#/library/scenarios">{t().furtherHeading}</a>
           <a class="button" href="#/library/reference">{t().referenceHeading}</a>
         </nav>
-        <CourseCards lessons={entries.value.filter(({ group }) => group === 'course')} {progress} />
+        <CourseList lessons={entries.value.filter(({ group }) => group === 'course')} {progress} />
         <LibraryGroups entries={entries.value} {progress} />
       {:else if count > 0}
         <div class="card flush" data-testid="search-results">

@@ -5,12 +5,12 @@
   import { listingsIn } from '../../run/page-tool';
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
+  import SketchCard from '../../ui/SketchCard.svelte';
   import { startEditing } from '../editor/start-editing';
   import { libraryEntries } from '../library/entries.svelte';
   import MyLessons from '../library/MyLessons.svelte';
   import { OwnLessonList } from '../library/own-lessons.svelte';
   import { teach as t } from './messages/teach';
-  import UseCard from './UseCard.svelte';
 
   /** `onopen` leaves this page for the open run. */
   const { onopen }: { onopen: () => void } = $props();
@@ -43,18 +43,13 @@
 
 <h1 tabindex="-1">{contentTitle('teach')}</h1>
 <p class="muted">{t().lead}</p>
-<ul class="cards" style:--card-width="230px" {@attach lessons.load}>
-  <UseCard
-    use="talk"
-    scenarioId="deposed-leader-is-fenced"
-    title={t().talks}
-    summary={t().talksSummary}
-  >
+<ul class="cards" style:--card-width="220px" {@attach lessons.load}>
+  <SketchCard sketch="talk" title={t().talks} summary={t().talksSummary}>
     <a href="#/handout/talk-15">{t().handout}</a>
     <a class="button large primary" href="#/playlists">{t().talksAction}</a>
-  </UseCard>
+  </SketchCard>
   {#each ['video', 'lesson', 'embed'] as const as use (use)}
-    <UseCard {use} scenarioId={chosen[use]} title={t()[use]} summary={t()[`${use}Summary`]}>
+    <SketchCard sketch={use} title={t()[use]} summary={t()[`${use}Summary`]}>
       <select
         aria-label={t().lessonFor(t()[use])}
         value={chosen[use]}
@@ -65,13 +60,13 @@
           </option>{/each}
       </select>
       <button type="button" class="large" onclick={() => begin(use)}>{t()[`${use}Action`]}</button>
-    </UseCard>
+    </SketchCard>
   {/each}
   {#each listingsIn('teach') as { href, title, summary, action, related } (href)}
-    <UseCard use="tasks" scenarioId="leader-failover" {title} {summary}>
+    <SketchCard sketch="tasks" {title} {summary}>
       {#if related !== undefined}<a href={related.href}>{related.title}</a>{/if}
       <a class="button large" {href}>{action ?? title}</a>
-    </UseCard>
+    </SketchCard>
   {/each}
 </ul>
 <MyLessons list={own} />

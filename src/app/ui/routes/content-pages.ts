@@ -6,7 +6,7 @@ import { routes as t } from '../messages/routes';
 export function siteSections() {
   return [
     ...(['library', 'sandbox'] as const).map((page) => ({ page, title: t()[page] })),
-    ...toolLinks('practice'),
+    ...toolLinks().filter(({ page, section }) => section === page),
     ...(['teach', 'your-cluster'] as const).map((page) => ({ page, title: t()[page] })),
   ];
 }

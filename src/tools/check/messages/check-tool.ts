@@ -5,4 +5,5 @@ export const checkTool = messages('check-tool', {
   title: 'Check a config',
   invitation: 'Check whether your configuration can lose data',
   summary: 'Find out whether your own settings can lose data.',
+  action: 'Enter your settings',
 });

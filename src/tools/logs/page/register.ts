@@ -15,6 +15,7 @@ export const logs: PageTool = {
       href: `./${messagePath(null)}`,
       title: t().messagesTitle,
       summary: t().messagesSummary,
+      action: t().messagesAction,
     },
   ],
   search: new Chunk(async () => (await import('./message-search')).messageSearch),
