@@ -171,3 +171,21 @@ test('at every size, the stage is in view with its control, and Next is within f
     }
   }
 });
+
+test('Escape and a click elsewhere close the folded navigation', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open('#/kafka/slow-follower');
+  const toggle = page.getByRole('button', { name: 'Sections of the site' });
+  const teach = page.getByRole('link', { name: 'Teach' });
+  await toggle.click();
+  await teach.press('Escape');
+  await expect(teach).toBeHidden();
+  await expect(toggle).toBeFocused();
+  await toggle.click();
+  await expect(teach).toBeVisible();
+  await simulator.title.click();
+  await expect(teach).toBeHidden();
+  await toggle.click();
+  await teach.click();
+  await simulator.expectHash('#/teach');
+});

@@ -14,16 +14,29 @@
   }
   const { home, current, folds = false, children }: Props = $props();
   let isOpen = $state(false);
-  const close = (): void => {
+  let toggle = $state<HTMLElement>();
+
+  /** Closing can move the page, so it waits for the whole click. */
+  function closeIfElsewhere({ target }: MouseEvent): void {
+    if (target instanceof Node && toggle?.contains(target) !== true) isOpen = false;
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    if (!isOpen || event.key !== 'Escape') return;
+    event.stopPropagation();
     isOpen = false;
-  };
+    toggle?.focus();
+  }
 </script>
+
+<svelte:document onclickcapture={closeIfElsewhere} onkeydowncapture={keydown} />
 
 <header class:folds class:open={isOpen}>
   {#if folds}
     <button
       type="button"
       aria-label={t().sections}
+      bind:this={toggle}
       aria-expanded={isOpen}
       onclick={() => (isOpen = !isOpen)}
     >
@@ -33,7 +46,7 @@
   <a class="name" href={home}>isrscope</a>
   <nav aria-label={t().mainNavigation}>
     {#each siteSections() as { page, title } (page)}
-      <a href="#/{page}" aria-current={page === current ? 'true' : undefined} onclick={close}>
+      <a href="#/{page}" aria-current={page === current ? 'true' : undefined}>
         {title}
       </a>
     {/each}
