@@ -18,7 +18,7 @@
   import { gridOf } from './layout/grid';
   import { clusterRequests } from './layout/requests';
   import { clusterScene, gridContents } from './layout/scene';
-  import { crownPath, slidingOf, wordsAt } from './layout/transitions';
+  import { crownRoute, slidingOf, wordsAt } from './layout/transitions';
   import BrokerRow from './marks/BrokerRow.svelte';
   import Crown from './marks/Crown.svelte';
   import KeyTag from './marks/KeyTag.svelte';
@@ -102,7 +102,7 @@
     };
   });
   const handovers = $derived(
-    slide.scene.columns.map((column, index) => crownPath(column, slide.former?.columns[index])),
+    slide.scene.columns.map((column, index) => crownRoute(column, slide.former?.columns[index])),
   );
 
   // Only these change with every paint.

@@ -30,8 +30,8 @@ export function wordsAt({ scene, former }: Slide, change: number): ClusterScene 
   return rows.every((row, index) => row === former.rows[index]) ? former : { ...former, rows };
 }
 
-/** The way of a column's crown; empty unless it goes from one broker to another. */
-export function crownPath({ crown, lane }: Column, former: Column | undefined): Path {
+/** The route of a column's crown; empty unless it goes from one broker to another. */
+export function crownRoute({ crown, lane }: Column, former: Column | undefined): Path {
   if (!crown || !former?.crown || crown.y === former.crown.y) return [];
   const [from, to] = [centerOf(former.crown), centerOf(crown)];
   return pathOf(from, { x: lane, y: from.y }, { x: lane, y: to.y }, to);
@@ -40,7 +40,7 @@ export function crownPath({ crown, lane }: Column, former: Column | undefined): 
 function crownAt(column: Column, former: Column, change: number): Box | null {
   const box = column.crown ?? former.crown;
   if (box === null) return null;
-  const path = crownPath(column, former);
+  const path = crownRoute(column, former);
   if (path.length > 0) {
     const lifted = grow(box, 8 * Math.sin(Math.PI * change));
     return boxAt(pointAlong(path, change), lifted);

@@ -1,6 +1,6 @@
 /** The small shapes of the diagram as SVG paths. Each is placed at a point, and `unit` is its scale in px. */
 import { linePath, polygonPath } from '../../../drawing/parts';
-import { crownPath as crownAround } from '../../../ui/layout/crown-path';
+import { crownPath } from '../../../ui/layout/crown-path';
 import type { Point } from '../../../ui/layout/geometry';
 
 type Outline = readonly (readonly [x: number, y: number])[];
@@ -10,8 +10,8 @@ function placed(outline: Outline, at: Point, unit: number): readonly Point[] {
 }
 
 /** `foot` is the left end of the crown's base. */
-export function crownPath(foot: Point, unit: number): string {
-  return crownAround({ x: foot.x + 8 * unit, y: foot.y - 5 * unit }, unit);
+export function standingCrown(foot: Point, unit: number): string {
+  return crownPath({ x: foot.x + 8 * unit, y: foot.y - 5 * unit }, unit);
 }
 
 /** Points down at the axis, or to the right in a diagram that is turned. */

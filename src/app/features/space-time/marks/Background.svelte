@@ -5,7 +5,7 @@
   import { pointOf, type SpaceTimeLayout } from '../layout/layout';
   import type { Scene } from '../layout/scene';
   import { epochLook } from '../../../ui/layout/epoch-look';
-  import { crossPath, crownPath } from '../layout/glyphs';
+  import { crossPath, standingCrown } from '../layout/glyphs';
 
   interface Props {
     readonly scene: Scene;
@@ -65,7 +65,7 @@
   {/if}
   {#if crown !== null}
     <path
-      d={crownPath(crown, 0.8 * k)}
+      d={standingCrown(crown, 0.8 * k)}
       fill={state.look === 'believes' ? 'none' : look.onFill}
       stroke={state.look === 'believes' ? 'var(--ink2)' : 'none'}
       stroke-width={1.2 * k}

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import type { Point } from '../../../ui/layout/geometry';
-  import { crownPath } from '../layout/glyphs';
+  import { standingCrown } from '../layout/glyphs';
 
   interface Props {
     /** Left end of the crown's foot. */
@@ -15,7 +15,7 @@
 </script>
 
 <path
-  d={crownPath(foot, 0.86 * scale)}
+  d={standingCrown(foot, 0.86 * scale)}
   fill={hollow ? 'none' : 'var(--accent)'}
   stroke={hollow ? 'var(--ink3)' : 'none'}
   stroke-width={1.4 * scale}
