@@ -10,9 +10,7 @@ const NOT_ON_INPUT = /_(SHOWN|LISTED|KEPT)$|^(PREVIEW_EVENTS_MAX|WINDOW_RECORDS_
 
 /** A file without names is listed whole. */
 const sections = (): Readonly<Record<string, readonly Definition[]>> => ({
-  'Runs and playlists': constants('src/core/limits.ts').filter(
-    ({ name }) => !NOT_ON_INPUT.test(name),
-  ),
+  'Runs and talks': constants('src/core/limits.ts').filter(({ name }) => !NOT_ON_INPUT.test(name)),
   Lessons: [
     ...constants('src/lessons/lesson-limits.ts'),
     ...constants('src/worker/lessons/guests.ts', 'GUESTS_MAX'),

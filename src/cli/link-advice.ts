@@ -8,7 +8,7 @@ export const STORED_IN_BROWSER =
 const ADVICE: Readonly<Record<Exclude<LinkRoute['kind'], `tool${string}`>, string>> = {
   scenario: 'This link names a scenario. Use isrscope run.',
   shared: 'This link carries a run or a lesson. Use isrscope run.',
-  playlist: 'This link carries a playlist. Use isrscope run.',
+  playlist: 'This link carries a talk. Use isrscope run.',
   comparison: 'This link shows a comparison. Open it in the page, or use isrscope record.',
   page: 'This link names a page. Open it in a browser.',
 };

@@ -38,7 +38,7 @@ Exits with 1 if the file is too large for a link, and with 2 if it cannot be rea
     const input = await inputOf(name, context);
     const [playable] = await playablesIn(input, context);
     if ('source' in input && input.source.kind === 'playlist') {
-      if (values.frame !== undefined) throw new UsageError('A playlist has no --frame.');
+      if (values.frame !== undefined) throw new UsageError('A talk has no --frame.');
       url.hash = await playlistHash(input.source);
     } else if (playable !== undefined) url.hash = await runHash(playable, values.frame, context);
     await context.print(url.href);

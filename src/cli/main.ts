@@ -29,7 +29,7 @@ export const SUBCOMMANDS: Readonly<Record<string, SubcommandRow>> = {
   },
   link: {
     usage: 'FILE [--base URL] [--frame N]',
-    summary: 'Print a link that carries a run, a lesson or a playlist',
+    summary: 'Print a link that carries a run, a lesson or a talk',
     load: () => import('./link'),
   },
   ...Object.fromEntries(CLI_TOOLS.flatMap(({ subcommands }) => Object.entries(subcommands))),

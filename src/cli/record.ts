@@ -25,7 +25,7 @@ const COMPARISON = /^(#\/)?(kips|versus|compare)\/(?!.*\.json$)/;
 export const subcommand: Subcommand = {
   async help({ installation }) {
     const { OPTIONS_HELP } = await installation.loadRecorder();
-    return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a playlist. Without a name, it records all
+    return `Records a video of each scenario, run file, lesson file or link, and of each scenario in a talk. Without a name, it records all
 scenarios. A comparison is named by the end of its URL, such as kips/lost-record or versus/promotion.
 A Try it is named by its link, or as LESSON/try or LESSON/try-VALUE-OPTION. Its video moves the slider from end to end.
 Each video comes with subtitles (ID.vtt), chapters (ID.chapters.vtt, and ID.chapters.txt for video sites), ID.thumbnail.png, a poster and a transcript.

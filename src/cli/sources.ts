@@ -65,8 +65,8 @@ const PLAYABLES: Record<
   async playlist(source, label, context) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
-    if (ids.length === 0) throw new InputError('items', 'the playlist has no items');
-    if (!items.some(isStep)) throw new InputError('items', 'the playlist has slides but no steps');
+    if (ids.length === 0) throw new InputError('items', 'the talk has no items');
+    if (!items.some(isStep)) throw new InputError('items', 'the talk has slides but no steps');
     const playables: Playable[] = [];
     for (const id of new Set(ids)) {
       if (id === null) continue;
@@ -91,7 +91,7 @@ const PLAYABLES: Record<
   },
 };
 
-/** Only warns, because whole scenarios are replayed and recorded, whichever of their steps a playlist names. */
+/** Only warns, because whole scenarios are replayed and recorded, whichever of their steps a talk names. */
 function warnAboutItems(
   items: readonly PlaylistItem[],
   playables: readonly Playable[],
@@ -117,7 +117,7 @@ function warnAboutItems(
     const error = locate(new InputError(`items[${index}].${problem.field}`, problem.reason), text);
     const where = error.position === null ? label : `${label}, line ${error.position.line}`;
     context.warn(
-      `isrscope: ${where}: ${error.describeCause()}. The page cannot present the playlist until this is fixed.`,
+      `isrscope: ${where}: ${error.describeCause()}. The page cannot present the talk until this is fixed.`,
     );
   }
 }

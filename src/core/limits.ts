@@ -40,9 +40,9 @@ export const PRODUCER_NAME_MAX = 40;
 export const RUN_FILE_BYTES_MAX = 64 * 1024 * 1024;
 /** Characters of a run's title. */
 export const TITLE_LENGTH_MAX = 120;
-/** Items of a playlist. */
+/** Items of a talk. */
 export const PLAYLIST_ITEMS_MAX = 200;
-/** Characters of a note in a playlist. */
+/** Characters of a note in a talk. */
 export const PLAYLIST_NOTE_MAX = 2_000;
 /** Characters of a slide's heading. */
 export const SLIDE_HEADING_MAX = 80;
@@ -64,7 +64,7 @@ export const SLIDE_PICTURE_SIDE_MAX = 8_192;
 export const SLIDE_DESCRIPTION_MAX = 300;
 /** Characters of a playlist file. An embedded picture takes a third more than its own file. */
 export const PLAYLIST_BYTES_MAX = 8 * 1024 * 1024;
-/** Bytes of a playlist or an incident that is unpacked from a link. */
+/** Bytes of a talk or an incident that is unpacked from a link. */
 export const LINK_BYTES_MAX = 1024 * 1024;
 /** Records of a message that the stage draws. */
 export const MESSAGE_RECORDS_SHOWN = 4;

@@ -16,7 +16,7 @@ export const PROPOSED_STEPS_MAX = 12;
 export const SOLUTION_MOVES_MAX = 8;
 /** Items of any other list, such as keywords or checks. */
 export const LESSON_LIST_MAX = 500;
-/** Lessons that one playlist carries. */
+/** Lessons that one talk carries. */
 export const PLAYLIST_LESSONS_MAX = 50;
 /** Characters of a partition's name: Kafka's longest topic name, a hyphen and two digits. */
 export const PARTITION_NAME_MAX = 252;

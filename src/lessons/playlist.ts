@@ -1,4 +1,4 @@
-/** A step of a scenario in a playlist. With an empty note, the speaker gets the step's caption. */
+/** A step of a scenario in a talk. With an empty note, the speaker gets the step's caption. */
 export interface PlaylistStep {
   /** The model, as in a URL. */
   readonly modelId: string;
@@ -16,7 +16,7 @@ export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
 interface SlidePicture {
   /** A PNG, JPEG, GIF, WebP or SVG file as a data URL, such as `data:image/png;base64,…`. */
   readonly data: string;
-  /** What the picture shows, for screen readers. Without it, the playlist opens but cannot be presented. */
+  /** What the picture shows, for screen readers. Without it, the talk opens but cannot be presented. */
   readonly description: string;
 }
 
@@ -24,7 +24,7 @@ interface SlidePicture {
 export interface PlaylistSlide {
   /** `title`, `section` or `summary`. */
   readonly slide: (typeof SLIDE_KINDS)[number];
-  /** A playlist with a blank heading opens, but cannot be presented. */
+  /** A talk with a blank heading opens, but cannot be presented. */
   readonly heading: string;
   /** The lines under the heading. A summary lists them as points. */
   readonly text: string;
@@ -48,11 +48,11 @@ export interface Playlist {
   readonly items: readonly PlaylistItem[];
 }
 
-/** A presentation's position in a playlist; `item` counts from 0. */
+/** A presentation's position in a talk; `item` counts from 0. */
 export interface PlaylistPosition {
   readonly playlist: Playlist;
   readonly item: number;
-  /** The planned duration, if the playlist is written for a time slot. */
+  /** The planned duration, if the talk is written for a time slot. */
   readonly minutes?: number;
 }
 

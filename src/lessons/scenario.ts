@@ -75,7 +75,7 @@ export interface Scenario<Label extends string = string> {
   readonly covers?: readonly Situation[];
   /** The configuration of the cluster. In a file, it has the defaults of a run file. */
   readonly config: ClusterConfig;
-  /** The label of the step that a URL without a position shows. From the library, a scenario opens at its start. */
+  /** The label of the step that a URL without a position shows. From Learn, a scenario opens at its start. */
   readonly opensAt: NoInfer<Label>;
   /** The caption of the first frame. */
   readonly start: LessonStep<Label>;

@@ -10,7 +10,7 @@ export const files = messages('files', {
   pastedText: 'the pasted text',
   nothingChanged: 'Nothing was changed.',
   untitledRun: 'Untitled run',
-  untitledPlaylist: 'Untitled playlist',
+  untitledPlaylist: 'Untitled talk',
 
   empty: 'it is empty',
   unreadable: 'it is a folder, or it can no longer be read',
@@ -21,7 +21,7 @@ export const files = messages('files', {
     `these bytes are not valid ${encoding}. Save the file again as UTF-8`,
   unknownEncoding: 'this text is not in UTF-8, UTF-16 or Windows-1252. Save the file as UTF-8',
   unknownKind:
-    'it is not an isrscope file. A run is a JSON object with “commands”, a lesson is one with “steps”, and a playlist is one with “items”',
+    'it is not an isrscope file. A run is a JSON object with “commands”, a lesson is one with “steps”, and a talk is one with “items”',
   otherKind: (given: Value, expected: Value) => `the format is “${given}”, not “${expected}”`,
   newerFormat: (format: Value, known: Value) =>
     `“${format}” needs a newer version of isrscope. This version reads ${known}`,

@@ -11,7 +11,7 @@ export const files: Translation<typeof english> = {
   pastedText: '粘贴的文本',
   nothingChanged: '没有做任何更改。',
   untitledRun: '未命名的运行',
-  untitledPlaylist: '未命名的播放列表',
+  untitledPlaylist: '未命名的讲座',
 
   empty: '内容为空',
   unreadable: '这是一个文件夹，或者已无法读取',
@@ -21,7 +21,7 @@ export const files: Translation<typeof english> = {
   invalidInEncoding: (encoding) => `这些字节不是有效的 ${encoding}。请重新保存为 UTF-8`,
   unknownEncoding: '这段文本的编码不是 UTF-8、UTF-16 或 Windows-1252。请将文件另存为 UTF-8',
   unknownKind:
-    '这不是 isrscope 文件。运行是含有“commands”的 JSON 对象，课程含有“steps”，播放列表则含有“items”',
+    '这不是 isrscope 文件。运行是含有“commands”的 JSON 对象，课程含有“steps”，讲座则含有“items”',
   otherKind: (given, expected) => `格式是“${given}”，而不是“${expected}”`,
   newerFormat: (format, known) => `“${format}”需要更新版本的 isrscope。当前版本可读取 ${known}`,
 

@@ -8,7 +8,7 @@ export const slideFile = messages('slide-file', {
     `the picture is ${width}×${height} pixels, and the limit is ${limit} on each side. Scale it down`,
   notAPicture: 'the file is not a PNG, JPEG, GIF, WebP or SVG picture. Use one of these formats',
   notEmbedded:
-    'the picture must be embedded as a data URL, such as “data:image/png;base64,…”. The playlist editor does that for you',
+    'the picture must be embedded as a data URL, such as “data:image/png;base64,…”. The talk editor does that for you',
   damaged: 'the picture is damaged or incomplete. Export it again',
   noDescription: 'needs a description for screen readers',
   notALink: 'must be a URL that starts with https://, http:// or #/',

@@ -25,7 +25,7 @@ export const checks = messages('checks', {
   largerThan: (bytes: Value) => `is larger than ${bytes} bytes`,
   tooManyLines: (limit: Value) => `has more than ${limit} lines`,
   newerPlaylist: (format: Value, known: Value) =>
-    `this version of isrscope reads “${known}”, not “${format}”; open the playlist in a newer version`,
+    `this version of isrscope reads “${known}”, not “${format}”; open the talk in a newer version`,
   noScenario: (id: Value) => `this version of isrscope has no scenario “${id}”`,
   notItsModel: (model: Value, scenario: Value) =>
     `the scenario “${scenario}” does not run on “${model}”`,

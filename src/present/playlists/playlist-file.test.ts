@@ -41,7 +41,7 @@ describe('a playlist as a text', () => {
     ['file', 'is not valid JSON', '{"format"'],
     [
       'format',
-      'open the playlist in a newer version',
+      'open the talk in a newer version',
       changed((value) => (value['format'] = 'isrscope-playlist/9')),
     ],
     ['format', '“isrscope-run/1” is not', changed((value) => (value['format'] = 'isrscope-run/1'))],

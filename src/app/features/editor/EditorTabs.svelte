@@ -81,7 +81,7 @@
   async function close(): Promise<void> {
     if (editor.ended(editor.lesson) !== editor.lesson)
       await editor.edit((lesson) => ({ lesson: editor.ended(lesson) }));
-    notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInLibrary, {
+    notify(editor.status === 'notStored' ? t().notStoredAdvice : t().savedInMyLessons, {
       label: t().download,
       run: () => void download(),
     });

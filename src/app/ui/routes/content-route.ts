@@ -36,11 +36,11 @@ export interface ContentRoute {
     | 'glossary'
     /** `#/transcript`: The open run as text. */
     | 'transcript'
-    /** `#/handout/talk-15`: The handout of a talk or a playlist. */
+    /** `#/handout/talk-15`: The handout of a talk. */
     | 'handout'
     /**
-     * `#/playlists`, `#/playlists/talk-15`, `#/playlists/z.CODE`: Talks and playlists, one of them, and a shared
-     * playlist.
+     * `#/playlists`, `#/playlists/talk-15`, `#/playlists/z.CODE`: The talks, one of them, and a shared
+     * talk.
      */
     | 'playlists'
     /** `#/rules`, `#/rules/SH-3`: The rules of both models. */

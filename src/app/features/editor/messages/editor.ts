@@ -6,7 +6,7 @@ export const editor = messages('editor', {
   saved: 'Saved in this browser',
   notStored: 'Not saved',
   notStoredAdvice: 'This browser could not store the lesson. Download it before you close the tab.',
-  savedInLibrary: 'The lesson is on the Teach page, under “My lessons”.',
+  savedInMyLessons: 'The lesson is on the Teach page, under “My lessons”.',
   changedInAnotherTab:
     'Another tab changed this lesson, so your edits continue in a copy. “My lessons” has both.',
   undo: 'Undo',

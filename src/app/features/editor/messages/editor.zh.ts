@@ -6,7 +6,7 @@ export const editor: Translation<typeof english> = {
   saved: '已保存在此浏览器中',
   notStored: '未保存',
   notStoredAdvice: '此浏览器无法存储该课程。请在关闭标签页之前下载。',
-  savedInLibrary: '这节课在“教学”页面的“我的课程”中。',
+  savedInMyLessons: '这节课在“教学”页面的“我的课程”中。',
   changedInAnotherTab:
     '另一个标签页修改了该课程，因此你的编辑将在副本中继续。两者都在“我的课程”中。',
   undo: '撤销',
