@@ -59,6 +59,9 @@
 </section>
 
 <style>
+  .cards {
+    --card-width: max(300px, 40%);
+  }
   .card {
     display: grid;
     grid-template-rows: auto 1fr auto;
