@@ -3,7 +3,7 @@
  *
  *   stage      shrinks to leave room for the other two
  *   caption    scrolls, with the sandbox's controls
- *   timeline   is pinned to the bottom
+ *   timeline   follows the caption, and is pinned to the bottom only in one's own run, while no prompt or debrief shows
  */
 
 /** Five lines and the buttons, or a live caption with the scoreboard and the settings. */
@@ -31,7 +31,7 @@ interface Parts {
   readonly hasLongCaption?: boolean;
 }
 
-/** The stage's scale, and how much of the timeline is pinned: all of it, or in a low window the play button's row. */
+/** The stage's scale, and how much of the timeline gets room: all of it, or in a low window the play button's row. */
 export function stackedLayout({
   height,
   stage,
