@@ -10,6 +10,10 @@ for (const [what, file, response, url, name] of [
   ['a damaged entry script', 'index', CUT_OFF, `?lang=zh${LESSON}`, '重新加载'],
   ['a missing embed', 'start', MISSING, `?embed=1${LESSON}`, 'Reload'],
   ['a missing chunk', 'ContentPage', MISSING, '#/glossary', 'Reload'],
+  ['a missing scenario in an embed', 'kafka-k*', MISSING, `?embed=1${LESSON}`, 'Reload'],
+  ['a missing worker in an embed', 'simulator.worker', MISSING, `?embed=1${LESSON}`, 'Reload'],
+  ['a missing worker of the check', 'check.worker', MISSING, '#/check?replicas=2&acks=1', 'Reload'],
+  ['a missing worker of the log reader', 'read.worker', MISSING, '#/logs/example', 'Reload'],
 ] as const) {
   test(`the page offers a reload after ${what}`, async ({ page }) => {
     const pattern = `**/assets/${file}-*.js`;
@@ -23,3 +27,12 @@ for (const [what, file, response, url, name] of [
     await expect(button).toBeHidden();
   });
 }
+
+test('the log reader offers a reload if it cannot load the search for a history', async ({
+  page,
+}) => {
+  await page.route('**/assets/reproduce.worker-*.js', (route) => route.fulfill(MISSING));
+  await page.goto('./#/logs/example');
+  await page.getByRole('button', { name: 'Reproduce in the sandbox' }).click();
+  await expect(page.getByRole('alert').getByRole('button', { name: 'Reload' })).toBeVisible();
+});

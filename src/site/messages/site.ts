@@ -31,7 +31,6 @@ export const site = messages('site', {
   inTodaysKafka: 'In today’s Kafka:',
   pause: 'Pause',
   scrubber: (step: string) => `Position in the step “${step}”`,
-  loadFailed: 'The simulator could not be loaded. Check your connection and reload the page.',
   showAnswer: 'Show the answer',
   tryTitle: (question: Value) => `Try it: ${question}`,
   sliderNeedsScript: 'The slider needs JavaScript. The chart shows all of its results.',

@@ -28,7 +28,6 @@ export const site: Translation<typeof english> = {
   inTodaysKafka: '在如今的 Kafka 中：',
   pause: '暂停',
   scrubber: (step) => `在步骤“${step}”中的位置`,
-  loadFailed: '无法加载模拟器。请检查网络连接，然后刷新页面。',
   showAnswer: '显示答案',
   tryTitle: (question) => `试一试：${question}`,
   sliderNeedsScript: '滑块需要 JavaScript。图表显示了它的全部结果。',

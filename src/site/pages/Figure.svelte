@@ -42,7 +42,7 @@
       </button>
     {/if}
   </div>
-  <div role="alert"><p class="failure">{t().loadFailed}</p></div>
+  <div role="alert"><p class="failure">{common().chunkLoadFailed}</p></div>
 </figure>
 
 <style>

@@ -26,7 +26,7 @@
   import { LessonProgress } from '../../features/library/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
   import { spaceTimeView, tryPanel } from '../chunks';
-  import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
+  import ChunkOutlet, { loadFailure } from '../../ui/ChunkOutlet.svelte';
   import LegendDialog from '../LegendDialog.svelte';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
@@ -171,7 +171,9 @@
   bind:clientHeight={mainHeight}
 >
   <ProgressHost />
-  {#if embedding.problems.length > 0 || failure !== null}
+  {#if embedding.needsReload || session.failure?.needsReload}
+    <div class="problems">{@render loadFailure()}</div>
+  {:else if embedding.problems.length > 0 || failure !== null}
     <div class="problems" role="alert">
       <ul>
         {#each embedding.problems as { field, reason }, at (at)}

@@ -23,6 +23,7 @@ import { openAtFirstPosition } from '../open-position';
 interface Opening {
   readonly opened: boolean;
   readonly problems: readonly Problem[];
+  readonly needsReload?: boolean;
 }
 
 const NOTHING: Opening = { opened: false, problems: [] };
@@ -34,6 +35,8 @@ export class Embedding {
   readonly given: EmbedUrl;
   /** The errors in the URL. Its valid parts are shown anyway. */
   problems = $state.raw<readonly Problem[]>([]);
+  /** The scenario did not open because its code could not be loaded. */
+  needsReload = $state(false);
   /** Whether the host has received `ready`. From then on it receives the playhead and may move it. */
   opened = $state(false);
   /** All sentences of the run, so that space can be reserved for the longest. */
@@ -208,6 +211,7 @@ export class Embedding {
     const result = place === null ? NOTHING : await this.openPlace(place, generation);
     if (generation !== this.generation) return false;
     this.problems = [...problems, ...result.problems];
+    this.needsReload = result.needsReload === true;
     for (const { field } of this.problems) this.reject({ field, reason: urlReason(field) });
     const { run } = this.context.session;
     if (!result.opened) this.isLoading = false;
@@ -243,10 +247,10 @@ export class Embedding {
       return { opened: true, problems: [{ field: 'model', reason }] };
     }
     if (generation !== this.generation) return NOTHING;
-    const { field, reason } = session.failure ?? { field: null, reason: '' };
+    const { field, reason, needsReload = false } = session.failure ?? { field: null, reason: '' };
     session.failure = null;
     if (field !== 'at' || at === 0) {
-      return { opened: false, problems: [{ field: field ?? 'scenario', reason }] };
+      return { opened: false, problems: [{ field: field ?? 'scenario', reason }], needsReload };
     }
     const wrong = typeof at === 'number' ? 'frame' : 'beat';
     const { opened, problems } = await this.openPlace({ modelId, scenarioId, at: 0 }, generation);

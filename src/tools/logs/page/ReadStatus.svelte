@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { reloadButton } from '../../../app/ui/ChunkOutlet.svelte';
   import { common } from '../../../app/ui/messages/common';
-  import { logs } from './logs.svelte';
+  import { loadFailed, logs } from './logs.svelte';
   import { logInput as t } from './messages/log-input';
   import ReadCounts from './ReadCounts.svelte';
 
@@ -26,6 +27,7 @@
     <div role="alert">
       {problem?.() ??
         (unrecognised?.damaged[0] === undefined ? t().nothingRecognised : t().onlyDamaged)}
+      {#if problem === loadFailed}{@render reloadButton()}{/if}
       {#if problem === null && unrecognised !== null}<ReadCounts evidence={unrecognised} />{/if}
     </div>
     <button type="button" aria-label={common().close} onclick={logs.dismiss}>×</button>

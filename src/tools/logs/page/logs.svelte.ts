@@ -1,6 +1,8 @@
+import { common } from '../../../app/ui/messages/common';
 import { InputError } from '../../../core/model';
 import type { ClusterEvidence, Evidence, OutputSource } from '../evidence';
 import { isLinkCode } from '../../../files/link-code';
+import { WorkerFailure } from '../../../rpc/ports';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
 import { logInput as t } from './messages/log-input';
@@ -18,6 +20,9 @@ const FILE = 'file';
 
 const doubtsFromLines = ({ doubts }: ClusterEvidence): number =>
   doubts.filter(({ kind }) => kind !== 'unreadInput').length;
+
+/** The problem that a reload may fix. */
+export const loadFailed = (): string => common().chunkLoadFailed;
 
 /** The logs of this visit. They are only ever in memory. */
 class Logs {
@@ -148,8 +153,9 @@ class Logs {
     try {
       const request = { inputs: await load(), order: newest.map(({ id }) => id) };
       return await read(request, (progress) => (this.progress = progress), reading.signal);
-    } catch {
-      if (!reading.signal.aborted) this.problem = () => t().readFailed;
+    } catch (error) {
+      const isMissing = error instanceof WorkerFailure && error.message === '';
+      if (!reading.signal.aborted) this.problem = isMissing ? loadFailed : () => t().readFailed;
       return null;
     } finally {
       if (this.reading === reading) this.cancel();

@@ -26,8 +26,7 @@ export const checkPage = messages('check-page', {
   searchingFixes: 'Searching for safer settings…',
   cancelled: (done: Value, total: Value) =>
     `You cancelled the search with ${done} of ${total} rows checked. Nothing is known about the others.`,
-  failed:
-    'The search could not finish. Check your connection, close other tabs to free memory, and try again.',
+  failed: 'The search could not finish.',
   searchingButton: 'Cancel',
   cancelledButton: 'Resume',
   failedButton: 'Try again',

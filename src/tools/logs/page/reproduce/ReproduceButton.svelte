@@ -3,6 +3,7 @@
   import { goalOf, type Goal } from '../../reproduce/goal';
   import type { Obstacle, ReproducedRun } from '../../reproduce/reproduction';
   import { getRunContext } from '../../../../app/run/context';
+  import { loadFailure } from '../../../../app/ui/ChunkOutlet.svelte';
   import { reproduce as t } from './messages/reproduce';
   import { openAsRun } from './open-as-run';
   import { search } from './search';
@@ -78,7 +79,7 @@
       {status.kind === 'searching' ? t().cancelButton : t().reproduceButton}
     </button>
     {#if status.kind === 'failed'}
-      <p class="callout inline" role="alert">{t().searchFailed}</p>
+      <div class="callout">{@render loadFailure()}</div>
     {:else if status.kind === 'notFound'}
       {@const { goal, obstacle, run } = status}
       <p class="callout inline" role="alert">
@@ -99,7 +100,7 @@
     width: 80px;
     accent-color: var(--accent);
   }
-  p {
+  .callout {
     flex-basis: 100%;
     max-width: 70ch;
   }

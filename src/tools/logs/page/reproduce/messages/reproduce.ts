@@ -12,7 +12,6 @@ export const reproduce = messages('reproduce', {
   noticeExplanation:
     'The leaders and ISRs come from your logs. The rest is simulated, and times are shortened.',
   runTitle: 'One possible history of an incident',
-  searchFailed: 'The search could not run. Check your connection and try again.',
   tooManyBrokers: (brokers: Value, most: Value) =>
     `No history was found: this partition involves ${brokers} brokers, and the sandbox has at most ${most}.`,
   unsupportedSettings:

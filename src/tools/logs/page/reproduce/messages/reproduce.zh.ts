@@ -10,7 +10,6 @@ export const reproduce: Translation<typeof english> = {
   noticeLabel: '一种可能的经过。',
   noticeExplanation: 'leader 和 ISR 来自你的日志，其余都是模拟的，时间也已缩短。',
   runTitle: '一次故障的一种可能经过',
-  searchFailed: '搜索无法运行。请检查网络连接后重试。',
   tooManyBrokers: (brokers, most) =>
     `没有找到可能的经过：这个分区涉及 ${brokers} 个 broker，而沙盒最多只有 ${most} 个。`,
   unsupportedSettings: '没有找到可能的经过：沙盒无法使用这些日志中的设置运行。',
