@@ -194,3 +194,15 @@ test('the editor is accessible, and stays open over a reload @rest', async ({
   await page.reload();
   await expect(editor.getByLabel('Caption')).toHaveValue('Mine.');
 });
+
+test('a tab of the editor opens at its top', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 1280, height: 560 });
+  await simulator.open('#/kafka/leader-failover/0');
+  await simulator.more('Edit a copy');
+  const editor = page.getByTestId('editor');
+  const scrolled = () => editor.locator('.content').evaluate(({ scrollTop }) => scrollTop);
+  await editor.getByTestId('editor-steps').locator('> li').last().scrollIntoViewIfNeeded();
+  expect(await scrolled()).toBeGreaterThan(0);
+  await editor.getByRole('button', { name: 'Ending', exact: true }).click();
+  await expect.poll(scrolled).toBe(0);
+});

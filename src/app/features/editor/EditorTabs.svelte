@@ -2,6 +2,7 @@
   import type { Command } from '../../../core/command';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
+  import { dependOn } from '../../ui/depend-on';
   import { keepFocus } from '../../ui/keep-focus';
   import { actionOf, pressOf } from '../../ui/keys';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
@@ -28,6 +29,13 @@
   /** The other tabs are about the lesson's own run. */
   const tab = $derived(isTrying ? 'try' : chosenTab);
   const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));
+
+  let content: HTMLElement | undefined;
+  // This runs before the new tab is drawn, so that the tab can still scroll to its open form.
+  $effect.pre(() => {
+    dependOn(tab);
+    if (content) content.scrollTop = 0;
+  });
 
   function choose(next: Tab): void {
     chosenTab = next;
@@ -117,7 +125,7 @@
     {problems.length > 0 ? t().problemCount(problems.length) : ''}
   </span>
 </div>
-<div class="content" tabindex="-1" {@attach keepFocus}>
+<div class="content" tabindex="-1" bind:this={content} {@attach keepFocus}>
   {#if editor.status === 'notStored'}
     <p class="callout error" role="alert">
       {t().notStoredAdvice}
