@@ -154,3 +154,13 @@ test('a sandbox run becomes a lesson that is shared, presented and embedded @ful
   await load(address.replace('#', '?embed=1#'));
   await expectText('embed', text);
 });
+
+test('the end of one’s own lesson leads to My lessons', async () => {
+  await open('#/kafka/leader-failover/0');
+  await more('Edit a copy');
+  await edit('Done');
+  await press('End');
+  for (const name of [/^Try it/, /^Next/, /^Try the challenge/, /^Finish/])
+    await click(button(name, 'caption'));
+  await expectText('my-lessons', 'Leader failover');
+});

@@ -1,7 +1,7 @@
 import { CHAPTER_LESSONS } from '../../../content/chapter';
 import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
 import { TRY_LABEL } from '../../../input/try-position';
-import { isUserLessonId } from '../../../lessons/user-lesson';
+import { isOwnLessonId, isUserLessonId } from '../../../lessons/user-lesson';
 import type { ConclusionInfo, ExerciseSummary } from '../../../worker/protocol';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
@@ -140,7 +140,8 @@ export class LessonEnding {
 
   readonly openNextLesson = (): void => {
     this.exercise.stop();
-    if (this.isUserLesson) location.hash = '#/library';
+    if (isOwnLessonId(this.context.session.run?.scenarioId ?? '')) location.hash = '#/teach';
+    else if (this.isUserLesson) location.hash = '#/library';
     else if (this.exercises.length > 0) location.hash = '#/chapter';
     else if (this.nextLessonId === null) location.hash = this.coursePart.recap;
     else this.context.runs.openScenario(this.nextLessonId);
