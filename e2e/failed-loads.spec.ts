@@ -21,6 +21,7 @@ for (const [what, file, response, url, name] of [
     await page.goto(`./${url}`);
     const button = page.getByRole('alert').getByRole('button', { name });
     await expect(button).toBeVisible();
+    await expect(page.getByText('The URL does not name')).toBeHidden();
     await page.unroute(pattern);
     await Promise.all([page.waitForEvent('load'), button.click()]);
     await page.locator('[data-idle="true"]').waitFor();

@@ -30,7 +30,7 @@
 {/snippet}
 
 {#snippet loadFailure()}
-  <p role="alert">{t().chunkLoadFailed} {@render reloadButton()}</p>
+  <p class="inline" role="alert">{t().chunkLoadFailed} {@render reloadButton()}</p>
 {/snippet}
 
 {#if loaded.module !== null}

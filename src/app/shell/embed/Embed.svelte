@@ -185,7 +185,8 @@
   {/if}
   {#if run === null}
     <p class="loading" role="status">
-      {embedding.problems.length > 0 ? t().nothingToShow : shellTexts().openingTheCluster}
+      {#if !embedding.needsReload}
+        {embedding.problems.length > 0 ? t().nothingToShow : shellTexts().openingTheCluster}{/if}
     </p>
   {:else}
     {#if embedding.has('stage')}
