@@ -2,7 +2,6 @@
   import type { Command } from '../../../core/command';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
-  import { dependOn } from '../../ui/depend-on';
   import { keepFocus } from '../../ui/keep-focus';
   import { actionOf, pressOf } from '../../ui/keys';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
@@ -31,13 +30,9 @@
   const problems = $derived(editor.review.problems.filter(({ kind }) => kind !== 'invariant'));
 
   let content: HTMLElement | undefined;
-  // This runs before the new tab is drawn, so that the tab can still scroll to its open form.
-  $effect.pre(() => {
-    dependOn(tab);
-    if (content) content.scrollTop = 0;
-  });
 
   function choose(next: Tab): void {
+    if (content && next !== tab) content.scrollTop = 0;
     chosenTab = next;
     if (next === 'try') void editor.showTryIt();
     else if (isTrying) void editor.show(0);
