@@ -204,6 +204,7 @@ test('without JavaScript, the home page leads to a whole lesson', async ({
   await page.goto(baseURL ?? '');
   await expect(page.getByRole('heading', { level: 1 })).toContainText('your order was saved');
   await expect(page.getByRole('img', { name: /^Broker 1 has the orders/ })).toBeVisible();
+  await page.getByRole('link', { name: 'Read the course as articles' }).click();
   await page.getByRole('link', { name: /A follower falls out of the ISR/ }).click();
   await expect(page.getByRole('img', { name: /In-sync replicas/ })).toHaveCount(9);
   await expect(page.getByRole('img', { name: /Removed from the ISR/ })).toBeVisible();

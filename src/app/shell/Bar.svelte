@@ -143,5 +143,8 @@
       order: 1;
       width: 100%;
     }
+    nav a {
+      padding-inline: 1px;
+    }
   }
 </style>

@@ -6,7 +6,7 @@ import { deleteOutdatedRuns } from './outdated-runs';
 
 /** A guest is a lesson that came with a link. The link brings it back, so it is stored only for a while. */
 export const GUEST_DAYS = 30;
-/** Lessons from links that are kept, which is twice what a playlist can carry. Older ones are deleted. */
+/** Lessons from links that are kept, which is twice what a talk can carry. Older ones are deleted. */
 const GUESTS_MAX = 100;
 const DAY_MS = 86_400_000;
 

@@ -2,7 +2,7 @@
   import { rejectsEveryWrite } from '../settings';
   import { uncertainNames } from '../uncertainty';
   import { paragraph } from '../../../i18n/words';
-  import { loadFailure } from '../../../app/ui/ChunkOutlet.svelte';
+  import { reloadButton } from '../../../app/ui/ChunkOutlet.svelte';
   import { keepFocus } from '../../../app/ui/keep-focus';
   import { verdictOfRow, type CheckSearch } from './check-search.svelte';
   import { checkPage as t } from './messages/check-page';
@@ -67,7 +67,7 @@
       {t()[`${status}Button`]}
     </button>
   {/if}
-  {#if status === 'failed'}{@render loadFailure()}{/if}
+  {#if status === 'failed'}<span role="alert">{@render reloadButton()}</span>{/if}
 </div>
 
 <style>

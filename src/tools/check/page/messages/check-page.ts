@@ -26,7 +26,7 @@ export const checkPage = messages('check-page', {
   searchingFixes: 'Searching for safer settings…',
   cancelled: (done: Value, total: Value) =>
     `You cancelled the search with ${done} of ${total} rows checked. Nothing is known about the others.`,
-  failed: 'The search could not finish.',
+  failed: 'The search could not finish. Close other tabs to free memory, or reload the page.',
   searchingButton: 'Cancel',
   cancelledButton: 'Resume',
   failedButton: 'Try again',

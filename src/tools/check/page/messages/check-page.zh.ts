@@ -22,7 +22,7 @@ export const checkPage: Translation<typeof english> = {
   rowsDone: (done, total) => `${done} / ${total}`,
   searchingFixes: '正在搜索更安全的配置…',
   cancelled: (done, total) => `搜索已取消，${total} 行中已检查 ${done} 行。其余的结果未知。`,
-  failed: '搜索未能完成。',
+  failed: '搜索未能完成。请关闭其他标签页以释放内存，或重新加载页面。',
   searchingButton: '取消',
   cancelledButton: '继续',
   failedButton: '重试',
