@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { faultRunFile } from '../../bench/fault-run';
+import { handlers } from '../../worker/handlers';
 import type { Request } from '../../worker/protocol';
 import { lesson } from '../../worker/testing/lesson';
 import { FaultGesture } from './fault-gesture';
@@ -106,6 +107,25 @@ test('an action before the first run has opened shows no error', async () => {
   const session = new Session(realSimulator().simulator);
   await Promise.all([session.branch(), session.open({ type: 'undo' }), session.frameAt(0)]);
   expect(session.failure?.reason).toBeUndefined();
+});
+
+test('no request of any type says that no run is open', async () => {
+  const { simulator } = realSimulator();
+  const session = new Session(simulator);
+  const aboutRuns: string[] = [];
+  for (const type of Object.keys(handlers)) {
+    const response = await simulator.ask({ type, runId: '', language: 'en' } as Request);
+    if (response.type === 'failed' && response.failure.reason.includes('no run is open'))
+      aboutRuns.push(type);
+  }
+  expect(aboutRuns).toEqual(expect.arrayContaining(['frames', 'lessonFromOpenRun']));
+  session.failure = null;
+  for (const type of aboutRuns) {
+    await session.attempt(async () => {
+      await session.request({ type } as Request);
+    });
+    expect(session.failure, type).toBeNull();
+  }
 });
 
 test('wrong input is reported, even behind another change', async () => {

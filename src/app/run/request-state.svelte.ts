@@ -77,7 +77,7 @@ export class RequestState {
     seen: RunInfo | null,
     request: Request & { type: Type },
   ): Promise<ResponseTo<Type>> {
-    if (!OF_SHOWN_RUN.has(request.type)) return await this.send<Type>(request);
+    const isOfShownRun = OF_SHOWN_RUN.has(request.type);
     const dropIfOutdated = ({ hasFailed = false } = {}): void => {
       const { current } = this;
       if (seen === null || current === null) throw new OutdatedRequest();
@@ -85,12 +85,14 @@ export class RequestState {
       const isShortened = seen.runId === current.runId && current.frames < seen.frames;
       if (isReplaced || (isShortened && hasFailed)) throw new OutdatedRequest();
     };
-    dropIfOutdated();
+    if (isOfShownRun) dropIfOutdated();
     const response = await this.send<Type>(request).catch((error: unknown) => {
-      dropIfOutdated({ hasFailed: true });
+      // This also covers the requests of tools, which the list cannot name.
+      const isRunClosed = error instanceof RejectedRequest && error.failure.isRunClosed === true;
+      if (isOfShownRun || isRunClosed) dropIfOutdated({ hasFailed: true });
       throw error;
     });
-    dropIfOutdated();
+    if (isOfShownRun) dropIfOutdated();
     return response;
   }
 

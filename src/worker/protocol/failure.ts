@@ -19,6 +19,8 @@ export interface Failure {
   readonly sentence?: string;
   /** Code is missing or out of date, as after a new deployment, so the message offers a reload. */
   readonly needsReload?: true;
+  /** The request named a run that is not open. */
+  readonly isRunClosed?: true;
   /** A stored run of the user that was too large to open unasked, or whose opening was cancelled. */
   readonly unopenedRunId?: string;
 }

@@ -57,7 +57,7 @@ export class ActiveRuns {
   get(runId: string): ActiveRun {
     const active = this.find(runId);
     if (active !== null) return active;
-    throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
+    throw new Rejection({ kind: 'not-found', field: null, isRunClosed: true }, (t) => ({
       reason: t.noOpenRun,
       advice: t.openOneFirst,
     }));

@@ -8,7 +8,7 @@ type Messages = ReturnType<typeof rejections>;
 /** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
-    readonly of: Pick<Failure, 'kind' | 'field' | 'needsReload' | 'unopenedRunId'>,
+    readonly of: Pick<Failure, 'kind' | 'field' | 'needsReload' | 'isRunClosed' | 'unopenedRunId'>,
     readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
