@@ -18,7 +18,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
 }) => {
   const editor = page.getByTestId('editor');
   const button = (name: string) => editor.getByRole('button', { name, exact: true });
-  // In a lower window, a field that is half under the sticky footer counts as a target that is too small.
+
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox/cluster');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
@@ -41,6 +41,8 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await button('Make this state the goal').click();
   await expect(editor.getByTestId('editor-goal')).toContainText('is the leader');
   await expect(editor.getByLabel('Solution')).toHaveValue('Crash broker 1.');
+  // A button that is half under the sticky footer would count as a target that is too small.
+  await editor.locator('.content').evaluate((node) => (node.scrollTop = node.scrollHeight));
   expect(await violationsInBothThemes(page)).toEqual([]);
   await button('Details').click();
   const file = await savedFile(page, () => button('Download as a file').click());

@@ -189,3 +189,44 @@ test('Escape and a click elsewhere close the folded navigation', async ({ simula
   await teach.click();
   await simulator.expectHash('#/teach');
 });
+
+test('an upright monitor keeps the caption near the brokers', async ({ simulator, page }) => {
+  await page.setViewportSize({ width: 1200, height: 1920 });
+  await simulator.open('#/kafka/leader-failover/4');
+  const { bottom } = await boxOf(page.getByTestId('broker-3'));
+  expect((await boxOf(simulator.caption)).top - bottom).toBeLessThan(250);
+});
+
+test('the sandbox starts at its primary button, and a phone shows what to do', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/sandbox');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: 'Experiments' })).toBeFocused();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(simulator.caption.getByText(/^Click a broker/)).toBeInViewport({ ratio: 1 });
+});
+
+test('sideways, the home page’s player and a drill’s replay fit with their play buttons', async ({
+  simulator,
+  page,
+}) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  const expectFit = async (player: Locator) => {
+    const play = player.getByRole('button', { name: /^Play/ });
+    await play.waitFor();
+    await player.evaluate((node) => {
+      node.scrollIntoView();
+    });
+    const stage = player.locator('.stage').first();
+    for (const part of [stage, play]) await expect(part).toBeInViewport({ ratio: 0.99 });
+    expect((await boxOf(stage)).height).toBeGreaterThan(260);
+  };
+  await simulator.open('#/');
+  await expectFit(page.getByTestId('one-minute').getByRole('figure'));
+  await simulator.open('#/drills/a-burst-of-errors');
+  await page.getByText('Nothing is wrong').click();
+  await page.getByRole('button', { name: 'Show what happened' }).click();
+  await expectFit(page.getByTestId('replay'));
+});

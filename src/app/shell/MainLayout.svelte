@@ -134,10 +134,13 @@
     node.scrollTop = 0;
   }
 
-  /** Tab leads on from the caption, and so to the primary button, instead of through the top bar and the stage. */
-  function startTabbing(caption: HTMLElement): void {
-    if (document.activeElement?.matches('body, header a') === true)
-      caption.focus({ preventScroll: true });
+  /** The sandbox has its primary button above the stage, and a lesson in its caption. */
+  const startsAtTop = $derived(isLive && !stacked.current);
+
+  /** Tab leads on from this part, instead of through the top bar and the stage. */
+  function startTabbing(part: HTMLElement): void {
+    if (document.activeElement?.matches('body, header a, .top, .caption') === true)
+      part.focus({ preventScroll: true });
   }
 
   function prefetch(): void {
@@ -204,6 +207,10 @@
 
 {#snippet branchNotice()}
   {#if ending.part === null}<BranchNotice />{/if}
+{/snippet}
+
+{#snippet captionNotice()}
+  {#if !stacked.current}{@render branchNotice()}{/if}
   {#if isLive && run?.isEphemeral === true}<p class="invitation">{t().clickToAct}</p>{/if}
 {/snippet}
 
@@ -228,7 +235,12 @@
   {@attach uncoverPrompt}
   {@attach ending.resetWhenLeft}
 >
-  <div class="top" {@attach observeSize((size) => (topHeight = size.height))}>
+  <div
+    class="top"
+    tabindex="-1"
+    {@attach startsAtTop && startTabbing}
+    {@attach observeSize((size) => (topHeight = size.height))}
+  >
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
@@ -277,7 +289,7 @@
         </div>
       {/if}
       <!-- The focus stays here when a debrief closes. -->
-      <div class="caption" tabindex="-1" {@attach keepFocus} {@attach startTabbing}>
+      <div class="caption" tabindex="-1" {@attach keepFocus} {@attach !startsAtTop && startTabbing}>
         {#if debriefing.shown !== null}
           {@const { shown } = debriefing}
           <ChunkOutlet chunk={investigate}>
@@ -292,7 +304,7 @@
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}
-            notice={stacked.current ? undefined : branchNotice}
+            notice={captionNotice}
             back={ending.back}
             next={ending.next}
             collapsed={hasSidePanel}
@@ -361,6 +373,9 @@
     min-height: 0;
     display: grid;
   }
+  .top {
+    outline: none;
+  }
   .picture {
     position: relative;
     display: grid;
@@ -384,9 +399,7 @@
     font-size: var(--text-s);
     font-weight: 600;
   }
-  .notice .invitation {
-    padding: var(--space-1) 14px;
-  }
+
   .loading {
     padding: var(--space-6);
     color: var(--ink2);
@@ -422,6 +435,8 @@
   @media (width >= 1024px) {
     main {
       --caption-height: clamp(120px, 1360px - 100vw, 148px);
+      /* The stage cannot fill an upright monitor, where the caption would be far below it. */
+      max-height: max(900px, 70vw);
       grid-template:
         'top top top' auto
         'picture try inspector' minmax(240px, 1fr)

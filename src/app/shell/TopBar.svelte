@@ -36,11 +36,11 @@
     const number = isTeachingModel ? `${run.modelTitle} ${run.scenarioNumber}` : run.scenarioNumber;
     return `${isLesson ? t().lessonNumber(number) : number} · ${run.title}`;
   });
-  /** A sandbox's title ends with its model's name, so only the version is added to it. */
+  /** A sandbox's title has its model's name, so only the version is added to it. */
   const model = $derived.by(() => {
     if (run === null || title.startsWith(run.modelTitle)) return '';
     const { name } = basicsOf(run.modelId);
-    return inSandbox && title.endsWith(name)
+    return inSandbox && title.includes(name)
       ? run.modelTitle.replace(name, '').trim()
       : run.modelTitle;
   });
@@ -118,12 +118,11 @@
   .place {
     flex: 1 1 0;
     display: flex;
-    align-items: baseline;
+    align-items: center;
     gap: var(--space-2);
     min-width: 0;
   }
-  .title,
-  .model {
+  .title {
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -135,8 +134,18 @@
     line-height: 1.4;
     text-decoration: none;
   }
+  /* The name is shown whole or not at all: without room, it wraps out of sight. */
   .model:not(.badge) {
     flex: 1 1 0;
+    display: flex;
+    flex-wrap: wrap;
+    height: 1.5em;
+    overflow: hidden;
+  }
+  .model:not(.badge)::before {
+    content: '';
+    width: 1px;
+    height: 100%;
   }
   h1.title {
     display: -webkit-box;

@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { on } from 'svelte/events';
   import { prefersReducedMotion } from 'svelte/motion';
+  import { MediaQuery } from 'svelte/reactivity';
   import { ONE_MINUTE } from '../../../content/one-minute';
   import { RunTimeline, Stage } from '../../drawing';
   import { TimelineKey } from '../../drawing/legend';
@@ -27,7 +28,8 @@
 
   const PHONE_WIDTH = 600;
   let size = $state.raw({ width: 0, height: 0 });
-  const phone = $derived(size.width < PHONE_WIDTH);
+  const sideways = new MediaQuery('(height < 560px) and (orientation: landscape)');
+  const phone = $derived(size.width < PHONE_WIDTH && !sideways.current);
 
   function open(): void {
     const language = pageLanguage.current;
@@ -61,6 +63,7 @@
 
 <div
   class="player"
+  class:sideways={sideways.current}
   {@attach open}
   aria-busy={run === null || session.isBusy}
   {@attach (node) => on(node, 'keydown', keydown)}
@@ -116,10 +119,19 @@
       font-size: var(--text-l);
     }
   }
-  @media (height < 560px) {
-    .caption {
-      height: 42px;
-      font-size: var(--text-m);
-    }
+  /* In a low window, the stage stands beside the rest. */
+  .sideways {
+    grid-template: minmax(0, 1fr) auto auto / minmax(0, 1fr) max(270px, 42%);
+  }
+  .sideways .stage {
+    grid-row: 1 / 3;
+  }
+  .sideways > :global(:last-child) {
+    grid-column: 1 / -1;
+  }
+  .sideways .caption {
+    height: auto;
+    border: 0;
+    font-size: var(--text-s);
   }
 </style>

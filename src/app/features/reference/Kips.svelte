@@ -95,6 +95,10 @@
 {/await}
 
 <style>
+  /* The longest name of an error fits one line. */
+  .cards {
+    --card-width: 360px;
+  }
   .version {
     display: block;
   }

@@ -125,7 +125,7 @@ export const scenario = defineScenario({
     },
   ],
   tryIt: {
-    question: 'How long can a leader freeze and stay the leader?',
+    question: 'How long can a leader pause and stay the leader?',
     explanation:
       'A shorter session replaces a dead leader sooner, but also one that has only paused for garbage collection.',
     commands: [
@@ -137,7 +137,7 @@ export const scenario = defineScenario({
       { type: 'advanceClock', ms: 9_000 },
     ],
     slider: {
-      label: 'The leader freezes for',
+      label: 'The leader pauses for',
       varies: { of: 'length', commands: [2] },
       unit: 'ms',
       from: 1_000,

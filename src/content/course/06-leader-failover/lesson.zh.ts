@@ -52,9 +52,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
   },
   tryIt: {
-    question: 'leader 冻结多久还能继续当 leader？',
+    question: 'leader 暂停多久还能继续当 leader？',
     explanation: '会话越短，失效的 leader 换得越快，但只是因垃圾回收而暂停的 leader 也会被换掉。',
-    slider: 'leader 冻结的时长',
+    slider: 'leader 暂停的时长',
     regions: [
       {
         name: '仍是 leader',

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { innerHeight } from 'svelte/reactivity/window';
   import type { Ms } from '../../../core/ids';
   import type { OpeningRequest } from '../../../worker/protocol';
   import { phoneStageHeight, stageColumns } from '../../../app/drawing/layout';
@@ -30,9 +31,16 @@
   player.allowsLive = false;
   const { run, moment, overview } = $derived(session);
   const PHONE_WIDTH = 688;
+  const TOP_BAR_HEIGHT = 56;
   let width = $state(0);
-  const phone = $derived(width < PHONE_WIDTH);
-  const height = $derived(phone ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run) : 390);
+  /** In a low window, the stage stands beside the caption and the timeline. */
+  const sideways = new MediaQuery('(height < 560px) and (orientation: landscape)');
+  const phone = $derived(width < PHONE_WIDTH && !sideways.current);
+  const height = $derived(
+    phone
+      ? phoneStageHeight(run?.config.brokers.length ?? 3, [], run)
+      : Math.min(390, (innerHeight.current ?? Infinity) - TOP_BAR_HEIGHT),
+  );
   const elapsedMs = $derived((moment?.frame.view.nowMs ?? 0) - (overview?.startMs ?? 0));
 
   function open(): void {
@@ -50,6 +58,7 @@
 
   function show(timeMs: Ms): void {
     void session.attempt(async () => {
+      await session.settled();
       player.seek((await session.request({ type: 'frameAtTime', elapsedMs: timeMs })).frame);
     });
   }
@@ -63,12 +72,17 @@
 <section
   aria-label={t().replay}
   data-testid="replay"
-  bind:clientWidth={width}
+  class:sideways={sideways.current}
   {@attach open}
   {@attach fit}
 >
-  {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}
-  <div class="stage" style:height="{height}px">
+  {#if session.failure !== null}
+    <p class="inline" role="alert">
+      {session.failure.reason}
+      {#if run === null}<button type="button" onclick={open}>{t().openReplay}</button>{/if}
+    </p>
+  {/if}
+  <div class="stage" bind:clientWidth={width} style:height="{height}px">
     {#if moment !== null && width > 0}
       <Stage
         {moment}
@@ -86,7 +100,7 @@
   </div>
   <p class="caption">{caption.text}</p>
   {#if run !== null && overview !== null && width > 0}
-    <RunTimeline {run} {overview} {width} {phone} />
+    <RunTimeline {run} {overview} {phone} />
   {/if}
 </section>
 {@render children?.(elapsedMs, show)}
@@ -107,5 +121,21 @@
   }
   .caption {
     min-height: 2.9em;
+  }
+  .sideways {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) max(260px, 42%);
+  }
+  .sideways .stage {
+    grid-row: 1 / -1;
+  }
+  .sideways .caption {
+    grid-row: 2;
+    overflow-y: auto;
+    font-size: var(--text-s);
+    contain: size;
+  }
+  .sideways > :global([data-timeline]) {
+    grid-row: 3;
   }
 </style>

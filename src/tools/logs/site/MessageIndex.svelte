@@ -1,11 +1,10 @@
 <script lang="ts">
   import BreakableName from '../../../app/ui/BreakableName.svelte';
-  import { site } from '../../../site/messages/site';
+  import { contentTitle } from '../../../app/ui/routes/content-pages';
   import { allAnswers } from '../known-messages/answer';
   import { messagePath } from '../known-messages/path';
   import { MESSAGE_GROUPS } from '../known-messages/table';
   import { foreign } from '../../../i18n/format';
-  import { contents } from '../../../site/links';
   import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
   import { messagePages as t } from './messages/message-pages';
 
@@ -26,7 +25,7 @@
   section="your-cluster"
   {root}
   {translation}
-  parent={{ path: contents(), title: site().bookTitle }}
+  parent={{ path: '#/your-cluster', title: contentTitle('your-cluster') }}
 >
   <h1>{t().messagesTitle}</h1>
   <p>{t().messagesDescription}</p>

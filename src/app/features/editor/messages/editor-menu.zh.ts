@@ -3,6 +3,6 @@ import type { editorMenu as english } from './editor-menu';
 
 export const editorMenu: Translation<typeof english> = {
   turnIntoLesson: '转为课程',
-  editCopy: '编辑副本',
+  editCopy: '复制并编辑',
   editLesson: '编辑课程',
 };

@@ -24,7 +24,7 @@ export const lesson = messages('lesson', {
   confirmButton: (answer: Value) => `Guess ${answer}`,
   offsetHint: 'Drag the line above, or choose:',
   leaderHint: 'Pick a broker above, or choose:',
-  isrHint: 'Mark the brokers above, or choose:',
+  isrHint: 'Mark the brokers, or choose:',
   leaderOffer: 'Leader?',
   isrOffer: 'In the ISR?',
   predictButton: 'Predict what happens next',

@@ -23,7 +23,7 @@ export const lesson: Translation<typeof english> = {
   confirmButton: (answer) => `就猜 ${answer}`,
   offsetHint: '拖动上方的竖线，或者选择：',
   leaderHint: '在上方点选一个 broker，或者选择：',
-  isrHint: '在上方勾选 broker，或者选择：',
+  isrHint: '勾选 broker，或者选择：',
   leaderOffer: 'leader？',
   isrOffer: '在 ISR 中？',
   predictButton: '预测接下来会怎样',

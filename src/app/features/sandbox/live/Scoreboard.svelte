@@ -140,7 +140,7 @@
     }
     .score {
       padding: 0 var(--space-1);
-      flex: none;
+      min-width: min-content;
       max-width: 150px;
       font-size: var(--text-xs);
       line-height: 1.1;

@@ -10,7 +10,7 @@ export const teach = messages('teach', {
   handout: 'See a handout',
   video: 'Videos',
   videoSummary: 'Turn a lesson into a video with captions.',
-  videoAction: 'Make a video',
+  videoAction: 'Export a video',
   lesson: 'Lessons',
   lessonSummary: 'Copy a lesson, and change its steps and questions.',
   lessonAction: 'Edit a copy',

@@ -43,6 +43,7 @@ export const drillReveal = messages('drill-reveal', {
     `It blocked writes to ${counted(partitions, 'more partition')} than waiting would have.`,
   missingCost: (replicas: number) => `It left ${counted(replicas, 'more replica')} out of sync.`,
   fixHeading: 'How to fix it',
+  openReplay: 'Open the replay',
   tryAgain: 'Try again',
   anotherVariant: 'Another variant',
   nextDrill: 'Next drill',

@@ -39,6 +39,7 @@ export const drillReveal: Translation<typeof english> = {
   blockedCost: (partitions) => `与等待相比，最多多出 ${partitions} 个分区无法写入。`,
   missingCost: (replicas) => `与等待相比，最多多出 ${replicas} 个副本不在 ISR 中。`,
   fixHeading: '如何修复',
+  openReplay: '打开回放',
   tryAgain: '再试一次',
   anotherVariant: '换一个变体',
   nextDrill: '下一个演练',
