@@ -2,7 +2,14 @@
 
 <script lang="ts">
   import type { TryItInfo } from '../../../worker/protocol';
-  import { CHART_FONT, markerOf, NAME_LINE, type ChartLayout } from './layout/chart';
+  import {
+    CHART_FONT,
+    markerOf,
+    NAME_LINE,
+    QUESTION_MARK,
+    questionMarksOf,
+    type ChartLayout,
+  } from './layout/chart';
 
   const { layout, tryIt }: { layout: ChartLayout; tryIt: TryItInfo } = $props();
 
@@ -25,8 +32,8 @@
     <rect {...plot} {y} height="1" fill="var(--line2)" opacity="0.6" />
     <text x={plot.x - 6} y={y + 5} text-anchor="end">{text}</text>
   {/each}
-  {#each layout.unknown.filter(({ width }) => width > 24) as { x, width, height }, at (at)}
-    <text x={x + width / 2} y={height * 0.65} font-size="28" font-weight="600">?</text>
+  {#each questionMarksOf(layout, marker) as { x, y }, at (at)}
+    <text {x} {y} font-size={QUESTION_MARK.size} font-weight="600">?</text>
   {/each}
   {#each layout.xTicks as { x, text }, at (at)}<text {x} y={plot.height + 17}>{text}</text>{/each}
   {#each layout.names as { x, lines, tone }, at (at)}

@@ -2,7 +2,7 @@ import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
 import { valueText } from '../../../../lessons/try-it/words';
 import { textWidth } from '../../../ui/layout/text';
-import { CHART_FONT, chartLayout } from './chart';
+import { CHART_FONT, chartLayout, questionMarksOf } from './chart';
 
 const regions = [{ name: 'Stays in the ISR' }, { name: 'Removed from the ISR' }];
 
@@ -28,6 +28,14 @@ test('values that have not been run belong to no region, and a region is named o
     [2_000, 2_500],
   ]);
   expect(names).toHaveLength(2);
+});
+
+test('a question mark makes way for the label of the result', () => {
+  const layout = layoutOf([null, 0, ...range(10).map(() => null)]);
+  const x = layout.xOf(1);
+  const marksAt = (y: number) => questionMarksOf(layout, { x, y, labelX: x, labelWidth: 60 });
+  expect(marksAt(170)).toHaveLength(2);
+  expect(marksAt(120).map((mark) => mark.x > x + 60)).toEqual([true]);
 });
 
 test.each([292, 440, 700])(

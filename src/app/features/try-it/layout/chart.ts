@@ -24,6 +24,7 @@ import { shortenText, textWidth } from '../../../ui/layout/text';
 
 export const CHART_FONT = { size: 14 };
 export const NAME_LINE = 16;
+export const QUESTION_MARK = { size: 28, width: 24 };
 const NAME_GAP = 10;
 const BOLD = { ...CHART_FONT, bold: true };
 const MARGIN = { left: 58, right: 16, bottom: 22 };
@@ -200,6 +201,25 @@ function xTicksOf(
   return marked.map((value) => {
     const text = format(value, unit);
     return { x: Math.min(x(indexOf(value)), width - textWidth(text, CHART_FONT) / 2), text };
+  });
+}
+
+/** A question mark for each run of unknown values, in its widest part that the marker's label leaves free. */
+export function questionMarksOf(
+  { unknown }: ChartLayout,
+  marker: ReturnType<typeof markerOf>,
+): readonly Point[] {
+  return unknown.flatMap(({ x, width, height }) => {
+    const y = height * 0.65;
+    const isLevel = Math.abs(y - marker.y) < 1.5 * QUESTION_MARK.size;
+    const [left, right] = [
+      marker.labelX - marker.labelWidth / 2,
+      marker.labelX + marker.labelWidth / 2,
+    ];
+    const isBefore = x + width / 2 < marker.labelX;
+    const from = isLevel && !isBefore ? Math.max(x, right) : x;
+    const to = isLevel && isBefore ? Math.min(x + width, left) : x + width;
+    return to - from > QUESTION_MARK.width ? { x: (from + to) / 2, y } : [];
   });
 }
 
