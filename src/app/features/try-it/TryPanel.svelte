@@ -214,8 +214,10 @@
     min-width: 0;
     line-height: 1.15;
   }
+  /* The legend keeps its width, and its text must not extend over a switch that has wrapped. */
   .unseen {
     height: 0;
+    scale: 0;
     visibility: hidden;
   }
   .others::before {
@@ -318,6 +320,31 @@
       margin-top: 2px;
       padding-top: 0;
       border: 0;
+    }
+  }
+  /* A phone on its side must have room for the caption, which says what the slider has changed. */
+  @media (width < 1024px) and (height < 420px) {
+    .compact {
+      --thumb: 24px;
+      --row-height: 26px;
+      h2,
+      .value {
+        font-size: var(--text-s);
+        line-height: 1.15;
+      }
+      .key {
+        margin: 0;
+        line-height: 1.15;
+      }
+      .chart {
+        flex-basis: 124px;
+      }
+      input {
+        height: 32px;
+      }
+      .switch :global(button) {
+        padding: 0 var(--space-2);
+      }
     }
   }
 </style>
