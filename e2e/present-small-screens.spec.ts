@@ -50,6 +50,18 @@ for (const size of SIZES) {
 }
 
 for (const size of SIZES.filter(({ width, height }) => width > height)) {
+  test(`three brokers fit without scrolling at ${size.width}x${size.height}`, async ({
+    simulator,
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await present(simulator, '#/kafka/leader-failover/0');
+    await expect(simulator.stage.locator('.picture')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByRole('button', { name: /^Broker 3,/ })).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: 'Exit' }).click();
+    await expect(simulator.title).toBeVisible();
+  });
+
   test(`a Try it shows its brokers beside the slider at ${size.width}x${size.height}`, async ({
     simulator,
     page,
@@ -72,7 +84,7 @@ for (const size of SIZES.filter(({ width, height }) => width > height)) {
 
 test('a presentation works on small screens', async ({ simulator, page }) => {
   await test.step('the laser pointer and the zoom account for a scrolled stage', async () => {
-    await page.setViewportSize({ width: 640, height: 360 });
+    await page.setViewportSize({ width: 640, height: 240 });
     await present(simulator, '#/kafka/slow-follower/38');
     const part = simulator.stage.locator('.part');
     await part.evaluate((node) => {

@@ -100,7 +100,7 @@
     justify-content: flex-end;
     flex-wrap: wrap;
     /* Eight targets of 44 px fit a phone of 360 px. */
-    gap: clamp(0px, (100vw - 360px) / 8, 4px);
+    gap: var(--toolbar-gap, clamp(0px, (100vw - 360px) / 8, 4px));
     opacity: 0;
     transition: opacity 300ms;
   }

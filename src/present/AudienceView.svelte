@@ -60,10 +60,9 @@
   /** Letters keep a least size, and the parts share the window by what they need. */
   const small = new SmallScreen();
   const landscape = new MediaQuery('orientation: landscape');
+  const isSideways = $derived(small.current && landscape.current && !showsOnlySlide);
   /** A Try it needs the whole height of a small, wide window, so the caption moves under the stage. */
-  const isSplit = $derived(
-    small.current && landscape.current && slide === null && (session.run?.tryIt ?? null) !== null,
-  );
+  const isSplit = $derived(isSideways && slide === null && (session.run?.tryIt ?? null) !== null);
 
   function wake(): void {
     awake = true;
@@ -118,6 +117,7 @@
 <main
   class:asleep={!awake}
   class:small={small.current}
+  class:sideways={isSideways}
   class:split={isSplit}
   class:slide={showsOnlySlide}
   {@attach presentation.prepareAhead}
@@ -218,30 +218,34 @@
     display: grid;
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
-  /* A wide window has no height to give away: the words stand beside the stage. */
-  @media (orientation: landscape) {
-    .small {
-      grid-template: minmax(0, 1fr) / minmax(0, 3fr) minmax(0, 2fr);
-    }
-    .small .lower {
-      max-height: none;
-      border-left: 1px solid var(--line2);
-    }
+  /* A wide window has no height to give away: the words and the toolbar stand beside the stage. */
+  .sideways {
+    --target: clamp(24px, 4.9vw, 44px);
+    --toolbar-gap: 0;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 3fr) minmax(0, 2fr);
   }
-  .split {
-    --target: clamp(24px, 5vw, 44px);
-    --least: var(--text-s);
-    grid-template: minmax(0, 1fr) 27% auto / 52% 48%;
-  }
-  .split .upper {
+  .sideways .upper {
     grid-area: 1 / 1 / -1 / -1;
     grid-template: subgrid / subgrid;
   }
-  .split .upper > :global([role='toolbar']) {
-    grid-area: 3 / 2;
+  .sideways:not(.split) .upper > :global(:first-child) {
+    grid-area: 1 / 1 / -1;
+  }
+  .sideways .upper > :global([role='toolbar']) {
+    grid-area: -2 / 2;
+  }
+  .sideways .lower {
+    position: relative;
+    grid-area: 1 / 2;
+    max-height: none;
+    border-left: 1px solid var(--line2);
+  }
+  .split {
+    --least: var(--text-s);
+    /* In less than 300 px, the stage's type would be smaller than 11 px. */
+    grid-template: minmax(0, 1fr) 27% auto / max(52%, 300px) minmax(0, 1fr);
   }
   .split .lower {
-    position: relative;
     grid-area: 2 / 1 / -1;
     border-left: 0;
   }

@@ -9,8 +9,12 @@
   /** The stage, and beside it the chart of a Try it, both at the scale of the whole screen. */
   const {
     phone = false,
+    isSplit = false,
     ...stage
-  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> = $props();
+  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> & {
+    /** Puts the stage and the Try it into the columns of the parent's grid. */
+    isSplit?: boolean;
+  } = $props();
   const { session } = getRunContext();
   const tryIt = $derived(session.run?.tryIt ?? null);
   let size = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
@@ -20,7 +24,7 @@
 <div
   class="screen"
   class:phone
-  class:split={stage.isSplit}
+  class:split={isSplit}
   {@attach observeSize((next) => (size = next))}
 >
   <PresentationStage {...stage} {phone} {scale} />

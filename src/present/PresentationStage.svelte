@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { brokerZoom, PROJECTOR_STAGE } from './layout/audience-view';
+  import { brokerZoom, PROJECTOR_STAGE, readableHeight } from './layout/audience-view';
   import { Stage } from '../app/drawing';
   import { contentsOf, phoneStageHeight, stageColumns } from '../app/drawing/layout';
   import type { StagePoint } from './window-messages';
@@ -12,7 +12,6 @@
     presentation,
     pointing,
     phone = false,
-    isSplit = false,
     scale,
     onpoint,
   }: {
@@ -21,8 +20,6 @@
     pointing: boolean;
     /** Uses the phone layout, for a small screen. */
     phone?: boolean;
-    /** Shares a small screen with a Try it beside it, and fits all brokers without scrolling. */
-    isSplit?: boolean;
     scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
@@ -30,26 +27,27 @@
   const { moment } = $derived(opening.picture);
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
-  /** Lanes keep their height in the phone layout, and scroll if the screen is too short. */
+  /** Beside a chart, a partition's cards would make the type too small for a room. */
+  const keepsScale = $derived(
+    (session.run?.tryIt ?? null) !== null && moment?.frame.cluster === undefined,
+  );
+  const contents = $derived(
+    moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals),
+  );
+  const visible = $derived({ width, height, scale, keepsScale, phone, ...contents });
   const stageHeight = $derived(
-    phone && !isSplit
-      ? Math.max(
-          height,
-          phoneStageHeight(moment?.frame.view.brokers.length ?? 0, detail.internals, session.run),
+    phone
+      ? readableHeight(
+          visible,
+          phoneStageHeight(contents.brokers.length, detail.internals, session.run),
         )
       : height,
   );
-  /** Beside a chart, the cards would make the type too small for a room. */
-  const keepsScale = $derived((!phone || isSplit) && (session.run?.tryIt ?? null) !== null);
   const zoom = $derived(
     brokerZoom({
-      width,
+      ...visible,
       height: stageHeight,
       seen: height,
-      scale,
-      keepsScale,
-      phone,
-      ...(moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals)),
       broker: moment?.frame.cluster === undefined ? presentation.zoom : null,
     }),
   );

@@ -144,6 +144,9 @@
     width: 100%;
     white-space: nowrap;
   }
+  li:only-child .beat {
+    white-space: normal;
+  }
   .beat i {
     width: var(--dot);
     height: var(--dot);

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { INTERNALS } from '../../core/internals';
-import { stageLayout } from '../../app/drawing/stage/layout/layout';
-import { brokerZoom, presentationScale, PROJECTOR_STAGE, zoomTo } from './audience-view';
+import { phoneStageHeight, stageLayout } from '../../app/drawing/stage/layout/layout';
+import {
+  brokerZoom,
+  presentationScale,
+  PROJECTOR_STAGE,
+  readableHeight,
+  zoomTo,
+} from './audience-view';
 import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 
 const projector = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
@@ -12,6 +18,18 @@ test.each([1, 3, 6])('%i brokers fit at 1280x720 with type of 20 px', (count) =>
     expect(14 * stageLayout({ ...projector, brokers, internals }).scale).toBeCloseTo(20);
   }
 });
+
+test.each([false, true])(
+  'a small stage scrolls only to keep type of 11 px (keepsScale: %s)',
+  (keepsScale) => {
+    const room = { width: 384, scale: 1, phone: true, keepsScale, brokers: [1, 2, 3] };
+    const heightIn = (height: number) => readableHeight({ ...room, height }, phoneStageHeight(3));
+    expect(heightIn(330)).toBe(330);
+    const type = 14 * stageLayout({ ...room, height: heightIn(120) }).scale;
+    expect(type).toBeGreaterThan(10.99);
+    expect(type).toBeLessThan(12);
+  },
+);
 
 test('the type grows with the projector', () => {
   expect(14 * presentationScale({ width: 3840, height: 1560 })).toBeCloseTo(60);

@@ -8,6 +8,8 @@ export const PROJECTOR_STAGE = { width: 1280, height: 520 } as const;
 export const STAGE_SHARE = PROJECTOR_STAGE.height / 720;
 /** Enlarges the stage's smallest type from 14 px to 20 px. */
 const PROJECTOR_SCALE = 20 / 14;
+/** Shrinks the stage's smallest type from 14 px to 11 px. */
+const READABLE_SCALE = 11 / 14;
 /** What a zoom shows around a lane, in the stage's units: its flag and its labels. */
 const ZOOM_MARGIN = 32;
 
@@ -16,6 +18,16 @@ export function presentationScale(size: Pick<StageSize, 'width' | 'height' | 'ph
   if (size.phone === true) return stageScale(size);
   const { width, height } = PROJECTOR_STAGE;
   return PROJECTOR_SCALE * Math.min(size.width / width, size.height / height);
+}
+
+/**
+ * The height in pixels of a stage on a small screen. The stage fits its room as long as its type stays readable, and scrolls
+ * beyond that. `fullHeight` is what it needs with its cards at a scale of 1.
+ */
+export function readableHeight(room: StageSize, fullHeight: number): number {
+  // A stage without any room has only its lanes, at their least height.
+  const needed = room.keepsScale === true ? stageLayout({ ...room, height: 0 }).height : fullHeight;
+  return Math.max(room.height, needed * READABLE_SCALE);
 }
 
 /** Where the stage is moved, in px, after it was made so many times larger. */
