@@ -3,13 +3,15 @@ import type { TrackExplainer, TrackHandle } from '../engine/track-handle';
 import { explain } from './kafka/explain';
 import { messageExplainer } from './kafka/explain/message-journey';
 import { whyNot, whyNotOf } from './kafka/explain/why-not';
+import { kafka } from './kafka/model';
 import { explain as explainMiniKafka } from './minikafka/explain';
 import { whyNotOf as whyNotOfMiniKafka } from './minikafka/explain-why-not';
+import { miniKafka } from './minikafka/model';
 
 /** Apart from the models, because a run plays without them. */
 const EXPLAINERS: Readonly<Record<string, Explainer<unknown>>> = {
-  kafka: { explain, whyNot, whyNotOf, messages: messageExplainer },
-  minikafka: { explain: explainMiniKafka, whyNotOf: whyNotOfMiniKafka },
+  [kafka.id]: { explain, whyNot, whyNotOf, messages: messageExplainer },
+  [miniKafka.id]: { explain: explainMiniKafka, whyNotOf: whyNotOfMiniKafka },
 };
 
 /** Answers Why and Why not about a run. */

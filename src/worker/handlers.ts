@@ -25,9 +25,7 @@ import {
   type Handlers,
   type WorkerContext,
 } from './handler';
-import { catalogueOf } from './library/catalogue';
 import { lastVisit } from './library/last-visit';
-import { libraryEntryOf } from './library/library';
 import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
@@ -53,7 +51,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   }),
   catalogue: async ({ queue, scenarios, exercises, repository }) => {
     // Outside the queue, so that frames do not wait for the network.
-    const found = await scenarios.loadAll();
+    const [found, { catalogueOf }] = await Promise.all([
+      scenarios.loadAll(),
+      loaded(import('./library/catalogue')),
+    ]);
     return await queue.run(async () => {
       await repository.refresh();
       const all = [...found, ...(await scenarios.userLessons())];
@@ -61,7 +62,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     });
   },
   library: async ({ queue, scenarios }, { ids }) => {
-    const found = await scenarios.loadAll(ids ?? undefined);
+    const [found, { libraryEntryOf }] = await Promise.all([
+      scenarios.loadAll(ids ?? undefined),
+      loaded(import('./library/library')),
+    ]);
     return await queue.run(
       () => ({ type: 'library', entries: found.map(libraryEntryOf) }) as const,
     );

@@ -2,7 +2,7 @@
   import { reloadButton } from '../ui/ChunkOutlet.svelte';
   import { common } from '../ui/messages/common';
   import { shell as t } from './messages/shell';
-  import { fieldName } from '../features/configuration/field-names';
+  import { investigate } from './chunks';
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';
   import { getUiContext } from '../ui/context';
@@ -27,7 +27,7 @@
   >
     <p>
       {#if failure.field !== null && failure.sentence === undefined}
-        {@const words = fieldName(failure.field)}
+        {@const words = investigate.load().module?.fieldName(failure.field) ?? null}
         {#if words === null}<code>{failure.field}</code>{/if}{`${words ?? ''}: `}
       {/if}{failure.sentence ?? sentence(failure.reason)}
       {failure.advice}

@@ -1,4 +1,5 @@
 // What investigates the run on screen, or offers commands for it.
+export { fieldName } from '../features/configuration/field-names';
 export { default as DebriefPanel } from '../features/debrief/DebriefPanel.svelte';
 export { default as ActionMenu } from '../features/sandbox/ActionMenu.svelte';
 export { default as SandboxControls } from '../features/sandbox/SandboxControls.svelte';

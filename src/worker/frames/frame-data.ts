@@ -55,11 +55,11 @@ export function frameData(
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
   const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
-  const told = frameOnTopic(track, last, script.stepEndingAt(last)) ?? headline?.frame;
+  const explained = frameOnTopic(track, last, script.stepEndingAt(last)) ?? headline?.frame;
   const summary = headline && {
     sentence: headline.text,
     frame: headline.frame?.index ?? null,
-    answer: told === undefined ? null : frameAnswer(track, told),
+    answer: explained === undefined ? null : frameAnswer(track, explained),
   };
   // That time has passed is nothing to tell.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';

@@ -37,7 +37,11 @@ export function boundedLength(length: Bounds): string | null {
 
 /** The date and the time of day as a log prints them: `2025-03-04` and `10:15:02.123`. */
 export function timeParts(time: number): { readonly date: string; readonly clock: string } {
-  // eslint-disable-next-line no-restricted-globals -- This formats a given time, and reads no clock.
-  const [date = '', clock = ''] = new Date(time).toISOString().slice(0, -1).split('T');
+  const [date = '', clock = ''] = dateOf(time).toISOString().slice(0, -1).split('T');
   return { date, clock };
+}
+
+export function dateOf(time: number): Date {
+  // eslint-disable-next-line no-restricted-globals -- This converts a given time, and reads no clock.
+  return new Date(time);
 }

@@ -1,7 +1,7 @@
 /** The chart of under-replicated and offline partitions, as shapes for the page and the report. */
 import { area, curveStepAfter, max, scaleLinear, utcTicks } from 'd3';
 import { number } from '../../../../i18n/format';
-import { timeParts } from '../../explain/time';
+import { dateOf, timeParts } from '../../explain/time';
 import { provenAt, type Counts, type Point } from '../history/series';
 import { clusterReport as t } from './messages/cluster-report';
 import type { Story } from './story';
@@ -70,7 +70,7 @@ export function chartOf(
       .curve(curveStepAfter)
       .digits(1)(points) ?? '';
   const tickCount = Math.max(2, Math.floor((right - left) / TICK_WIDTH));
-  const ticks = utcTicks(new Date(from - room), new Date(to + room), tickCount).map(Number);
+  const ticks = utcTicks(dateOf(from - room), dateOf(to + room), tickCount).map(Number);
   let nextFree = -Infinity;
   const marks = episodes.flatMap(({ time }, index) => {
     if (time === null) return [];
