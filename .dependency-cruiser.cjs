@@ -185,7 +185,7 @@ const TABLE = [
       ...BASE,
       src('rpc', 'engine', 'lessons', 'content', 'files', 'models/common'),
       TOOL_LOGIC,
-      '^src/models/(index|load|config-forms|command-schema)[.]ts$',
+      '^src/models/(index|load|explainers|config-forms|command-schema)[.]ts$',
       npm('idb-keyval'),
     ],
   },

@@ -24,12 +24,28 @@ test('a lesson plays before the fonts and what investigates have loaded @rest', 
   );
 });
 
+test('a command does not wait for the code of its preview', async ({ page }) => {
+  await page.route('**/investigate-*.js', async (route) => {
+    const response = await route.fetch();
+    if (!(await response.text()).includes('previewResponse')) await route.fulfill({ response });
+  });
+  await page.goto('./#/sandbox');
+  const broker = page.getByRole('button', { name: /^Broker 1,/ });
+  await broker.press('Enter');
+  await page
+    .getByRole('menuitem', { name: /^Crash/ })
+    .first()
+    .click();
+  await expect(broker).toHaveAccessibleName(/crashed/i);
+});
+
 for (const [chunk, url, key] of [
   ['ContentPage', '#/glossary'],
   ['LibraryPage', '#/library'],
   ['Presenter', `?presenter${LESSON}`],
   ['SpaceTimeView', `${LESSON}?view=space-time`],
   ['InspectorPanel', LESSON, 'w'],
+  ['investigate', '#/sandbox'],
   ['start', `?embed=1${LESSON}`],
 ] as const) {
   test(`the page says so when the ${chunk} chunk cannot be loaded`, async ({ page }) => {

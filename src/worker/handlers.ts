@@ -25,6 +25,7 @@ import {
   type Handlers,
   type WorkerContext,
 } from './handler';
+import type * as Investigate from './investigate';
 import { lastVisit } from './library/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
@@ -34,7 +35,6 @@ import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
 
 // A lesson's first frame needs none of these.
-const investigate = () => loaded(import('./investigate'));
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
 const home = () => loaded(import('./home/requests'));
@@ -70,10 +70,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
       () => ({ type: 'library', entries: found.map(libraryEntryOf) }) as const,
     );
   },
-  prefetch: async () => {
-    await investigate();
-    return DONE;
-  },
+  prefetch: investigating(() => () => Promise.resolve(DONE)),
   lastVisit: queued(
     async (context) => ({ type: 'lastVisit', visit: await lastVisit(context) }) as const,
   ),
@@ -112,16 +109,19 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   advanceLive: queued(advanceLive),
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
-  experiment: opening(async (...asked) => (await investigate()).runExperiment(...asked)),
-  debrief: query(async (...asked) => (await investigate()).debriefResponse(...asked)),
-  challengeClock: queued(async (context, { runId }) => {
-    const command = (await investigate()).clockAfterAction(...lessonRun(context, runId));
-    return { type: 'challengeClock', command } as const;
-  }),
-  verdict: queued(async (context, { runId }) => {
-    const verdict = (await investigate()).verdictOf(...lessonRun(context, runId));
-    return { type: 'verdict', verdict } as const;
-  }),
+  experiment: investigating((code) => opening(code.runExperiment)),
+  debrief: investigating((code) => query(code.debriefResponse)),
+  challengeClock: investigating((code) =>
+    queued((context, { runId }) => {
+      const command = code.clockAfterAction(...lessonRun(context, runId));
+      return { type: 'challengeClock', command } as const;
+    }),
+  ),
+  verdict: investigating((code) =>
+    queued((context, { runId }) => {
+      return { type: 'verdict', verdict: code.verdictOf(...lessonRun(context, runId)) } as const;
+    }),
+  ),
   keepRun: opening(async ({ runs }, { runId, frame }) => {
     const active = runs.get(runId);
     active.open.playhead = checkFrame(active.open.track, frame, 'frame');
@@ -168,18 +168,16 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   notableFrames: query(notableFramesResponse),
   overview: scriptedQuery(overviewResponse),
   timeRange: scriptedQuery(timeRangeResponse),
-  spaceTime: partitionQuery(async (...asked) => (await investigate()).spaceTimeResponse(...asked)),
+  spaceTime: investigating((code) => partitionQuery(code.spaceTimeResponse)),
   sentences: partitionQuery(sentencesResponse),
   highlight: partitionQuery(highlightResponse),
   durations: scriptedQuery(durationsResponse),
-  explain: partitionQuery(async (...asked) => (await investigate()).explainResponse(...asked)),
-  explainState: partitionQuery(async (...asked) =>
-    (await investigate()).explainStateResponse(...asked),
-  ),
+  explain: investigating((code) => partitionQuery(code.explainResponse)),
+  explainState: investigating((code) => partitionQuery(code.explainStateResponse)),
   metricChanges: partitionQuery(metricChangesResponse),
-  preview: whenIdle(query(async (...asked) => (await investigate()).previewResponse(...asked))),
-  outcome: query(async (...asked) => (await investigate()).outcomeResponse(...asked)),
-  nextEvent: query(async (...asked) => (await investigate()).nextEventResponse(...asked)),
+  preview: investigating((code) => whenIdle(query(code.previewResponse))),
+  outcome: investigating((code) => query(code.outcomeResponse)),
+  nextEvent: investigating((code) => query(code.nextEventResponse)),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),
   comparedHighlights: queued(async (context, params) =>
@@ -189,6 +187,18 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     (await context.loadComparisons()).frames(params),
   ),
 };
+
+let investigate: typeof Investigate | undefined;
+
+/** Waits for its code outside the queue, so that playback goes on. Once the code is here, it keeps its place in the queue. */
+function investigating<Params, Response>(
+  handlerOf: (code: typeof Investigate) => Handler<Params, Response>,
+): Handler<Params, Response> {
+  return async (context, params, caller) => {
+    investigate ??= await loaded(import('./investigate'));
+    return await handlerOf(investigate)(context, params, caller);
+  };
+}
 
 /** An open run's track, after the scenario that it comes from. */
 function lessonRun({ runs, scenarios }: WorkerContext, runId: string) {

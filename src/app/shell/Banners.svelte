@@ -82,6 +82,12 @@
     </button>
   </div>
 {/if}
+{#if investigate.failed && failure?.needsReload !== true}
+  <div class="banner inline bad" role="alert">
+    <p>{common().chunkLoadFailed}</p>
+    {@render reloadButton()}
+  </div>
+{/if}
 {#if trouble !== null}
   <div class="banner inline" role="status" data-testid="storage">
     <p>

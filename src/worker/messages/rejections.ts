@@ -6,7 +6,7 @@ const KEPT = 'Its saved data is unchanged, and you can save it as a file.';
 export const rejections = messages('rejections', {
   noOpenRun: 'no run is open yet',
   openOneFirst: 'Open a scenario or a run first.',
-  partNotLoaded: 'a part of isrscope could not be loaded',
+  partNotLoaded: 'A part of isrscope could not be loaded',
   scenarioNotLoaded: 'the scenario could not be loaded',
   reloadForChunk: 'The site may have been updated, or you may be offline. Reload the page.',
   noSuch: (what: Value, id: Value) =>

@@ -3,7 +3,7 @@ import { messages } from '../../../i18n/messages';
 /** Texts that several features share, and the errors for chunks that could not be loaded. */
 export const common = messages('common', {
   chunkLoadFailed:
-    'This part of the page could not be loaded. The site may have been updated, or you may be offline. Reload the page.',
+    'A part of the page could not be loaded. The site may have been updated, or you may be offline. Reload the page.',
   reload: 'Reload',
   restOnceYouPredict: 'Answer the question under the stage to see the rest.',
   cancel: 'Cancel',

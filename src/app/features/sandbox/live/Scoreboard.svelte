@@ -71,7 +71,8 @@
     // A debrief's cause can lead to a moment before the count rose.
     const mayHaveRisen = amount > 0 || debriefing.shown !== null;
     if (mayHaveRisen && (await debriefing.openNewest(kind))) return;
-    notify(paragraph([meaning, t().noneSoFar]));
+    if (amount === 0) notify(paragraph([meaning, t().noneSoFar]));
+    else notify(meaning);
   }
 </script>
 
