@@ -13,6 +13,7 @@ const SIZES = [
   { width: 640, height: 360 },
   { width: 512, height: 384 },
 ];
+const CLUSTER_LESSONS = ['one-crash-many-partitions', 'restarting-a-cluster'];
 const MIN_FONT_PX = 14;
 
 test.use({ trace: 'off' });
@@ -38,6 +39,7 @@ for (const size of SIZES) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const scenarios = [
       ...(await scenariosOfPart(1)),
+      ...(await scenariosOfModel('kafka')).filter(({ id }) => CLUSTER_LESSONS.includes(id)),
       ...(await scenariosOfModel('minikafka')).slice(0, 1),
     ];
     expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);

@@ -142,6 +142,11 @@ async function walk(
       // A row has at least a name and a role.
       return row !== null && textsOf(row).length >= 2;
     };
+    const isCutOff = (broker: number): boolean => {
+      const bottomOf = (id: string) =>
+        document.querySelector(`main [data-testid="${id}"]`)?.getBoundingClientRect().bottom ?? 0;
+      return bottomOf(`broker-${broker}`) > bottomOf('stage') + 1;
+    };
     const problemsAt = (): readonly string[] => {
       const root = document.documentElement;
       const texts = textsOf(document.querySelector('main') ?? document.body);
@@ -153,6 +158,7 @@ async function walk(
         ...(showsSlide() ? [] : brokers)
           .filter((id) => !isDrawn(id))
           .map((id) => `broker ${id} is not there`),
+        ...(small ? brokers : []).filter(isCutOff).map((id) => `broker ${id} is cut off`),
         ...texts.filter(isOutside).map(({ text }) => `clipped: ${text}`),
         ...texts
           .filter(

@@ -230,3 +230,14 @@ test('sideways, the home page’s player and a drill’s replay fit with their p
   await page.getByRole('button', { name: 'Show what happened' }).click();
   await expectFit(page.getByTestId('replay'));
 });
+
+test('a phone can pause a live run while the inspector covers the timeline', async ({
+  simulator,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await simulator.open('#/sandbox');
+  await simulator.tab('Why');
+  await page.getByRole('button', { name: 'Pause (Space)' }).click();
+  await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeInViewport({ ratio: 1 });
+});

@@ -35,8 +35,9 @@
     moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals),
   );
   const visible = $derived({ width, height, scale, keepsScale, phone, ...contents });
+  /** The view of a whole cluster fits itself into any room. */
   const stageHeight = $derived(
-    phone
+    phone && moment?.frame.cluster === undefined
       ? readableHeight(
           visible,
           phoneStageHeight(contents.brokers.length, detail.internals, session.run),

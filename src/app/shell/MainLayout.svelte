@@ -81,6 +81,7 @@
   const hasPrompt = $derived(isPredicting || task !== null || ending.part !== null);
   const isLive = $derived(run !== null && isLiveSandbox(run));
   const tryIt = $derived(run?.tryIt ?? null);
+  const parts = $derived(investigate.module);
   const hasFrame = $derived(moment !== null);
 
   let mainHeight = $state(0);
@@ -173,9 +174,7 @@
 {#snippet sandbox()}
   {#if run !== null && (ending.part === null ? run.isOwn || task !== null : ending.offersAllCommands)}
     <div class="sandbox">
-      <ChunkOutlet chunk={investigate}>
-        {#snippet children({ SandboxControls })}<SandboxControls {run} />{/snippet}
-      </ChunkOutlet>
+      {#if parts !== null}<parts.SandboxControls {run} />{/if}
     </div>
   {/if}
 {/snippet}
@@ -211,11 +210,13 @@
 
 {#snippet captionNotice()}
   {#if !stacked.current}{@render branchNotice()}{/if}
-  {#if isLive && run?.isEphemeral === true}<p class="invitation">{t().clickToAct}</p>{/if}
+  {#if isLive && run?.isEphemeral === true && parts !== null}<p class="invitation">
+      {t().clickToAct}
+    </p>{/if}
 {/snippet}
 
 {#snippet ahead()}
-  {#if investigate.module !== null}<investigate.module.UpcomingBar />{/if}
+  {#if parts !== null}<parts.UpcomingBar />{/if}
 {/snippet}
 
 <main
@@ -290,17 +291,14 @@
       {/if}
       <!-- The focus stays here when a debrief closes. -->
       <div class="caption" tabindex="-1" {@attach keepFocus} {@attach !startsAtTop && startTabbing}>
-        {#if debriefing.shown !== null}
+        {#if debriefing.shown !== null && parts !== null}
           {@const { shown } = debriefing}
-          <ChunkOutlet chunk={investigate}>
-            {#snippet children({ DebriefPanel })}{#key shown}<DebriefPanel
-                  {shown}
-                />{/key}{/snippet}
-          </ChunkOutlet>
+          {#key shown}<parts.DebriefPanel {shown} />{/key}
         {:else}
           <Caption
             hasSteps={!isLive}
             hasLegend={(stacked.current || isNarrowed) && !inSpaceTime}
+            hasPlay={stacked.current && hasSidePanel}
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}
@@ -359,13 +357,12 @@
     </section>
   {/if}
 </main>
-{#if hasFrame}<ChunkOutlet chunk={investigate}>
-    {#snippet children({ ActionMenu, Tour })}
-      <ActionMenu />
-      {#if tour.step !== null}
-        <Tour {tour} showsCluster={session.moment?.frame.cluster !== undefined} />
-      {/if}{/snippet}
-  </ChunkOutlet>{/if}
+{#if hasFrame && parts !== null}
+  <parts.ActionMenu />
+  {#if tour.step !== null}
+    <parts.Tour {tour} showsCluster={session.moment?.frame.cluster !== undefined} />
+  {/if}
+{/if}
 
 <style>
   main {
@@ -405,6 +402,8 @@
     color: var(--ink2);
   }
   .sandbox {
+    /* The stage does not move when the controls arrive. */
+    min-height: calc(var(--row-height) + 13px);
     padding: 6px var(--space-5);
     background: var(--surface);
     border-bottom: 1px solid var(--line);

@@ -10,6 +10,7 @@
   import { addsReason } from './layout/adds-reason';
   import { captionText, withUnitsJoined } from './layout/caption-text';
   import { caption as t } from './messages/caption';
+  import PlayButton from '../timeline/PlayButton.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
 
   /** What the stage shows, in words, with the buttons that move through a lesson. */
@@ -20,6 +21,8 @@
     readonly notice?: Snippet | undefined;
     /** Shows only the buttons, while a sheet takes the place of the text. */
     readonly collapsed: boolean;
+    /** Play takes the legend's place while a sheet covers the timeline. */
+    readonly hasPlay?: boolean;
     /** False where the run has no steps to go through, so that Back and Next are left out. */
     readonly hasSteps: boolean;
     /** False where a scoreboard counts the lost records, or a challenge judges them. */
@@ -40,6 +43,7 @@
     prompt,
     notice,
     collapsed,
+    hasPlay = false,
     hasSteps,
     showsLosses,
     showsInvariants,
@@ -175,7 +179,7 @@
       {/if}
     </div>
     <div class="buttons">
-      {#if hasLegend}<LegendButton />{/if}
+      {#if hasPlay}<PlayButton {player} />{:else if hasLegend}<LegendButton />{/if}
       {#if back === undefined || prompt === undefined}
         <!-- The inspector stays one click away where Why has nothing to add. -->
         <button

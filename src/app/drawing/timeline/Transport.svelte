@@ -2,6 +2,7 @@
   import type { Player } from '../../run/player.svelte';
   import type { RunPlayer } from '../../run/run-player.svelte';
   import { timeline as t } from './messages/timeline';
+  import PlayButton from './PlayButton.svelte';
 
   /** The play button, the clock and the speed. */
   interface Props {
@@ -37,8 +38,6 @@
     [5, '8×'],
   ] as const;
 
-  const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);
-
   let openedByPointer = false;
 </script>
 
@@ -59,17 +58,7 @@
 {/snippet}
 
 <div class="transport" class:stacked role="group" aria-label={t().controlsName}>
-  <button
-    type="button"
-    class="play"
-    aria-label={playLabel}
-    title={playLabel}
-    onclick={player.toggle}
-  >
-    <svg viewBox="-10 -10 20 20" aria-hidden="true">
-      <path d={player.playing ? 'M-5,-6H-2V6H-5ZM2,-6H5V6H2Z' : 'M-4,-6.5L7,0L-4,6.5Z'} />
-    </svg>
-  </button>
+  <PlayButton {player} />
   <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
     <span data-testid="pace">{note}</span>
@@ -145,18 +134,6 @@
     display: grid;
     place-items: center;
     padding: 0;
-  }
-  .play {
-    width: 46px;
-    height: 46px;
-    border: 0;
-    border-radius: 50%;
-    background: var(--accent);
-    color: var(--on-accent);
-    fill: currentColor;
-  }
-  .play:hover {
-    box-shadow: 0 0 0 4px var(--isr);
   }
   /* A fixed size keeps the running clock from laying out anything else. */
   .clock {

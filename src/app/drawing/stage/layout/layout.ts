@@ -529,7 +529,7 @@ function lanesOnlyRegions({ width, height }: Area, { count, bar }: Contents): Re
     gap,
     rulerY: 18 + bar,
     producer: edge,
-    consumer: edge,
+    consumer: { ...edge, x: width - 20 },
     controller: { ...edge, y: height - 2 },
     tiles: null,
   };
