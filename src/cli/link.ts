@@ -1,6 +1,7 @@
 import { LINK_BYTES_MAX } from '../core/limits';
 import { writeLesson } from '../files/lesson-format';
-import { linkCode, LONG_LINK } from '../files/link-code';
+import { linkCode } from '../files/link-code';
+import { LONG_LINK } from '../input/share-code';
 import { readAs, type Source } from '../files/read-file';
 import { writePlaylist } from '../files/write-playlist';
 import { linkNameOf } from '../input/scenario-aliases';

@@ -4,8 +4,7 @@ import { links as t } from './messages/links';
 
 /** The prefix of a text that was compressed with raw deflate and encoded as base64url. */
 const MARK = 'z.';
-/** Characters above which some programs shorten a link. */
-export const LONG_LINK = 8_000;
+
 const PIECE_BYTES = 4096;
 
 /** Whether a URL segment is an encoded text rather than the id of something stored in this browser. */

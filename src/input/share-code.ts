@@ -2,3 +2,6 @@
 export function isShareCode(id: string): boolean {
   return /^z\d*(\.|$)/.test(id);
 }
+
+/** Characters above which some programs shorten a link. */
+export const LONG_LINK = 8_000;

@@ -242,8 +242,8 @@
   }
   .split {
     --least: var(--text-s);
-    /* In less than 300 px, the stage's type would be smaller than 11 px. */
-    grid-template: minmax(0, 1fr) 27% auto / max(52%, 300px) minmax(0, 1fr);
+    /* In less than 307 px, the stage's type would be smaller than 11 px. */
+    grid-template: minmax(0, 1fr) 34% var(--target) / max(52%, 307px) minmax(0, 1fr);
   }
   .split .lower {
     grid-area: 2 / 1 / -1;

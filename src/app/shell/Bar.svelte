@@ -146,5 +146,8 @@
     nav a {
       padding-inline: 1px;
     }
+    header:not(.folds) {
+      padding-top: 3px;
+    }
   }
 </style>

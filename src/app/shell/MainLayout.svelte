@@ -10,7 +10,6 @@
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
-  import BranchNotice from '../features/sandbox/BranchNotice.svelte';
   import { isLiveSandbox } from '../features/sandbox/new-sandbox';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import { getRunContext } from '../run/context';
@@ -205,7 +204,7 @@
 {/snippet}
 
 {#snippet branchNotice()}
-  {#if ending.part === null}<BranchNotice />{/if}
+  {#if ending.part === null && parts !== null}<parts.BranchNotice />{/if}
 {/snippet}
 
 {#snippet captionNotice()}

@@ -16,7 +16,8 @@
   import { copyToClipboard } from '../../app/ui/clipboard';
   import { titled, withItems, withNewSlide } from './edit';
   import { lengthText, slideKindName } from './labels';
-  import { linkCode, LONG_LINK } from '../../files/link-code';
+  import { linkCode } from '../../files/link-code';
+  import { LONG_LINK } from '../../input/share-code';
   import { playlistStore } from './store.svelte';
   import { saveFile } from '../../app/run/run-files';
   import PlaylistAdd from './PlaylistAdd.svelte';

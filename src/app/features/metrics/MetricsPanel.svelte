@@ -122,7 +122,7 @@
           }}
         >
           <span aria-hidden="true">{isOpen(group) ? '▾' : '▸'}</span>
-          <span class:mono={group.isBeans} class="name">
+          <span class:mono={group.isBeans} class="name" lang={group.isBeans ? 'en' : undefined}>
             {#each group.name.split(':') as part, place (place)}{place === 0 ? '' : ':'}<wbr
               />{part}{/each}
           </span>

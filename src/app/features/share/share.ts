@@ -1,7 +1,6 @@
-import { LONG_LINK } from '../../../files/link-code';
 import { paragraph } from '../../../i18n/words';
 import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
-import { isShareCode } from '../../../input/share-code';
+import { isShareCode, LONG_LINK } from '../../../input/share-code';
 import { tryLabelAt } from '../../../input/try-position';
 import { isOwnLessonId } from '../../../lessons/user-lesson';
 import type { RunContext } from '../../run/context';

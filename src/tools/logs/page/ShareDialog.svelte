@@ -2,7 +2,7 @@
   import { LINK_BYTES_MAX } from '../../../core/limits';
   import { neutralNames, writeIncident } from '../incident/incident-file';
   import { TOPIC_LENGTH_MAX } from '../incident/schema';
-  import { LONG_LINK } from '../../../files/link-code';
+  import { LONG_LINK } from '../../../input/share-code';
   import { number } from '../../../i18n/format';
   import { saveFile } from '../../../app/run/run-files';
   import { copyToClipboard } from '../../../app/ui/clipboard';
