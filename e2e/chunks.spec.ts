@@ -39,6 +39,17 @@ test('a command does not wait for the code of its preview', async ({ page }) => 
   await expect(broker).toHaveAccessibleName(/crashed/i);
 });
 
+test('Why shows no other answer while it waits for its code', async ({ page }) => {
+  await page.route('**/investigate-*.js', () => undefined);
+  await page.goto('./#/kafka/follower-leaves-the-isr/14');
+  await page.getByRole('slider').press('w');
+  const answer = page.getByTestId('why').getByRole('heading', { level: 2 });
+  await expect(answer).toBeVisible();
+  await page.evaluate(() => (location.hash = '#/kafka/follower-leaves-the-isr/24'));
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '24');
+  await expect(answer).toBeHidden();
+});
+
 for (const [chunk, url, key] of [
   ['ContentPage', '#/glossary'],
   ['LibraryPage', '#/library'],

@@ -8,7 +8,7 @@ import { explain as explainMiniKafka } from './minikafka/explain';
 import { whyNotOf as whyNotOfMiniKafka } from './minikafka/explain-why-not';
 import { miniKafka } from './minikafka/model';
 
-/** Apart from the models, because a run plays without them. */
+/** Apart from the models, because a run plays without them. Importing the models keeps each in one chunk. */
 const EXPLAINERS: Readonly<Record<string, Explainer<unknown>>> = {
   [kafka.id]: { explain, whyNot, whyNotOf, messages: messageExplainer },
   [miniKafka.id]: { explain: explainMiniKafka, whyNotOf: whyNotOfMiniKafka },

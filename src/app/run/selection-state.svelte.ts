@@ -10,6 +10,8 @@ export class SelectionState {
   current = $state.raw<Selection>(FRAME);
   /** The explanation at the current frame; null while the frame itself is selected. */
   answer = $state.raw<Answer | null>(null);
+  /** False until the first response, so that a null answer is not taken to mean that there is none. */
+  isAnswered = $state(false);
   /** Numbers the explanations, so that a late one for an earlier selection, frame or run is discarded. */
   private latest = 0;
 
@@ -31,12 +33,15 @@ export class SelectionState {
     const { latest, requests } = this;
     if (selection.kind === 'frame') {
       this.answer = null;
+      this.isAnswered = false;
       return;
     }
     await requests.attempt(async () => {
       const request = { type: 'explain', runId: run.runId, frame, selection } as const;
       const { answer } = await requests.sendAbout(run, request);
-      if (latest === this.latest) this.answer = answer;
+      if (latest !== this.latest) return;
+      this.answer = answer;
+      this.isAnswered = true;
     });
   }
 }

@@ -138,6 +138,10 @@ export class Session {
     return this.selected.answer;
   }
 
+  get isSelectionAnswered(): boolean {
+    return this.selected.isAnswered;
+  }
+
   /** Sends a request, about this session's run unless it names another. Rejects with RejectedRequest. */
   request<Type extends RequestType>(
     request: SessionRequest & { type: Type },

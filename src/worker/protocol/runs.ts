@@ -353,7 +353,7 @@ export interface FrameData {
     readonly brokers: readonly [BrokerId, BrokerId];
     readonly offset: Offset;
   }[];
-  /** The event's reason with the frame that caused it. */
+  /** The event's reason with the frame that caused it; null where the sentence tells a state. */
   readonly answer: Answer | null;
   /** Last offset, exclusive, that an ordinary consumer can read. */
   readonly readableEnd: Offset;

@@ -89,7 +89,7 @@
   );
 
   let hadReason = true;
-  /** Whether Why has more to say than the caption. Playback does not change it, so that the button does not flicker. */
+  /** Whether Why has more to say than the caption, which is assumed of a state. Playback does not change it, so that the button does not flicker. */
   const hasReason = $derived.by(() => {
     if (player.isLive) hadReason = true;
     else if (!player.playing && !player.dragging)

@@ -323,7 +323,7 @@
     }
   }
   /* A phone on its side must have room for the caption, which says what the slider has changed. */
-  @media (width < 1024px) and (height < 420px) {
+  @media (width < 1024px) and (height < 560px) {
     .compact {
       --thumb: 24px;
       --row-height: 26px;

@@ -31,17 +31,21 @@
     })),
   );
 
-  let stateReason = $state.raw<{ of: FrameData; answer: Answer | null } | null>(null);
-  let lastAnswer: Answer | null | undefined;
+  const selectedAnswer = $derived(session.isSelectionAnswered ? session.selectedAnswer : undefined);
+
+  let stateReason = $state.raw<{ of: FrameData; answer: Answer } | null>(null);
+  let lastAnswer: Answer | undefined;
   /** The last answer stays until the worker has sent the next, so that the panel does not flicker. */
   const frameAnswer = $derived.by(() => {
+    // The first response waits for a download, which is too long to show another frame's answer.
+    if (stateReason === null) lastAnswer = undefined;
     lastAnswer = caption.answer ?? (stateReason?.of === frame ? stateReason.answer : lastAnswer);
     return lastAnswer;
   });
 
   /** A frame carries the reason for its event. The reason for a state must be asked for. */
   function explainState(): void {
-    if (caption.answer !== null) return;
+    if (caption.answer !== null || session.selection.kind !== 'frame') return;
     const of = frame;
     const at = of.cluster === undefined ? of.index : (of.group?.last ?? of.index);
     untrack(() => {
@@ -66,7 +70,7 @@
   beat={narrative.step}
   language={run.language}
   selection={session.selection}
-  answer={session.selection.kind === 'frame' ? frameAnswer : session.selectedAnswer}
+  answer={session.selection.kind === 'frame' ? frameAnswer : selectedAnswer}
   {broken}
   narrates={(asksQuestions || stacked.current) && !isPredicting}
   onseek={player.seek}
