@@ -81,6 +81,21 @@ test('dragging a bar that was pressed before an undo does nothing', async () => 
   expect(session.failure?.reason).toBeUndefined();
 });
 
+test('a draft that has been replaced opens as its original', async () => {
+  const { session, gesture } = await world();
+  const original = session.run?.runId;
+  const drag = gesture();
+  await drag.show({ fromMs: 4_000, toMs: null });
+  const runId = session.run?.runId ?? '';
+  expect(runId).not.toBe(original);
+  await Promise.all([
+    drag.show({ fromMs: 3_000, toMs: null }),
+    session.open({ type: 'openRun', runId, frame: null }),
+  ]);
+  expect(session.failure?.reason).toBeUndefined();
+  expect(session.run?.runId).toBe(original);
+});
+
 test('live play that starts during an undo ends without an error', async () => {
   const { session } = await world();
   await Promise.all([session.open({ type: 'undo' }), session.advanceLive(0)]);

@@ -8,7 +8,7 @@ import { Rejection } from '../validation/rejection';
 import { CannotVary, vary, type Variation } from '../vary';
 import { faultsOf, startMsOf, type Fault } from '../vary/faults';
 import { spreadFrom } from '../vary/schedule';
-import type { ActiveRun } from './open-run';
+import { draftId, type ActiveRun } from './open-run';
 import { runCommands } from './run-commands';
 import type { RunContext } from './run-context';
 
@@ -23,7 +23,7 @@ export async function editFault(
   const playhead =
     firstIndex(1, track.frameCount, (frame) => (nowMs[frame] ?? 0) > edit.shownMs) - 1;
   return edit.isDraft
-    ? context.runs.addDraft(parent, `draft-${context.newId()}`, track, playhead)
+    ? context.runs.addDraft(parent, draftId(runId, context.newId()), track, playhead)
     : await context.loader.addEdited(parent, track, { step, playhead });
 }
 

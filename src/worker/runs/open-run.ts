@@ -82,3 +82,13 @@ export interface ActiveRun {
   /** How many `opened` responses the page has not yet released with `closeRun`. */
   references: number;
 }
+
+/** A draft's id names its original, because the page can ask for a draft that has been closed in the meantime. */
+export function draftId(originalId: string, unique: string): string {
+  return `draft-${unique}-of-${originalId}`;
+}
+
+/** Null unless this is a {@link draftId}. */
+export function originalOfDraft(runId: string): string | null {
+  return /^draft-\w+-of-(.+)$/.exec(runId)?.[1] ?? null;
+}

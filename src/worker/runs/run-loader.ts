@@ -13,7 +13,14 @@ import type { Source } from '../../files/read-file';
 import { checkCommand } from '../validation/check-input';
 import { createdRun, type CreatedRun, type NewRun } from './create-run';
 import { replay } from './replay';
-import { redoTarget, undoneCount, undoTarget, type OpenRun, type ActiveRun } from './open-run';
+import {
+  originalOfDraft,
+  redoTarget,
+  undoneCount,
+  undoTarget,
+  type OpenRun,
+  type ActiveRun,
+} from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
 import { rejections } from '../messages/rejections';
@@ -114,6 +121,8 @@ export class RunLoader {
 
   /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
   async openRun(runId: string, frame: FrameIndex | null, ignoresSize = false): Promise<ActiveRun> {
+    const originalId = this.runs.find(runId) === null ? originalOfDraft(runId) : null;
+    if (originalId !== null) return await this.openRun(originalId, null, ignoresSize);
     const asked = readWhatIfId(runId);
     if (asked !== null) return await this.openWhatIf(asked, frame);
     await this.repository.refresh();
