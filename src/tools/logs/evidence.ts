@@ -81,8 +81,8 @@ export const FAMILY_OF_FORM = {
   brokerLifecycle: 'serverLog',
   /**
    * A follower's `could not be established`, `Error sending fetch request` and `Cancelled in-flight FETCH` prove that it
-   * could not fetch, but not whether the leader or the network failed. A request far past its timeout proves a pause,
-   * and `no clean shutdown file was found` a crash.
+   * could not fetch, but not whether the leader or the network failed. A request far past its timeout and
+   * `no clean shutdown file was found` are reported as they are.
    */
   brokerSymptom: 'serverLog',
   /** `Kafka version` proves the version. */
@@ -106,7 +106,7 @@ export const FAMILY_OF_FORM = {
    * was stored.
    */
   selectedLeader: 'controllerLog',
-  /** `UNCLEAN partition change` proves the states before and after, but not that records were lost. */
+  /** `UNCLEAN partition change` proves the states before and after, but neither an election nor that records were lost. */
   uncleanChange: 'controllerLog',
   /** `Replayed PartitionRecord` proves a first state. */
   replayedPartition: 'controllerLog',
@@ -451,8 +451,6 @@ export interface Symptom extends Sourced {
   /** The trouble had begun by `from`, and lasted at least until `until`. */
   readonly from: number;
   readonly until: number;
-  /** For `offlineLogs`: how many the directory held. */
-  readonly replicas?: number | undefined;
 }
 
 export const SYMPTOM_KINDS = [

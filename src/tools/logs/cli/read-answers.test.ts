@@ -41,15 +41,15 @@ test('a client’s error is tied to its partition, or asks for its topic', async
   expect(stdout).toMatch(/does not describe jobs-0[^]*--describe --topic 'jobs'/);
 });
 
-test('a summary keeps the answer to a client’s error that its cause does not cover', async () => {
+test('a summary keeps the answer to a client’s error that its events do not cover', async () => {
   const fencing = logged('INFO', 'Fencing broker 3 because its session has timed out.');
   const known =
     REJECTED.replace('jobs', 'other') + described('other', 'Leader: 1\tReplicas: 1,2,3\tIsr: 1');
   expect((await read(fencing + REJECTED + known, '--summary')).stdout).toMatch(
-    /Most likely cause[^]*does not describe jobs-0/,
+    /What happened[^]*does not describe jobs-0/,
   );
   expect((await read(fencing + REJECTED, '--summary')).stdout).toMatch(
-    /Most likely cause[^]*NOT_ENOUGH_REPLICAS \(jobs-0\)/,
+    /What happened[^]*NOT_ENOUGH_REPLICAS \(jobs-0\)/,
   );
 });
 
@@ -114,9 +114,12 @@ test('far down a file, only a warning or an error is looked up', async () => {
   ]);
 });
 
-test.each(sampled(INCIDENTS, 2))('the summary of %s has at most 200 words', async (name) => {
-  const { stdout } = await cli(['read', pathOfIncident(name), '--summary']);
-  const prose = stdout.replace(/^Broker {2}[^]*?\n\n/m, '');
-  expect(prose).toContain('Most likely cause');
-  expect(prose.match(/\S+/g)?.length).toBeLessThanOrEqual(200);
-});
+test.each(sampled(INCIDENTS, 2))(
+  'the summary of %s has at most 200 words beside its events',
+  async (name) => {
+    const { stdout } = await cli(['read', pathOfIncident(name), '--summary']);
+    const prose = stdout.replaceAll(/^ .*:\d+\)$/gm, '').replace(/^Broker {2}[^]*?\n\n/m, '');
+    expect(prose).toContain('What happened');
+    expect(prose.match(/\S+/g)?.length).toBeLessThanOrEqual(200);
+  },
+);

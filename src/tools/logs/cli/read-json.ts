@@ -1,5 +1,7 @@
 import { answersIn, type LineAnswer } from '../cluster/story/answers';
-import { sentencesOf, type Item } from '../cluster/story/item';
+import { isFault } from '../cluster/story/episodes';
+import type { Item } from '../cluster/story/item';
+import { clusterEpisodes } from '../cluster/story/messages/cluster-episodes';
 import { storyOf } from '../cluster/story/story';
 import type { Brokers } from '../evidence';
 import { lessonHash } from '../explain/lessons';
@@ -34,27 +36,37 @@ function storyFields({ cluster, history, zones }: ClusterInput) {
   if (cluster.layout.partitions.length + history.episodes.length === 0)
     return { story: null, brokers: [] };
   const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
+  const fault = story.episodes[history.episodes.findIndex(isFault)];
   return {
     /** Null without a partition or an episode. */
     story: {
       headline: story.headline,
       /** The present state, or null if the headline has it. */
       present: story.present,
-      /** The most likely cause, with its `text` and the next `step`. */
-      cause: story.cause && { text: story.cause.text, step: story.cause.step },
+      /** The totals of harm that the headline does not have. */
+      harms: story.harms,
+      /** What to do about the present state: a `text`, and a `step` or null. */
+      next: story.next,
+      /** Its `text` words the first fault that a line shows, which need not have caused anything. Its `step` is that of `next`. */
+      cause:
+        fault === undefined
+          ? null
+          : { text: `${fault.title}. ${clusterEpisodes().firstFault}`, step: story.next.step },
       /** The counts of the story's chart over time, as last seen. Where partitions may have recovered, `proven` leaves them out. */
       series: story.series,
       /**
-       * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`
-       * and `counts`.
+       * Each has a `kind`, `title`, `details`, an `example` partition, `steps`, a `lesson`, and its `time`, `brokers`,
+       * `counts`, `lines` and `isLatest`, which says that it may have happened earlier. `counts.mayBeOffline` is always 0.
        */
-      episodes: history.episodes.map(({ brokers, time, counts }, index) => ({
+      episodes: history.episodes.map(({ brokers, time, counts, isLatest, lines }, index) => ({
         ...itemFields(story.episodes[index]),
         time,
         brokers,
-        counts,
+        counts: { ...counts, mayBeOffline: 0 },
+        isLatest,
+        lines: lines.flatMap(({ file, line }) => (file === '' ? [] : { file, line })),
       })),
-      /** Each has the same fields, except the last three. */
+      /** Each has the same fields, except the last five. */
       findings: story.findings.map(itemFields),
       caveats: [...story.historyCaveats, ...story.caveats],
     },
@@ -78,11 +90,11 @@ function messageFields({ answer, partitions }: LineAnswer) {
 
 function itemFields(item: Item | undefined) {
   if (item === undefined) return {};
-  const { kind, title, example, steps, lesson } = item;
+  const { kind, title, details, example, steps, lesson } = item;
   return {
     kind,
     title,
-    details: sentencesOf(item),
+    details,
     example: example && { topic: example.topic, partition: example.partition },
     steps,
     lesson: lessonHash(lesson),

@@ -26,7 +26,7 @@ test.each<[name: string, says: RegExp, neverSays: RegExp, safe?: number[]]>([
   ['lag-blamed', /1 partition has no leader/, /\blag\b|Broker 1 is missing/, [2, 3]],
   [
     'disk-failure',
-    /log directory fails on broker 2[^]*Broker 2 then shuts down[^]*3 recognized/,
+    /log directory fails on broker 2[^]*Broker 2 shuts down[^]*3 recognized/,
     /planned/,
   ],
   ['old-controller', /Leader 4, epoch 3, ISR \{4\}/, /could not be read/],

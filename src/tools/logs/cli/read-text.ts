@@ -1,6 +1,6 @@
 import type { Cluster } from '../cluster/cluster';
 import { someBrokers } from '../cluster/story/factors';
-import { mayBeDown, startWarnings } from '../cluster/story/plan';
+import { mayBeDown } from '../cluster/story/plan';
 import { scopeOf } from '../cluster/story/stop';
 import { caveatsOf } from '../cluster/story/story';
 import {
@@ -55,8 +55,8 @@ export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
   if (safe.length > 0) yield* scopeOf(cluster);
   const withReplicas = safe.filter((broker) => cluster.partitionsOn(broker).length > 0);
-  // Below a story, the findings have only their titles.
-  yield* [...mayBeDown(cluster, withReplicas), ...(isBelowStory ? startWarnings(cluster) : doubts)];
+
+  yield* [...mayBeDown(cluster, withReplicas), ...(isBelowStory ? [] : doubts)];
 }
 
 function* partitionLines(partition: PartitionEvidence, cluster: ClusterEvidence) {

@@ -29,7 +29,7 @@ test('prints the timeline with the lines that prove it', async () => {
   const { code, stdout } = await read([pathOfSample('pasted/log-3.6-unclean-election')]);
   expect(code).toBe(0);
   expect(stdout).toMatch(
-    /^Records that may have been acknowledged were truncated from 1 partition[^]*wins an unclean election[^]*\n\nsensor\.temp-0/,
+    /^Records that may have been acknowledged were truncated from 1 partition[^]*marked unclean[^]*\n\nsensor\.temp-0/,
   );
   expect(stdout).toMatch(/02:41:09\.774 .*unclean.*\n +Leader 3, epoch 15, ISR \{3\}/i);
   expect(stdout).toContain('log-3.6-unclean-election.txt:2');

@@ -33,7 +33,7 @@ export const subcommand: Subcommand = {
 partition, what Kafka's known errors and messages in it mean, and which broker can be restarted.
 
 ${INPUT_HELP}
-  --summary  Print the harm, its most likely cause, a next step and the episodes
+  --summary  Print the present state, the harm, a next step and the events
   --markdown Print the story as a report, with a chart, all brokers and a restart plan
   --json     Print each partition's states, the story and the brokers. null is unknown, and leader -1 is none:
              {"partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2, 3],
@@ -96,16 +96,19 @@ function* linesOf(input: ClusterInput, format: Format): Generator<string> {
     yield reportOf(cluster, history, { zones, pageUrl: DEFAULT_PAGE_URL }).trimEnd();
     return;
   }
-  const story = hasStory ? storyOf(cluster, history, { zones }) : null;
+  const story = hasStory
+    ? storyOf(cluster, history, { zones, ...(format === 'text' && { episodesMax: Infinity }) })
+    : null;
   const answers = answersIn(cluster, history);
   const isShort = format === 'summary' && story !== null;
-  // A summary leaves the lines to the cause that it names.
-  const isAsked = story === null || (isQuestion(cluster) && !(isShort && story.cause !== null));
+  const hasEvents = history.episodes.length > 0;
+  // A summary does not explain the lines that it lists as events.
+  const isAsked = story === null || (isQuestion(cluster) && !(isShort && hasEvents));
   if (story !== null) yield* storyLines(story, zones, isShort);
   if (isAsked) yield* answerLines(answers);
   else if (!isShort) yield* answerList(answers);
   else if (isQuestion(cluster)) yield* answerLines(answers.filter(isOutsideStory));
-  yield* isShort ? safetyLines(cluster, story.cause !== null) : partitionsLines(input);
+  yield* isShort ? safetyLines(cluster, hasEvents) : partitionsLines(input);
 }
 
 /** A client's error about a partition whose state the input does not show. */

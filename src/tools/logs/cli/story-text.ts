@@ -1,14 +1,14 @@
-/** A cluster's story for a terminal, in about a screen. */
+/** A cluster's story for a terminal. */
 import type { Zones } from '../cluster/cluster';
 import { brokerTable } from '../cluster/story/broker-table';
-import { sentencesWithExample, type Item } from '../cluster/story/item';
+import { sentencesWithExample, spansDays, whenOf } from '../cluster/story/item';
 import { clusterReport as t } from '../cluster/story/messages/cluster-report';
 import { nextSteps } from '../cluster/story/messages/next-steps';
+import { methodUrl } from '../cluster/story/next-step';
 import type { Step } from '../cluster/story/steps';
 import type { Story } from '../cluster/story/story';
 import { textChart } from '../cluster/story/text-chart';
 import { lessonHash } from '../explain/lessons';
-import { timeParts } from '../explain/time';
 import { oneLine } from '../../../i18n/user-text';
 import { paragraph } from '../../../i18n/words';
 import { aligned } from '../../../cli/aligned';
@@ -20,69 +20,57 @@ const BROKERS_LISTED = 6;
 /** Findings that harm nobody yet. */
 const RISKS = ['notOnPreferredLeader', 'unevenLeaders', 'singlePointOfFailure'];
 
-/** With `isShort`, an episode or a finding is only its title. */
+/** With `isShort`, an event has one sentence, and only the next step has a command. */
 export function* storyLines(story: Story, zones: Zones, isShort: boolean): Generator<string> {
-  const { cause, episodes, omittedEpisodes, caveats } = story;
+  const { next, episodes, caveats } = story;
+  const isBrief = isShort && episodes.length > 0;
+  const findings = story.findings.filter(({ kind }) => !isBrief || !RISKS.includes(kind));
   yield oneLine(story.headline);
-  yield* [story.present ?? '', story.scope].filter((line) => line !== '');
+  yield* [...story.harms, story.present ?? '', story.scope]
+    .filter((line) => line !== '')
+    .map(oneLine);
   if (!isShort) yield* textChart(story.series);
-  if (cause !== null) {
-    const from = cause.line === null ? [] : [`From ${oneLine(cause.line.file)}:${cause.line.line}`];
-    yield `\n${t().labelled(t().causeTitle, paragraph([cause.text, ...from]))}`;
-    if (cause.step !== null) {
-      yield t().labelled(t().nextStepTitle, cause.step.purpose);
-      yield* commandLines(cause.step, '  ');
-    }
-  }
-  // The findings say more than their titles only where no episode explains them.
-  const isFindingShort = isShort && cause !== null;
-  const findings = story.findings.filter(({ kind }) => !isFindingShort || !RISKS.includes(kind));
-
-  if (episodes.length > 0) yield `\n${t().episodesTitle}`;
-  for (const caveat of story.historyCaveats) yield `  ${caveat}`;
-  const isOneDay = new Set(episodes.map(({ time }) => time && timeParts(time).date)).size === 1;
-  for (const item of episodes) {
-    const { date, clock } = timeParts(item.time ?? 0);
-    const time = `${isOneDay ? '' : `${date} `}${clock.slice(0, 8)}`;
-    const when = item.time === null ? '' : `${item.isLatest === true ? t().byTime(time) : time}  `;
-    yield* itemLines(item, when, isShort);
-  }
-  if (omittedEpisodes > 0) yield `  ${t().omittedEpisodes(omittedEpisodes)} --markdown lists more.`;
+  yield `\n${t().labelled(t().nextStepTitle, next.text)}`;
+  if (next.step !== null) yield* stepLines(next.step, '  ');
+  if (episodes.length + findings.length > 0)
+    yield t().labelled(t().methodLink, methodUrl(DEFAULT_PAGE_URL));
 
   if (findings.length + caveats.length > 0) yield `\n${t().findingsTitle}`;
   for (const caveat of caveats) yield `  ${caveat}`;
   const printed = new Set<string>();
   for (const item of findings) {
-    yield* itemLines(item, '', isFindingShort);
-    if (isFindingShort) continue;
+    yield `  ${item.title}.`;
+    yield `      ${paragraph(sentencesWithExample(item).filter((each) => !isShort || !next.text.includes(each)))}`;
+    if (isBrief) continue;
     const steps = item.steps.filter(
       ({ purpose, command }) => printed.size < printed.add(purpose + command).size,
     );
     for (const step of steps) yield* stepLines(step, '      ');
     yield `      ${t().labelled(t().lesson, DEFAULT_PAGE_URL + lessonHash(item.lesson))}`;
   }
-  if (story.brokers.length > 0) yield* brokerLines(story, zones);
-}
 
-function* itemLines(item: Item, when: string, isShort: boolean): Generator<string> {
-  const [line] = item.lines.filter(({ file }) => file !== '');
-  const sentences = [
-    ...sentencesWithExample(item),
-    ...(line === undefined ? [] : [`From ${oneLine(line.file)}:${line.line}`]),
-  ];
-  yield `  ${when}${item.title}.`;
-  if (!isShort) yield `      ${paragraph(sentences)}`;
+  if (episodes.length > 0) yield `\n${t().episodesTitle}`;
+  for (const caveat of story.historyCaveats) yield `  ${caveat}`;
+  const withDates = spansDays(episodes);
+  for (const item of episodes) {
+    if (item.omittedBefore > 0) yield `  … ${t().omittedEpisodes(item.omittedBefore)}`;
+    const when =
+      item.time === null
+        ? ''
+        : `${item.isLatest === true ? '' : '   '}${whenOf(item, withDates)}  `;
+    const line = item.lines.find(({ file }) => file !== '');
+    const sentences = isShort ? item.details.slice(0, 1) : sentencesWithExample(item);
+    yield `  ${when}${paragraph([`${item.title}.`, ...sentences])}${line ? ` (${oneLine(line.file)}:${line.line})` : ''}`;
+  }
+  if (isShort && story.omittedEpisodes > 0) yield '  --markdown lists more events.';
+  if (story.brokers.length > 0) yield* brokerLines(story, zones);
 }
 
 /** A command that only looks needs no explanation, unless it reads one broker's log. Any other has its risk on the line above it. */
 export function* stepLines(step: Step, indent: string): Generator<string> {
-  const { risk, purpose, isLocal } = step;
+  const { risk, purpose, isLocal, command, note } = step;
   if (risk !== 'looks') yield `${indent}${t().labelled(nextSteps()[risk], purpose)}`;
   else if (isLocal === true) yield `${indent}${purpose}`;
-  yield* commandLines(step, indent);
-}
-
-function* commandLines({ command, note }: Step, indent: string): Generator<string> {
   yield `${indent}$ ${command}`;
   if (note !== undefined) yield `${indent}  ${note}`;
 }

@@ -100,7 +100,6 @@ export interface PartitionSink {
 }
 
 export class LayoutBuilder {
-  private count = 0;
   private readonly lists = byIdList((): PartitionId[] => []);
   private readonly reassignments: Reassignment[] = [];
   private readonly lateOutages = new Set<number>();
@@ -111,8 +110,7 @@ export class LayoutBuilder {
 
   constructor(private readonly partitions: PartitionSink) {}
 
-  /** Returns the partition's position in the layout, or null if it has none. */
-  add(evidence: PartitionEvidence, history: PartitionHistory): number | null {
+  add(evidence: PartitionEvidence, history: PartitionHistory): void {
     const { awaited, mayHaveRecovered, assignments } = history;
     const { output, rivals, last, worst, isDisputed } = presentOf(evidence);
     const { topic, partition, lastOutput } = evidence;
@@ -152,9 +150,7 @@ export class LayoutBuilder {
         this.oldestOutput = lastOutput;
       if (rivals.length > 0) this.addRivals(id, [lastOutput, ...evidence.rivalOutputs]);
     }
-    if (added === null) return null;
-    this.partitions.push(added);
-    return this.count++;
+    if (added !== null) this.partitions.push(added);
   }
 
   finish(): Omit<Layout, 'partitions'> {

@@ -7,13 +7,11 @@ import { recordedFiles } from '../testing/recorded-cluster';
 import { filesOfSample } from '../testing/sample-files';
 import { at, described, leads, shrinking, updated } from '../testing/short-states';
 import { storyIn } from '../testing/story-of';
-import { sentencesOf } from './story/item';
 import { countsOf, whatIf } from './what-if';
 
 const SHAPE = { brokers: 6, partitions: 120, zones: 3 };
 const incident = () => new IncidentText(SHAPE).begin(0);
 const storyOfLog = ({ log }: IncidentText) => storyIn(readEvidence(log), zonesOf(SHAPE));
-const causeIn = ({ cause }: ReturnType<typeof storyIn>) => cause?.text;
 const kindsIn = (text: IncidentText) =>
   storyOfLog(text).history.episodes.map(({ kind, brokers }) => `${kind} ${brokers.join()}`);
 
@@ -21,15 +19,16 @@ describe('the recorded cluster', () => {
   const story = storyIn(readEvidence(recordedFiles(/gz$/)));
   const outputs = recordedFiles(/^describe/).map((file) => storyIn(readEvidence([file])).cluster);
 
-  test('reads as a crash, a return and a preferred election', () => {
-    expect(story.headline).toMatch(/^1 partition rejected acks=all writes/);
+  test('reads as a fencing, a return and a preferred election', () => {
+    expect(story.headline).toMatch(/^At least 1 partition was below min.insync.replicas/);
     expect(story.episodes.map(({ title }) => title)).toEqual([
-      expect.stringMatching(/^Broker 1 crashes \(down for at least/),
-      'Broker 1 returns after a restart',
-      'A preferred leader election moves leadership to broker 1',
+      'Brokers 2 and 3 cannot fetch from broker 1',
+      'The controller fences broker 1',
+      'Broker 1 is unfenced',
+      'Leadership returns to preferred leaders on broker 1',
     ]);
-    expect(causeIn(story)).toContain('no clean shutdown file');
-    expect(story.episodes[0]?.lines.map(({ text }) => text).join()).toContain('Fencing broker 1');
+    expect(story.text).toContain('no clean shutdown file');
+    expect(story.episodes[1]?.lines.map(({ text }) => text).join()).toContain('Fencing broker 1');
   });
 
   test.each([0, 1, 2])('episode %i has the differences between two describe outputs', (index) => {
@@ -39,7 +38,7 @@ describe('the recorded cluster', () => {
     type Row = (typeof before)[number];
     const count = (holds: (old: Row, row: Row) => boolean) =>
       after.filter((row, at) => holds(defined(before[at]), row)).length;
-    expect(story.history.episodes[index]?.counts).toMatchObject({
+    expect(story.history.episodes[index + 1]?.counts).toMatchObject({
       lostReplica: count((old, row) => row.missing.length > old.missing.length),
       rejoined: count((old, row) => row.missing.length < old.missing.length),
       newLeader: count((old, row) => row.leader !== old.leader),
@@ -52,20 +51,10 @@ describe('the recorded cluster', () => {
   });
 
   test('has the outputs’ counts in its chart, just before each episode and at the end', () => {
-    const times = [...story.episodes.map(({ time }) => defined(time)), Infinity];
+    const times = [...story.episodes.slice(1).map(({ time }) => defined(time)), Infinity];
     expect(
       times.map((end) => story.series.findLast(({ time }) => time < end)?.underReplicated),
     ).toEqual(outputs.map((cluster) => countsOf(cluster).underReplicated));
-  });
-
-  test.each([
-    ['with the outputs', recordedFiles(/./)],
-    ['from the outputs alone', recordedFiles(/^describe/)],
-  ])('has the same counts %s', (_, files) => {
-    const { episodes } = storyIn(readEvidence(files, 'asGiven')).history;
-    expect(episodes.map(({ counts }) => counts)).toEqual(
-      story.history.episodes.map(({ counts }) => counts),
-    );
   });
 
   test('has no episode if nothing orders its outputs', () => {
@@ -75,25 +64,27 @@ describe('the recorded cluster', () => {
 });
 
 describe('an episode', () => {
-  test('is counted in logs that begin with it', () => {
+  test('in logs that begin with it keeps the removals apart, since they may be older', () => {
     const text = new IncidentText(SHAPE);
     const on = text.partitions.filter(({ replicas }) => replicas.includes(3));
     const newLeader = on.filter(({ leader }) => leader === 3).length;
     expect(storyOfLog(text.fence(60, 3)).history.episodes).toMatchObject([
-      { kind: 'fenced', counts: { lostReplica: on.length, newLeader } },
+      { kind: 'fenced', counts: { lostReplica: 0 } },
+      { kind: 'departure', isLatest: true, counts: { lostReplica: on.length } },
+      { kind: 'leaderMove', counts: { newLeader } },
     ]);
   });
 
-  test('joins the brokers of a zone that fail together, and names the zone', () => {
+  test('joins the brokers of a zone that fail together', () => {
     const text = incident();
     const zone = [...zonesOf(SHAPE)].filter(([, name]) => name === 'rack-1').map(([id]) => id);
     for (const [index, broker] of zone.entries()) text.fence(60 + index, broker);
     const { episodes } = storyOfLog(text);
     expect(episodes).toHaveLength(1);
-    expect(episodes[0]?.details.join(' ')).toMatch(/^120 partitions lose.*zone “rack-1”/);
+    expect(episodes[0]?.details.join(' ')).toMatch(/^120 partitions lose/);
   });
 
-  test('joins a rolling restart', () => {
+  test('keeps the steps of a rolling restart in order', () => {
     const text = incident();
     for (const broker of [1, 2, 3, 4]) {
       const at = 200 * broker;
@@ -102,22 +93,21 @@ describe('an episode', () => {
         .start(at + 30, broker)
         .rejoin([at + 40, at + 50], broker);
     }
-    expect(kindsIn(text)).toEqual(['rollingRestart 1,2,3,4']);
+    expect(kindsIn(text)).toEqual(
+      [1, 2, 3, 4].flatMap((id) => [`shutdown ${id}`, `return ${id}`, `rejoin ${id}`]),
+    );
     expect(storyOfLog(text).history.episodes[0]?.counts).toMatchObject({ belowMinIsr: 0 });
   });
 
-  test.each([
-    [4, '4 times'],
-    [110, 'at least 100 times'],
-  ])('does not join %i short outages of one broker', (count, times) => {
+  test.each([4, 110])('does not join %i short outages of one broker', (count) => {
     const text = incident();
     for (let at = 60; at < 60 + 20 * count; at += 20)
       text
         .fence(at, 2)
         .start(at + 4, 2)
         .rejoin([at + 8, at + 10], 2);
-    const { cause, history } = storyOfLog(text);
-    expect(cause?.text).toMatch(new RegExp(`fences broker 2.* That happens ${times}`));
+    const { history } = storyOfLog(text);
+
     const fencings = history.episodes.filter(({ kind }) => kind === 'fenced');
     expect(new Set(fencings.map(({ counts }) => counts.lostReplica))).toEqual(new Set([60]));
   });
@@ -135,49 +125,20 @@ describe('an episode', () => {
 
   test('joins flapping, but not the same lag an hour later', () => {
     const text = incident().lag(60, 2).rejoin([70, 75], 2).lag(120, 2).rejoin([130, 135], 2);
-    expect(storyOfLog(text.lag(4000, 2)).episodes.map(({ title }) => title)).toEqual([
-      'Broker 2 keeps leaving and rejoining ISRs',
-      'Leaders remove broker 2 for lagging',
+    expect(storyOfLog(text.lag(4000, 2)).history.episodes).toMatchObject([
+      { kind: 'lag', repeats: true },
+      { kind: 'rejoin' },
+      { kind: 'lag', repeats: false },
     ]);
-  });
-
-  test('includes the lag just before a fencing, but not that before a planned stop', () => {
-    expect(kindsIn(incident().lag(60, 2).fence(70, 2))).toEqual(['fenced 2']);
-    expect(kindsIn(incident().lag(60, 2).shutDown(70, 2))).toEqual(['lag 2', 'shutdown 2']);
-  });
-
-  test('has all rejoins after a restart, also those of a follower that had lagged before it', () => {
-    const text = incident().lag(60, 2, ({ leader }) => leader === 3);
-    text.fence(600, 2).start(700, 2).rejoin([710, 711], 2);
-    expect(kindsIn(text)).toEqual(['lag 2', 'fenced 2', 'return 2']);
-  });
-
-  test('of a shared return begins with the first broker that is back', () => {
-    const text = incident().fence(60, 1).fence(70, 2);
-    text.start(300, 2).rejoin([305, 310], 2).start(400, 1).rejoin([405, 410], 1);
-    const [fenced, back] = storyOfLog(text).episodes;
-    expect(defined(back?.time) - defined(fenced?.time)).toBe(242_000);
-  });
-
-  test('says that its harm took an earlier outage too', () => {
-    const text = incident().fence(60, 1).fence(600, 2).fence(1200, 3);
-    const { episodes } = storyIn(readEvidence(text.log + text.describe(1300)));
-    const said = episodes.map((item) => sentencesOf(item).join().includes('lost another replica'));
-    expect([said[0], said.includes(true)]).toEqual([false, true]);
   });
 
   test('does not blame an old outage for later lag', () => {
     const text = incident().fence(60, 2).start(90, 2).rejoin([100, 105], 2).lag(130, 2);
-    expect(kindsIn(text.rejoin([140, 141], 2))).toEqual(['fenced 2', 'return 2', 'lag 2']);
-  });
-
-  test('names the users of an internal topic that it blocks', () => {
-    const text = new IncidentText({ brokers: 3, partitions: 6 }, () => '__consumer_offsets');
-    text.begin(0).fence(60, 1).fence(600, 2);
-    const { episodes } = storyIn(readEvidence(`${text.log}${text.describe(900)}`));
-    expect(episodes.map((item) => sentencesOf(item).join().includes('cannot commit'))).toEqual([
-      false,
-      true,
+    expect(kindsIn(text.rejoin([140, 141], 2))).toEqual([
+      'fenced 2',
+      'return 2',
+      'rejoin 2',
+      'lag 2',
     ]);
   });
 
@@ -199,26 +160,29 @@ test('the chart goes on until a later output only if the trouble does', () => {
   expect(lengthOf(incident().fence(60, 2).start(90, 2).rejoin([100, 101], 2))).toBeLessThan(200);
 });
 
-test('an outage whose return is not listed says when it ends', () => {
-  const text = incident();
-  for (const id of [1, 2, 3, 4])
-    text
-      .fence(1000 * id, id)
-      .start(1000 * id + 298, id)
-      .rejoin([1000 * id + 310, 1000 * id + 320], id);
-  expect(storyOfLog(text).episodes[0]?.title).toContain('(down for about 6 min)');
-});
-
-test('a long list keeps the episodes that did most harm', () => {
-  const text = incident();
-  for (let round = 0; round < 8; round += 1)
-    text.lag(1000 * round + 10, 2).rejoin([1000 * round + 20, 1000 * round + 21], 2);
-  const { episodes, omittedEpisodes } = storyOfLog(text.fence(9000, 3));
-  expect([episodes.length, omittedEpisodes, episodes.at(-1)?.kind]).toEqual([5, 4, 'fenced']);
-});
+test.each([3, 40, 400])(
+  'after %i outages, every truncation is listed, and every gap is counted',
+  (rounds) => {
+    const text = new IncidentText({ brokers: 3, partitions: 3 }).begin(0);
+    let truncations = '';
+    for (let round = 1; round <= rounds; round += 1) {
+      text
+        .fence(100 * round, 2)
+        .start(100 * round + 20, 2)
+        .rejoin([100 * round + 23, 100 * round + 24], 2);
+      truncations += `[${text.describe(100 * round + 22).slice(0, 19)},500] INFO [UnifiedLog partition=topic-0-0, dir=/d] Truncating to offset ${round} (kafka.log.UnifiedLog)\n`;
+    }
+    const { episodes, omittedEpisodes } = storyIn(readEvidence(text.log + truncations));
+    expect(episodes.filter(({ kind }) => kind === 'truncation')).toHaveLength(rounds);
+    expect(omittedEpisodes).toBe(Math.max(0, 2 * rounds - 50));
+    expect(episodes.reduce((sum, { omittedBefore }) => sum + omittedBefore, 0)).toBe(
+      omittedEpisodes,
+    );
+  },
+);
 
 describe('the story claims no more than the lines prove', () => {
-  test('a broker that is still fenced explains a state that is logged much later', () => {
+  test('a fencing is not tied to a state that is logged much later', () => {
     const fencing = '[QuorumController id=9] Fencing broker 3 because its session has timed out.';
     const lines = [
       at(0, updated(1, '1,2,3', 1)),
@@ -226,18 +190,10 @@ describe('the story claims no more than the lines prove', () => {
       at(2, updated(1, '1,2', 5)).replace('10:15', '10:40'),
     ];
     const { history } = storyIn(readEvidence(lines.join('\n')));
-    expect(history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 1 } }]);
-  });
-
-  test('an undated output of the first logged state does not hide the outage behind it', () => {
-    const fencing = '[QuorumController id=9] Fencing broker 3 because its session has timed out.';
-    const { history } = storyIn(
-      readEvidence([
-        { name: 'describe.txt', text: described('1,2') },
-        { name: 'server.log', text: `${at(1, fencing)}\n${at(2, leads(1, 1, 1, '1,2'))}\n` },
-      ]),
-    );
-    expect(history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 1 } }]);
+    expect(history.episodes).toMatchObject([
+      { kind: 'fenced', counts: { lostReplica: 0 } },
+      { kind: 'departure', isLatest: true },
+    ]);
   });
 
   test('an update that follows an output is not put down to lag, because an output has no version', () => {
@@ -245,17 +201,11 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(text)).episodes.map(({ kind }) => kind)).toEqual(['departure']);
   });
 
-  test('a stop of the whole cluster is no rolling restart', () => {
+  test('a broker that has started is not in sync yet', () => {
     const text = incident().shutDown(60, 1).shutDown(120, 2).shutDown(180, 3);
     for (const broker of [1, 2, 3]) text.start(9000, broker);
-    expect(kindsIn(text).join()).not.toContain('rollingRestart');
-    expect(storyOfLog(text).brokers[0]?.status).toBe('started');
-  });
 
-  test('a fencing that a controlled shutdown follows is no crash', () => {
-    expect(storyOfLog(incident().fence(60, 1).start(200, 1)).text).toContain('looks like a crash');
-    const text = incident().fence(60, 1).shutDown(100, 1).start(200, 1);
-    expect(storyOfLog(text).text).not.toContain('looks like a crash');
+    expect(storyOfLog(text).brokers[0]?.status).toBe('started');
   });
 
   test('an output gives no length to an outage whose end is not logged', () => {
@@ -269,7 +219,7 @@ describe('the story claims no more than the lines prove', () => {
     ]);
   });
 
-  test('an outage that is not over explains an output that was taken much later', () => {
+  test('an outage that is not over dates the chart, and a much later output keeps its own event', () => {
     const text = incident();
     const before = text.describe(10);
     const fencing = text
@@ -277,7 +227,11 @@ describe('the story claims no more than the lines prove', () => {
       .log.split('\n')
       .filter((line) => line.includes('Fencing'));
     const story = storyIn(readEvidence(`${before}${fencing.join('')}\n${text.describe(9000)}`));
-    expect(story.history.episodes).toMatchObject([{ kind: 'fenced', counts: { lostReplica: 60 } }]);
+    expect(story.history.episodes).toMatchObject(
+      expect.arrayContaining([
+        expect.objectContaining({ kind: 'departure', isFromOutputs: true }),
+      ]) as object,
+    );
     expect(story.series.find(({ underReplicated }) => underReplicated > 0)?.time).toBe(
       story.episodes[0]?.time,
     );
@@ -301,30 +255,6 @@ describe('the story claims no more than the lines prove', () => {
     });
   });
 
-  test('outages of different lengths give the shortest as a bound', () => {
-    const text = incident().fence(60, 1).fence(61, 2).start(75, 1).start(7260, 2);
-    expect(causeIn(storyOfLog(text))).toContain('brokers 1 and 2 (down for at least 17 s)');
-  });
-
-  test('a rolling restart that was too fast, or is stuck, is the cause', () => {
-    const text = new IncidentText({ brokers: 4, partitions: 40 }).begin(0);
-    text.shutDown(100, 1).start(110, 1).rejoin([120, 130], 1);
-    text.shutDown(200, 2).start(210, 2).shutDown(215, 3).start(220, 3);
-    text.rejoin([230, 240], 2).rejoin([240, 250], 3);
-    const fast = storyIn(readEvidence(`${text.log}${text.describe(300)}`));
-    expect(fast.headline).toMatch(/^\d+ partitions rejected acks=all writes/);
-    expect(causeIn(fast)).toMatch(/^A rolling restart .* does not wait/);
-    expect(fast.text).toContain('Broker 3 was stopped while another replica was still out');
-
-    const stuck = incident();
-    for (const id of [1, 2, 3])
-      stuck
-        .shutDown(200 * id, id)
-        .start(200 * id + 9, id)
-        .rejoin([200 * id + 20, 200 * id + 30], id);
-    expect(causeIn(storyOfLog(stuck.shutDown(800, 4)))).toMatch(/^Broker 4 shuts down/);
-  });
-
   describe('while a whole ISR is down, no broker logs anything', () => {
     const fencing = at(
       10,
@@ -342,7 +272,9 @@ describe('the story claims no more than the lines prove', () => {
       ['its election afterwards', [fencing, unfencing, at(40, leads(1, 2, 2, '1'))]],
     ])('a partition is offline if %s shows that it existed', (_, lines) => {
       const { headline, series } = storyWith(...lines);
-      expect(headline).toMatch(/^1 partition was offline for (at least )?30 s$/);
+      expect(headline).toMatch(
+        /^At least 1 partition was offline( \(longest period: about 30 s\))?$/,
+      );
       const from = series.findIndex(({ offline }) => offline === 1);
       expect(defined(series[from + 1]).time - defined(series[from]).time).toBe(30_000);
     });
@@ -370,18 +302,9 @@ describe('the story claims no more than the lines prove', () => {
       const lines = [at(1, leads(1, 0, 3, '1')), fencing, healthy];
       const story = storyIn(readEvidence(lines.join('\n')));
       // Broker 2 may have been elected from the ELR.
-      expect(story.headline).toBe('1 partition may have been offline');
+      expect(story.text).not.toContain('offline');
       expect(story.episodes[0]?.title).toBe('The controller fences broker 1');
       expect(story.historyCaveats).toContainEqual(expect.stringContaining('later than they'));
-    });
-
-    test('the broker that left last took it offline, whoever had led it', () => {
-      const later = fencing.replace('10:15:10', '10:25:00').replace('broker 1', 'broker 2');
-      const lines = [at(1, leads(1, 0, 0, '1,2')), fencing, later];
-      expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
-        { kind: 'fenced', brokers: [1], counts: { lostReplica: 1, offline: 0 } },
-        { kind: 'fenced', brokers: [2], counts: { lostReplica: 1, mayBeOffline: 1 } },
-      ]);
     });
 
     test('an output from that time gives way to the election that ends it', () => {
@@ -401,57 +324,33 @@ describe('the story claims no more than the lines prove', () => {
         of2(unfencing).replace('10:15:40', '10:25:00'),
         at(0, leads(2, 3, 3, '2')).replace('10:15', '10:25'),
       ];
-      expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
-        { kind: 'fenced', brokers: [2] },
-        { kind: 'fenced', brokers: [1], counts: { offline: 1 } },
-        { kind: 'return', brokers: [2], counts: { regainedLeader: 1 } },
-      ]);
+      expect(
+        storyIn(readEvidence(`${lines.join('\n')}\n`))
+          .series.map(({ offline }) => offline)
+          .join(''),
+      ).toMatch(/^0+1+0+$/);
     });
 
     test('an outage that is over is not blamed for another partition that is offline', () => {
       const other = topicText('u', 1, [{ replicas: [2], isr: [2], leader: null }]);
       const lines = [at(1, leads(1, 0, 0, '1')), fencing, unfencing, output + other];
-      expect(storyIn(readEvidence(lines.join('\n'))).headline).toBe(
-        '1 partition is offline now, and a total of 2 went offline (some for about 30 s or more)',
+      expect(storyIn(readEvidence(lines.join('\n'))).text).toMatch(
+        /^1 partition is offline now\nAt least 2 partitions were offline\n/,
       );
     });
 
     test('a partition that only a later output shows may be newer than the outage', () => {
       expect(storyWith(fencing, unfencing).history.harms).toMatchObject({
         offline: { count: 0 },
-        mayBeOffline: 0,
       });
     });
-  });
-
-  test('two causes of lag in one episode are both named', () => {
-    const text = incident().lag(60, 5).rejoin([100, 101], 5);
-    for (const broker of [1, 2, 4, 5, 6]) text.lag(200, broker, ({ leader }) => leader === 3);
-    const [episode] = storyOfLog(text).episodes;
-    expect(episode?.title).toMatch(/^Leaders remove/);
-    expect(sentencesOf(defined(episode)).join(' ')).toMatch(
-      /follower is broker 5.*led by broker 3/,
-    );
   });
 
   test('a difference between two outputs proves neither its cause nor its time', () => {
     const text = incident().shutDown(60, 1).rejoin([70, 80], 1);
     const outputs = text.describe(100) + text.electPreferred(200).describe(900);
-    expect(storyIn(readEvidence(outputs)).text).toMatch(
-      /Some partitions are back with their preferred[^]*at some time before[^]*restart of the old leaders/,
-    );
-  });
-
-  test('a ZooKeeper controller’s election counts as a partition’s first line', () => {
-    const lines = [
-      at(1, '[Controller id=1] Broker failure callback for 3'),
-      at(
-        2,
-        '[Controller id=1 epoch=4] Changed partition t-0 from OfflinePartition to OnlinePartition with state LeaderAndIsr(leader=1, leaderEpoch=5, isr=List(1, 2), zkVersion=7)',
-      ),
-    ];
-    expect(storyIn(readEvidence(`${lines.join('\n')}\n`)).history.episodes).toMatchObject([
-      { kind: 'sessionLost', counts: { lostReplica: 1, newLeader: 1 } },
+    expect(storyIn(readEvidence(outputs)).episodes).toMatchObject([
+      { title: 'Leadership returns to preferred leaders on broker 1', isLatest: true },
     ]);
   });
 
@@ -470,7 +369,7 @@ describe('the story claims no more than the lines prove', () => {
         at(51, changed(2, 6, '2', version)),
       ];
       const { headline } = storyIn(readEvidence(`${lines.join('\n')}\n`));
-      expect(headline.startsWith('1 partition may have had an unclean election')).toBe(may);
+      expect(headline.includes('1 partition may have had an unclean election')).toBe(may);
     },
   );
 
@@ -501,8 +400,8 @@ describe('the story claims no more than the lines prove', () => {
       ['an election had failed', failure('OfflinePartitionLeaderElectionStrategy(false)')],
     ])('which may be unclean, and ends a time offline, if %s', (_, ...lines) => {
       const { headline, history } = storyWith(...lines);
-      expect(headline).toMatch(/^1 partition may have had an unclean election/);
-      expect(history.episodes.map(({ counts }) => counts.offline)).toContain(1);
+      expect(headline).toMatch(/1 partition may have had an unclean election/);
+      expect(history.harms.offline.count).toBe(1);
     });
 
     test('which a failed preferred election does not make unclean', () => {
@@ -526,7 +425,7 @@ describe('the story claims no more than the lines prove', () => {
   });
 
   test.each([
-    ['1', 9, 'lag'],
+    ['1', 9, 'departure'],
     ['1', 10, 'departure'],
     ['1,3', 10, 'departure'],
   ])('after ISR 1,2 in version 8, an update to %s in version %i is a %s', (isr, version, kind) => {
@@ -572,7 +471,7 @@ describe('the story claims no more than the lines prove', () => {
     expect(history.episodes[0]).toMatchObject({
       kind: 'departure',
       brokers: [1],
-      counts: { newLeader: led },
+      counts: { lostReplica: held.length },
     });
     expect(historyCaveats.join()).toContain(
       `${held.length - led} partitions are already under-replicated when first logged`,
@@ -610,56 +509,6 @@ describe('the story claims no more than the lines prove', () => {
     expect(storyIn(readEvidence(log + output)).headline).not.toContain('offline');
   });
 
-  test('repeated outages are counted, with the longest', () => {
-    const text = incident().fence(60, 2).start(120, 2).rejoin([130, 140], 2);
-    expect(causeIn(storyOfLog(text.fence(600, 2).start(900, 2)))).toMatch(
-      /^The controller fences broker 2 \(down for about \d min.* That happens twice/,
-    );
-  });
-
-  test('the headline names a broker that is still missing, if another one had the worst outage', () => {
-    const text = incident().fence(60, 3).start(400, 3).rejoin([410, 420], 3).lag(900, 2);
-    expect(storyOfLog(text).headline).toMatch(
-      /^\d+ partitions may now be missing a replica on broker 2/,
-    );
-  });
-
-  describe('of several outages, the cause is', () => {
-    const text = () => new IncidentText({ brokers: 3, partitions: 9 }).begin(0);
-    /** Also has `count` partitions whose only replica is on the broker. */
-    const only = (broker: number, count: number) =>
-      Array.from({ length: count }, (_, index) => {
-        const message = leads(broker, 0, 0, `${broker}`).replace('t-0', `on${broker}-${index}`);
-        return `[2025-03-04 00:00:00,000] INFO ${message}\n`;
-      }).join('');
-    const causeOf = (input: string) => causeIn(storyIn(readEvidence(input)));
-
-    test('one that blocks writes now, not a worse one that is over', () => {
-      const both = text().fence(60, 3).start(160, 3).rejoin([170, 180], 3);
-      both.fence(5000, 1).fence(6000, 2);
-      expect(causeOf(only(3, 1) + both.log + both.describe(9000))).toMatch(
-        /^The controller fences broker 2/,
-      );
-    });
-
-    test('lag that blocks writes now, not an outage that is over', () => {
-      const both = text().fence(60, 3).start(160, 3).rejoin([170, 180], 3);
-      const isLedBy1 = ({ leader }: { leader: number | null }) => leader === 1;
-      both.lag(5000, 2, isLedBy1).lag(6000, 3, isLedBy1);
-      expect(causeOf(only(3, 1) + both.log + both.describe(9000))).toMatch(
-        /^Leaders remove broker 3/,
-      );
-    });
-
-    test('the one that took more partitions offline', () => {
-      const both = text().fence(60, 3).start(400, 3).rejoin([410, 420], 3);
-      both.fence(5000, 1).start(5200, 1).rejoin([5210, 5220], 1);
-      expect(causeOf(only(3, 1) + only(1, 3) + both.log)).toMatch(
-        /^The controller fences broker 1/,
-      );
-    });
-  });
-
   test('the last ISR member of a partition without a leader has not returned', () => {
     const lines = [
       at(1, '[Partition t-0 broker=2] ISR updated to 2  and version updated to 4'),
@@ -669,7 +518,7 @@ describe('the story claims no more than the lines prove', () => {
       '\tTopic: t\tPartition: 0\tLeader: none\tReplicas: 2,1\tIsr: 2',
     ];
     const story = storyIn(readEvidence(`${lines.join('\n')}\n`));
-    expect(story.history.episodes).toMatchObject([{ kind: 'fenced', counts: { offline: 1 } }]);
+    expect(story.history.harms.offline.count).toBe(1);
     expect(story.history.lastEvents).toMatchObject([{ kind: 'fenced', broker: 2 }]);
   });
 
@@ -685,15 +534,19 @@ describe('the story claims no more than the lines prove', () => {
     const story = storyIn(readEvidence(recordedFiles(/broker-2.state|describe-4/)));
     const start = story.series.find(({ underReplicated }) => underReplicated > 0);
     expect(new Date(defined(start).time).toISOString()).toContain('06:16:26');
-    expect(story.history.episodes[0]).toMatchObject({ brokers: [1], counts: { lostReplica: 2 } });
+    expect(story.history.episodes.find(({ kind }) => kind === 'departure')).toMatchObject({
+      brokers: [1],
+      counts: { lostReplica: 1 },
+    });
     expect(story.text).toContain('no state-change.log line from brokers 1, 3 and 4');
     expect(storyIn(readEvidence(recordedFiles(/./))).historyCaveats).toEqual([]);
   });
 
   test('a leader that is first seen at work was not elected then', () => {
     const lines = [at(1, updated(2, '1,2,3', 4)), at(30, updated(1, '1,2', 9)), described('1,2')];
-    expect(storyIn(readEvidence(lines.join('\n'))).episodes.map(({ kind }) => kind)).toEqual([
-      'departure',
+    expect(storyIn(readEvidence(lines.join('\n'))).episodes).toMatchObject([
+      { kind: 'departure' },
+      { kind: 'leaderMove', isLatest: true },
     ]);
   });
 
@@ -709,7 +562,7 @@ describe('the story claims no more than the lines prove', () => {
       .filter((line) => !line.includes('Skipped'))
       .join('\n')
       .replaceAll('Previous leader Some(1)', 'Previous leader None');
-    expect(storyIn(readEvidence(unnamed)).present).toBe('The present state is unknown');
+    expect(storyIn(readEvidence(unnamed)).headline).toBe('The present state is unknown');
   });
 
   test('a follower that logs a shrink before the leader’s proposal shows no rejoin', () => {
@@ -727,24 +580,6 @@ describe('the story claims no more than the lines prove', () => {
     ]);
   });
 
-  test('followers that are still catching up after a restart are not blamed on their topics', () => {
-    const text = incident();
-    for (const id of [1, 2, 3, 4])
-      text
-        .shutDown(200 * id, id)
-        .start(200 * id + 9, id)
-        .rejoin([200 * id + 20, 200 * id + 30], id, ({ name }) => /[0-3]$/.test(name));
-    const { findings } = storyIn(readEvidence(text.log + text.describe(900)));
-    const details = findings
-      .filter(({ kind }) => kind === 'underReplicated')
-      .flatMap((each) => each.details);
-    expect(details).toEqual([
-      'Brokers 1, 2, 3 and 4 were away earlier, and may not have caught up yet.',
-      expect.stringContaining('would fit too'),
-      'This count leaves out the offline partitions.',
-    ]);
-  });
-
   test('a broker that is still fenced is not called slow', () => {
     const [finding] = storyOfLog(incident().fence(60, 1)).findings;
     expect(finding?.details).toContainEqual(expect.stringContaining('no line shows a return'));
@@ -758,25 +593,6 @@ describe('lines that are hours apart', () => {
       time,
       `[Partition t-0 broker=1] ISR updated to ${members} and version updated to ${version}`,
     );
-  const lag =
-    line('10:13:00', '[Partition t-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.') +
-    isr('10:13:01', '1,2', 4) +
-    isr('12:30:00', '1,2,3', 5);
-  const LAG = /^Leaders remove broker 3 for lagging/;
-
-  test('do not count catching up as lagging again', () => {
-    const cause = causeIn(storyIn(readEvidence(lag)));
-    expect(cause).toMatch(LAG);
-    expect(cause).not.toContain('twice');
-  });
-
-  test('do not make a warning without effects the cause', () => {
-    const warning = line(
-      '03:00:00',
-      '[ReplicaFetcher replicaId=2, leaderId=1, fetcherId=0] Connection to node 1 (b1/10.0.0.1:9092) could not be established. Broker may not be available.',
-    );
-    expect(causeIn(storyIn(readEvidence(warning + lag)))).toMatch(LAG);
-  });
 
   test.each(['Set(1)', ': 1'])('do not join two rejections into one outage: ISR %s', (size) => {
     const rejection = `NotEnoughReplicasException: The size of the current ISR ${size} is insufficient to satisfy the min.isr requirement of 2 for partition t-0`;
@@ -785,6 +601,6 @@ describe('lines that are hours apart', () => {
       line('15:00:00', rejection) +
       isr('15:00:10', '1,2', 9) +
       isr('15:00:11', '1,2,3', 10);
-    expect(storyIn(readEvidence(log)).headline).toMatch(/rejected acks=all writes(?! for)/);
+    expect(storyIn(readEvidence(log)).headline).toMatch(/below min.insync.replicas$/);
   });
 });

@@ -1,25 +1,23 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
-import { NO_LEADER, type BrokerEvent, type PartitionEvidence } from '../evidence';
+import type { BrokerEvent, PartitionEvidence } from '../evidence';
 import { deletionTime, incarnationsOf } from '../explain/incarnations';
 import { hadOtherMinIsr, partitionName } from '../explain/partition';
 import { isOffline, type Change } from '../history/change';
 import { PartitionHistory } from '../history/changes';
 import { sourcesOf, type ClusterFacts, type Sources } from '../history/sources';
 import type { Outage, Outages } from '../history/outages';
-import { truncationsIn, type Truncation } from '../history/truncations';
-import { addImpacts, type Effect, type Impact } from './history/effects';
-import { mostImportant, type ClusterHistory } from './history/episode';
+import { truncationsIn } from '../history/truncations';
+import { impactsOfFacts, impactsOfStates } from './history/effects';
+import { shortened, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
-import { Faults } from './history/faults';
-import { addHarms, noHarms, type Harms } from './history/harms';
+import { newsOf } from './history/broker-events';
+import { addHarms, noHarms } from './history/harms';
 import { SeriesBuilder } from './history/series';
-import { UnexplainedHarms } from './history/unexplained';
-import { writeErrorsIn } from './history/write-errors';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
-/** The most important episodes that are kept. */
-const EPISODES_MAX = 100;
+/** Beside those that may lose records. */
+const EPISODES_MAX = 300;
 
 /** Plain data that a worker can post. */
 export interface Survey {
@@ -37,50 +35,50 @@ export function surveyOf(evidence: Iterable<PartitionEvidence>, cluster: Cluster
 
 export class SurveyBuilder {
   private readonly sources: Sources;
-  private readonly faults: Faults;
+
   private readonly layout: LayoutBuilder;
-  private readonly episodes = new EpisodeBuilder();
-  private readonly series = new SeriesBuilder();
+  private readonly episodes: EpisodeBuilder;
+  private readonly series: SeriesBuilder;
   private readonly writers = new StateChangeWriters();
-  private readonly harms: Harms;
-  private readonly unexplained = new UnexplainedHarms();
+  private readonly harms = noHarms();
+
   private readonly recovered = new Set<Outage>();
   private readonly counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
-  private unplaced = 0;
+  private count = 0;
   private isShortened = false;
 
   /** The layout's partitions go to `sink`. */
   constructor(sink: PartitionSink, cluster: ClusterFacts) {
     this.sources = sourcesOf(cluster);
-    this.faults = new Faults(this.sources.outages.all);
+    this.episodes = new EpisodeBuilder(this.sources.outages.all.flatMap(newsOf));
+    this.series = new SeriesBuilder(cluster.mode === 'zookeeper');
     this.layout = new LayoutBuilder(sink);
-    this.harms = noHarms(writeErrorsIn(cluster.knownLines));
   }
 
   add(whole: PartitionEvidence): void {
-    const { sources, faults, episodes, counts } = this;
+    const { sources, episodes, counts } = this;
     this.isShortened ||= whole.omittedStates > 0;
     this.writers.add(whole);
     const incarnations = incarnationsOf(whole);
     if (incarnations.some(({ partition }) => hadOtherMinIsr(partition)))
       counts.underOtherMinIsr += 1;
-    let position: number | undefined;
-    // The last one comes first, because only it has a place in the layout.
-    for (const { partition, firstState } of incarnations.reverse()) {
+    const position = this.count++;
+
+    for (const { partition, firstState } of incarnations) {
       const history = new PartitionHistory(partition, sources);
       const { changes } = history;
-      position ??= this.layout.add(partition, history) ?? --this.unplaced;
+      if (partition === incarnations.at(-1)?.partition) this.layout.add(partition, history);
       const truncations = truncationsIn(partition);
-      const impacts: Impact[] = [];
-      for (const change of changes) addImpacts(impacts, change, faults);
-      for (const impact of otherImpacts(partition, changes.at(-1), truncations))
-        impacts.push(impact);
+      const impacts = [
+        ...impactsOfStates(history),
+        ...impactsOfFacts(partition, changes.at(-1), truncations),
+      ];
       for (const impact of impacts) {
         const stateIndex = firstState + impact.stateIndex;
         episodes.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
       }
       addHarms(this.harms, partition, changes, truncations);
-      this.unexplained.add(partition, changes, truncations);
+
       this.series.add(history, deletionTime(partition));
       noteRecovered(this.recovered, changes, sources.outages);
       const [first] = changes;
@@ -91,8 +89,8 @@ export class SurveyBuilder {
 
   finish(): { layout: Omit<Layout, 'partitions'>; history: ClusterHistory } {
     const { series, recovered } = this;
-    const all = this.episodes.finish(this.faults, recovered);
-    const episodes = mostImportant(all, EPISODES_MAX);
+    const all = this.episodes.finish();
+    const episodes = shortened(all, EPISODES_MAX);
     for (const { time } of episodes) if (time !== null) series.cover(time);
     const layout = this.layout.finish();
     const takenAt = layout.oldestOutput?.takenAt ?? null;
@@ -104,7 +102,7 @@ export class SurveyBuilder {
         omittedEpisodes: all.length - episodes.length,
         isShortened: this.isShortened,
         harms: this.harms,
-        unexplained: this.unexplained.finish(),
+
         ...this.counts,
         loggingBrokers: this.writers.finish(),
         series: series.finish(),
@@ -112,48 +110,6 @@ export class SurveyBuilder {
       },
     };
   }
-}
-
-/** The deletion of a partition that is in trouble would otherwise read as its recovery. */
-function otherImpacts(
-  partition: PartitionEvidence,
-  last: Change | undefined,
-  truncations: readonly Truncation[],
-): Impact[] {
-  const impacts = truncations.map(({ fact, broker, isBelowHighWatermark }): Impact => {
-    const effects: Effect[] = isBelowHighWatermark
-      ? ['truncated', 'truncatedCommitted']
-      : ['truncated'];
-    const { time, lines, afterState: stateIndex } = fact;
-    return {
-      cause: 'truncation',
-      effects,
-      broker: broker ?? NO_LEADER,
-      time,
-      lines,
-      stateIndex,
-      change: null,
-      hungMs: null,
-    };
-  });
-  const time = deletionTime(partition);
-  if (time === null || last?.after.isUnderReplicated !== true) return impacts;
-  const isDown = isOffline(last.after) || last.after.mayBeOffline;
-  const effects: Effect[] = [isDown ? 'deletedOffline' : 'deletedUnderReplicated'];
-  const [lines, { stateIndex }] = [partition.facts.at(-1)?.lines ?? [], last];
-  return [
-    ...impacts,
-    {
-      cause: 'deletion',
-      effects,
-      broker: NO_LEADER,
-      time,
-      lines,
-      stateIndex,
-      change: null,
-      hungMs: null,
-    },
-  ];
 }
 
 function isUndatedOffline({ source, time, before, after }: Change): boolean {
@@ -185,8 +141,8 @@ function noteRecovered(recovered: Set<Outage>, changes: readonly Change[], outag
 function lastEventsOf(outages: Outages, recovered: ReadonlySet<Outage>): BrokerEvent[] {
   const latest = new Map<number, BrokerEvent | null>();
   for (const outage of outages.all) {
-    const { broker, leaving, start, unfencing, cause } = outage;
-    const event = unfencing ?? start ?? leaving.at(cause === 'failedDirectory' ? -1 : 0);
+    const { broker, leaving, start, unfencing, hasFailedDirectory } = outage;
+    const event = unfencing ?? start ?? leaving.at(hasFailedDirectory ? -1 : 0);
     if (event !== undefined) latest.set(broker, recovered.has(outage) ? null : event);
   }
   return [...latest.values()].filter((event) => event !== null);

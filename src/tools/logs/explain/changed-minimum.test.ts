@@ -104,7 +104,7 @@ test('a minimum that was lowered after the last change ends its blocked writes',
   expect(isBlockedWith(at(1, sets(3)), at(30, sets(2)))).toBe(false);
 });
 
-test('the length of blocked writes is only a bound if the minimum was lowered in between', () => {
+test('the length of blocked writes is not given if the minimum was lowered in between', () => {
   const rejected = at(
     12,
     'NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition t-0',
@@ -114,8 +114,8 @@ test('the length of blocked writes is only a bound if the minimum was lowered in
     const { summary } = explainPartition(defined(evidence.partitions[0]), evidence);
     return summary.find(({ text }) => text.includes('was below'))?.text;
   };
-  expect(summaryWith()).not.toContain('at most');
-  expect(summaryWith(at(14, sets(1)), at(40, sets(2)))).toMatch(/at most .*10 s/);
+  expect(summaryWith()).toContain('about 10 s');
+  expect(summaryWith(at(14, sets(1)), at(40, sets(2)))).toMatch(/for a while/);
 });
 
 test('a shared incident and a reproduction do not take the latest minimum for the earlier one', () => {

@@ -77,10 +77,10 @@ function explainShrink(change: Change): Explanation {
     };
   }
   const reasons = removed.map((broker) => change.departures.get(broker)?.reason);
-  const isLag = reasons.every((reason) => reason === 'lag' || reason === 'link');
+  const isLag = reasons.every((reason) => reason === 'lag');
   if (proposal !== null || (isLag && (!partition.fromMetadataDump || has('isrUpdated')))) {
     const { lagTimeMs } = cluster.settings;
-    const wasAll = removed.length > 1 && after.isr?.length === 1;
+
     return {
       kind: 'leaderShrink',
       tone: 'warning',
@@ -88,14 +88,10 @@ function explainShrink(change: Change): Explanation {
       details: [
         ...(proposal === null ? [] : lagOf(proposal)),
         lagTimeMs === null ? t().lagRule : t().lagRuleWithLimit(lengthText(lagTimeMs.value)),
-        ...removed.flatMap((broker, at) =>
-          reasons[at] === 'link' ? t().couldNotFetch(broker) : [],
-        ),
-        ...(wasAll ? [t().allFollowersAtOnce] : []),
         ...(proposal?.answer === 'assumed' ? [t().commitAssumed] : []),
       ],
       causes: lagCauses(removed),
-      lesson: wasAll ? LESSONS.leaderStalls : LESSONS.shrink,
+      lesson: LESSONS.shrink,
     };
   }
   const causes = removed.map((broker) => causeOf(change, broker));

@@ -11,7 +11,7 @@ import { absences, causeOf, isUnassigned, newReplicas, type Change } from './cha
 import type { Explanation } from './explanation';
 import { LESSONS } from './lessons';
 import { logChanges as t } from './messages/log-changes';
-import { boundedLength } from './time';
+import { measuredLength } from './time';
 
 export function explainLeaderLoss(change: Change): Explanation {
   const { lastLeader, after } = change;
@@ -44,7 +44,7 @@ export function explainElection(change: Change, leader: number): Explanation {
   const { before, after, lastLeader, lastIsr, lastElr, isDirect } = change;
   const previous = lastLeader === NO_LEADER ? null : lastLeader;
   const away = previous === null ? [] : absences(change, [previous]);
-  const length = change.offline && boundedLength(change.offline);
+  const length = change.offline && measuredLength(change.offline);
   const context = length === null ? away : [t().wasLeaderlessFor(length)];
   if (after.unclean === true) {
     return {

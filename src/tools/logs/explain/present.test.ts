@@ -82,7 +82,7 @@ describe('the present state', () => {
       ['Topic: b Partition: 0 Leader: 2 Replicas: 2,1 Isr: 2'],
       [at(1, updated(1, '1', 1))],
     );
-    expect(cluster).toContain('The missing follower is broker 1.');
+    expect(cluster).toContain('The missing follower is on broker 1.');
     expect(cluster).not.toContain('probably down');
   });
 });

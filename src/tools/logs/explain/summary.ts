@@ -15,7 +15,7 @@ import { logSummary as t } from './messages/log-summary';
 import { hadOtherMinIsr, isBelowMinIsr, missingFromIsr, orderedRuns, without } from './partition';
 import { healthOf, presentOf } from './present';
 import { belowMinIsr, stateSentence } from './state';
-import { boundedLength, msBetween } from './time';
+import { measuredLength, msBetween } from './time';
 
 /** A broker flaps if it leaves the ISR twice within this time. Without times, it takes three departures. */
 const FLAPPING_MS = 10 * 60_000;
@@ -128,7 +128,7 @@ function harms({ minIsr }: PartitionEvidence, events: readonly ExplainedEvent[])
     const [first] = periods;
     if (first === undefined) return [];
     const lengths = periods.map(lengthOf);
-    const length = boundedLength({
+    const length = measuredLength({
       earliest: sum(lengths, (each) => each.earliest),
       latest: sum(lengths, (each) => each.latest),
     });

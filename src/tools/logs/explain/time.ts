@@ -27,12 +27,9 @@ export function lengthText(ms: number): string {
   return t().hours(Math.round((10 * ms) / HOUR_MS) / 10);
 }
 
-/** `about 4.1 s`, `at least 12 min` or `at most 3.5 h`. Null if the bounds say nothing. */
-export function boundedLength(length: Bounds): string | null {
-  const { earliest, latest } = length;
-  if (isNarrow(length)) return latest > 0 ? t().about(lengthText(latest)) : null;
-  if (earliest > 0) return t().atLeast(lengthText(earliest));
-  return latest < Infinity ? t().atMost(lengthText(latest)) : null;
+/** `about 4.1 s`. Null unless lines show both the beginning and the end, because a bound would read as a measurement. */
+export function measuredLength(length: Bounds): string | null {
+  return isNarrow(length) && length.latest > 0 ? t().about(lengthText(length.latest)) : null;
 }
 
 /** The date and the time of day as a log prints them: `2025-03-04` and `10:15:02.123`. */

@@ -61,17 +61,16 @@ export const electionLines: Family = (findings, line) => {
       }
       // The partition epoch changes every time, and is printed last.
       const isComplete = after.has('partitionEpoch') || ENDS_WITH_LOGGER.test(text.slice(-300));
-      if (!isComplete || !['leader', 'leaderEpoch', 'isr'].some((key) => after.has(key))) {
-        return false;
-      }
+      if (!isComplete || after.size === 0) return false;
+      findings.modes.add('kraft');
+      if (!['leader', 'leaderEpoch', 'isr'].some((key) => after.has(key))) return true;
       for (const report of [
         reportOf(before),
-        reportOf(after, text.includes('RECOVERING', at) || !completesReassignment(before, after)),
+        reportOf(after, text.includes('-> RECOVERING', at) || isUncleanElection(before, after)),
       ]) {
         report.writer = writerBefore(text, at);
         findings.observe(partitionName(partition), report, line);
       }
-      findings.modes.add('kraft');
       return true;
     },
 
@@ -103,6 +102,19 @@ export const electionLines: Family = (findings, line) => {
     'error while electing leader': readFailure,
   };
 };
+
+/** Kafka 4.4 logs every change of a partition that is still RECOVERING as unclean, so the fields decide. */
+function isUncleanElection(before: Fields, after: Fields): boolean {
+  const leader = after.get('leader') ?? '-1';
+  const eligible = ['isr', 'elr'].flatMap((list) => before.get(list)?.split(/, ?/) ?? []);
+  // An ISR that is not printed has not changed, and so had the new leader already.
+  return (
+    leader !== '-1' &&
+    before.has('isr') &&
+    !eligible.includes(leader) &&
+    !completesReassignment(before, after)
+  );
+}
 
 /**
  * KAFKA-19212: before 4.1, a controller calls every election unclean whose winner was not in the previous ISR. That

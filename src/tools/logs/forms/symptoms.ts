@@ -8,7 +8,7 @@ const NO_CONNECTION = sticky`(?<=${FETCHER}Connection to node \d+ (?:\(.{1,300}\
 const CANCELLED = sticky`(?<=${FETCHER}|\[RaftManager (?:nodeI|i)d=\d+\] ).{0,200}?since send: (\d+)ms.{0,60}?request timeout: (\d+)ms`;
 const OLD_FETCHER = sticky`(?<=\[ReplicaFetcherThread-\d+-(\d{1,9})\][,:]? )`;
 const NO_ZOOKEEPER = sticky`have not heard from server in (\d+)ms`;
-const OFFLINE = sticky`(?<=Broker (\d{1,9}) )stopped fetcher for partitions (\S+) .*in the failed log directory`;
+const OFFLINE = sticky`(?<=Broker (\d{1,9}) )stopped fetcher for partitions .*in the failed log directory`;
 
 /** A leader responds to a fetch within replica.fetch.wait.max.ms, 0.5 s by default, and a running process notices a timeout at once. */
 const OVERDUE_MS = 5_000;
@@ -69,11 +69,9 @@ export const symptomLines: Family = (findings, line) => {
     },
     'no clean shutdown file was found': () => report({ kind: 'uncleanStart' }),
     'stopped fetcher for partitions'(text, at) {
-      const [, broker, names = ''] = matchAt(OFFLINE, text, at) ?? [];
-      const replicas = names.split(',').length;
-      return (
-        broker !== undefined && report({ kind: 'offlineLogs', broker: Number(broker), replicas })
-      );
+      const [, broker] = matchAt(OFFLINE, text, at) ?? [];
+
+      return broker !== undefined && report({ kind: 'offlineLogs', broker: Number(broker) });
     },
   };
 };

@@ -43,6 +43,8 @@ test.each([
   );
 });
 
+const NO_LEADER =
+  'Failed to elect leader for partition t-0 under strategy OfflinePartitionLeaderElectionStrategy(false)';
 const FENCING = '[QuorumController id=9] Fencing broker 1 because its session has timed out.';
 
 test.each([
@@ -51,10 +53,12 @@ test.each([
 ])(
   'a topic that is deleted %s its only ISR member is fenced ends healthy',
   (_, second, offline) => {
-    const { history, series } = storyWith(at(second, DELETION), at(30, FENCING));
-    expect(history.episodes.find(({ kind }) => kind === 'fenced')?.counts.mayBeOffline).toBe(
-      offline,
+    const { history, series } = storyWith(
+      at(second, DELETION),
+      at(30, FENCING),
+      ...(offline ? [at(31, NO_LEADER)] : []),
     );
+    expect(history.harms.offline.count).toBe(offline);
     expect(series.at(-1)).toMatchObject({ offline: 0, underReplicated: 0 });
   },
 );
@@ -73,10 +77,13 @@ describe('the deletion of a partition that has not recovered', () => {
     ['for good', []],
     ['and created again', recreated],
   ])('is an episode, and no recovery, if an offline topic is deleted %s', (_, later) => {
-    const { headline, episodes, history } = storyWith(at(15, FENCING), at(20, DELETION), ...later);
-    expect(headline).toBe(
-      '1 partition was deleted before any sign of recovery, and 1 partition may have been offline',
+    const { harms, episodes, history } = storyWith(
+      at(15, FENCING),
+      at(16, NO_LEADER),
+      at(20, DELETION),
+      ...later,
     );
+    expect(harms).toContain('1 partition was deleted before any sign of recovery');
     const deletion = episodes.find(({ kind }) => kind === 'deletion');
     expect(deletion).toMatchObject({
       title: 'Partitions are deleted before any sign of recovery',
@@ -98,27 +105,13 @@ describe('the deletion of a partition that has not recovered', () => {
   test('does not hide a problem that still holds', () => {
     const log = [...SHRINK, at(15, FENCING), at(20, DELETION)].join('\n');
     const output = described('2,3', 'other').replace('Leader: 1', 'Leader: 2');
-    const { headline } = storyIn(readEvidence(`${log}\n2025-03-04 11:00:00\n${output}`));
-    expect(headline).toMatch(/^1 partition is .*, and 1 partition was deleted/);
+    const { text } = storyIn(readEvidence(`${log}\n2025-03-04 11:00:00\n${output}`));
+    expect(text).toMatch(/^1 partition is [^]*are deleted before/);
   });
 
   test('is the only one that makes an episode', () => {
     const { episodes } = storyWith(at(15, updated(1, '1,2', 10)), at(20, DELETION));
-    expect(episodes.map(({ kind }) => kind)).toEqual(['lag']);
-  });
-});
-
-test('an outage opens a partition that went offline, although only another has a line', () => {
-  const ofOther = (message: string) => message.replace('t-0', 'other-0');
-  const { history } = storyWith(
-    at(1, ofOther(leads(2, 3, 3, '1,2,3'))),
-    at(15, FENCING),
-    at(16, ofOther(updated(2, '2,3', 4))),
-    at(20, DELETION),
-  );
-  expect(history.episodes.find(({ kind }) => kind === 'fenced')).toMatchObject({
-    counts: { lostReplica: 2, mayBeOffline: 1 },
-    typical: { topic: 't' },
+    expect(episodes.map(({ kind }) => kind)).toEqual(['departure', 'rejoin']);
   });
 });
 
@@ -139,8 +132,9 @@ test('a topic that is created again starts anew, and the old one keeps its story
   const { cluster, history, series } = storyIn(readEvidence(`${lines.join('\n')}\n`));
   expect(cluster.layout.partitions).toMatchObject([{ leader: 4, isr: [4], missing: [5] }]);
   expect(history.episodes).toMatchObject([
-    { kind: 'lag', brokers: [2, 5], removals: 2 },
+    { kind: 'departure', brokers: [2] },
     { kind: 'deletion', counts: { deletedUnderReplicated: 1 } },
+    { kind: 'departure', brokers: [5] },
   ]);
   expect(series.map(({ underReplicated }) => underReplicated)).toEqual([0, 1, 1, 0, 1]);
   expect(series[2]?.proven?.underReplicated).toBe(0);
@@ -172,7 +166,8 @@ describe('a topic that is created again with other replicas and another minimum'
     ]);
     expect(summary.map(({ text }) => text).join()).not.toContain('was below');
     expect(storyIn(evidence).history.episodes).toMatchObject([
-      { kind: 'lag', counts: { belowMinIsr: 0 } },
+      { kind: 'departure', counts: { belowMinIsr: 0 } },
+      { kind: 'rejoin' },
     ]);
   });
 });
@@ -198,7 +193,7 @@ describe('a partition that a new topic of that name lacks', () => {
     ]);
     const second = defined(evidence.partitions.find(({ partition }) => partition === 1));
     expect(second.minIsr?.value ?? null).toBe(value);
-    const lag = storyIn(evidence).history.episodes.find(({ kind }) => kind === 'lag');
+    const lag = storyIn(evidence).history.episodes.find(({ kind }) => kind === 'departure');
     expect(lag?.counts.belowMinIsr).toBe(value === null ? 0 : 1);
   });
 });
@@ -271,13 +266,13 @@ describe('topic ids tell a new topic from the old one', () => {
   ])('%s', (_, lines) => {
     expect(lastIn([...lines, at(40, updated(4, '4', 1))])).toMatchObject({
       partitions: [{ leader: 4, isr: [4], missing: [5] }],
-      kinds: ['lag'],
+      kinds: ['departure'],
     });
   });
 
   test.each([
     ['another id', OLD_ID, []],
-    ['the same id', NEW_ID, ['departure', 'rejoin']],
+    ['the same id', NEW_ID, ['departure', 'leaderMove', 'rejoin']],
   ])('if an older output has %s', (_, id, kinds) => {
     const output = described('1,2,3').replace(
       '\tPartitionCount',

@@ -1,14 +1,13 @@
 import { NO_LEADER, type Brokers, type PartitionState } from '../evidence';
 import { CLOCK_SKEW_MS, lengthBetween, type Bounds } from './bounds';
 import type { Outage } from './outages';
+import type { Proposal } from './proposals';
 
 /** What is known of a partition between two changes. Null is unknown, and a flag is set only if it is proven. */
 export interface Condition {
   readonly leader: number | null;
   /** Empty without a leader, although Kafka may still list the last member. */
   readonly isr: Brokers | null;
-  /** A line lists that ISR. Otherwise it is assumed or carried over, and may have members that had left. */
-  readonly isIsrShown: boolean;
   readonly isBelowMinIsr: boolean;
   readonly isUnderReplicated: boolean;
   /** Its last known ISR is down, but another replica may have rejoined or been elected unseen. */
@@ -18,8 +17,6 @@ export interface Condition {
 /** Why a broker left an ISR, or from what it came back. */
 export type Movement = { readonly broker: number } & (
   | { readonly reason: 'outage'; readonly outage: Outage }
-  /** The broker could not fetch from the leader, which kept working. `outage` has those failures. */
-  | { readonly reason: 'link'; readonly outage: Outage }
   | { readonly reason: 'lag' | 'reassignment' | 'unknown'; readonly outage?: undefined }
 );
 
@@ -46,16 +43,18 @@ export interface Change {
   readonly stateIndex: number;
   /** The epochs prove that no state is missing before this one. */
   readonly isDirect: boolean;
-  /** An inferred removal may have come before that of another broker which is away. */
-  readonly isUnordered?: boolean;
+  /** No line is known to come before it. */
+  readonly isFirst: boolean;
+  /** Its line can have been written long after it. */
+  readonly mayBeLate: boolean;
   readonly before: Condition;
   readonly after: Condition;
   readonly left: readonly Movement[];
   readonly joined: readonly Movement[];
   /** Null if the leader stays, or is replaced because it left. */
   readonly election: Election | null;
-  /** How long the followers that a leader removed had not been caught up, if its line tells. */
-  readonly lagMs: number | null;
+  /** The leader's proposal of this ISR. */
+  readonly proposal: Proposal | null;
 }
 
 export function isOffline({ leader }: Condition): boolean {

@@ -25,14 +25,13 @@ import { isCopy } from './copies';
 import { inferredIn, type Gap } from './inferred';
 import { mayBeLoggedLate, narrowed } from './late-lines';
 import { isElectedOutsideIsr } from './outside-isr';
-import { lagMsOf, proposalFor } from './proposals';
+import { proposalFor } from './proposals';
 import { Reasons } from './reasons';
 import type { Sources } from './sources';
 
 const UNKNOWN: Condition = {
   leader: null,
   isr: null,
-  isIsrShown: false,
   isBelowMinIsr: false,
   isUnderReplicated: false,
   mayBeOffline: false,
@@ -198,7 +197,7 @@ export class PartitionHistory {
         joined: NONE,
       });
     }
-    for (const { time, after, left, joined, isUnordered = false } of inferred)
+    for (const { time, after, left, joined } of inferred)
       this.add({
         time,
         heldUntil: Math.min(
@@ -209,13 +208,14 @@ export class PartitionHistory {
         state,
         stateIndex,
         isDirect: false,
-        isUnordered,
+        isFirst: false,
+        mayBeLate: false,
         before: this.condition,
         after,
         left,
         joined,
         election: null,
-        lagMs: null,
+        proposal: null,
       });
   }
 
@@ -284,7 +284,6 @@ export class PartitionHistory {
     const after = {
       leader,
       isr,
-      isIsrShown: state.isr !== null,
       isBelowMinIsr: isr !== null && isBelowMinIsr(filled, partition) === true,
       isUnderReplicated:
         leader === NO_LEADER || (isr !== null && this.lacksReplica(filled, isr, stateIndex)),
@@ -319,7 +318,9 @@ export class PartitionHistory {
       left,
       joined,
       election,
-      lagMs: lagMsOf(proposal),
+      proposal,
+      isFirst: previous === undefined,
+      mayBeLate: isLate,
     });
   }
 
@@ -351,8 +352,8 @@ export class PartitionHistory {
     stateIndex: number,
     isByLeader: boolean,
   ): Movement {
-    const before = { time: this.previous?.time ?? null, leader: this.condition.leader };
-    return this.reasons.ofRemoval(broker, { time, state, stateIndex, isByLeader, before });
+    const lastSeenAt = this.previous?.time ?? null;
+    return this.reasons.ofRemoval(broker, { time, state, stateIndex, isByLeader, lastSeenAt });
   }
 
   private electionOf(

@@ -40,7 +40,7 @@ export interface Gap {
   readonly hasFailedElection: boolean;
 }
 
-export type Inferred = Pick<Change, 'after' | 'left' | 'joined' | 'isUnordered'> & {
+export type Inferred = Pick<Change, 'after' | 'left' | 'joined'> & {
   readonly time: Bounds;
 };
 
@@ -76,7 +76,6 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
         ...known,
         leader: null,
         isr,
-        isIsrShown: false,
         isBelowMinIsr: false,
         isUnderReplicated: isr.length < (gap.replicas ?? members).length,
       },
@@ -92,10 +91,6 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
       away.filter((each) => backBy(each, gap) <= time),
       until,
     );
-    // Failed fetches date a removal only if the broker was in the ISR before them.
-    const earliest =
-      known.isr === null && outage.leaving.length === 0 ? -Infinity : removal.time.earliest;
-    const isUnordered = away.some((each) => (each.removal?.time.latest ?? NaN) > earliest);
     away = [...away, outage];
     const isr = members.filter((id) => away.every((each) => each.broker !== id));
     const present = gap.replicas?.filter((id) => id !== broker && !outages.absenceAt(id, time));
@@ -107,11 +102,10 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     if (leader === broker) leader = null;
     changes.push({
       time: removal.time,
-      isUnordered,
+
       after: {
         leader: isOffline ? NO_LEADER : leader,
         isr: known.isr === null && isr.length > 0 ? null : isr,
-        isIsrShown: false,
         isBelowMinIsr: isr.length > 0 && (atMost ?? Infinity) < minimum,
         isUnderReplicated: true,
         mayBeOffline:

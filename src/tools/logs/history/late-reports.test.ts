@@ -30,14 +30,15 @@ function explainedWith(...controllerLines: string[]) {
 
 test.each([
   ['both are fenced', [fences(10, 1), fences(12, 2)], 'about 40 s'],
-  ['one is back in between', [fences(10, 1), unfences(11, 1), fences(12, 2)], 'at least 2 s'],
-  ['only one fencing is logged', [fences(10, 1)], 'at least 2 s'],
-  ['no fencing is logged', [], 'at least 2 s'],
+  ['one is back in between', [fences(10, 1), unfences(11, 1), fences(12, 2)], undefined],
+  ['only one fencing is logged', [fences(10, 1)], undefined],
+  ['no fencing is logged', [], undefined],
 ])('the time without a leader if a whole ISR fails and %s', (_, lines, length) => {
   const { summary, events } = explainedWith(...lines);
-  const sentence = `The partition had no leader for ${length}.`;
-  expect(summary.map(({ text }) => text)).toContain(sentence);
-  expect(events.flatMap(({ details }) => details)).toContain(sentence);
+  const lengthIn = (sentences: string[]) =>
+    /had no leader for (a[^.]*\d s)/.exec(sentences.join())?.[1];
+  expect(lengthIn(summary.map(({ text }) => text))).toBe(length);
+  expect(lengthIn(events.flatMap(({ details }) => details))).toBe(length);
 });
 
 test('the timeline shows the loss of the leader at the fencing that causes it, as the story does', () => {

@@ -43,7 +43,7 @@ function isObserved({ kind }: Symptom): boolean {
 }
 
 /** The broker has logged it itself. */
-export function isOfProcess({ lines }: BrokerEvent): boolean {
+function isOfProcess({ lines }: BrokerEvent): boolean {
   return lines.some(({ form }) => form === 'brokerLifecycle');
 }
 

@@ -11,7 +11,6 @@ import { groupBy } from '../../../core/group-by';
 import type { BrokerEvent, Brokers, ClusterEvidence, Symptom } from '../evidence';
 import { CLOCK_SKEW_MS, exactly, NEVER, overlaps, type Bounds } from './bounds';
 import {
-  isOfProcess,
   linesOfOutages,
   LONGEST_STOP_MS,
   observersOf,
@@ -19,23 +18,8 @@ import {
   type Lines,
 } from './outage-lines';
 
-export type OutageCause =
-  | 'shutdown'
-  | 'failedDirectory'
-  | 'crash'
-  | 'pause'
-  /** It kept running, and could not reach other brokers. */
-  | 'network'
-  /** Inferred: a new process started, and no controlled shutdown is logged. */
-  | 'likelyCrash'
-  /** Inferred: it returned without a new process, or heard nothing from ZooKeeper. */
-  | 'pauseOrNetwork'
-  | 'unknown';
-
 export interface Outage extends Readonly<Lines> {
-  readonly cause: OutageCause;
-  /** A new process has started. */
-  readonly hasRestarted: boolean;
+  readonly hasFailedDirectory: boolean;
   /** When it stopped working. Null without a time. */
   readonly began: Bounds | null;
   /** When the controller took it out of every ISR. Null unless an event proves that. */
@@ -55,13 +39,9 @@ export class Outages {
   readonly all: readonly Outage[];
   private readonly byBroker: ReadonlyMap<number, readonly Outage[]>;
 
-  constructor({
-    brokerEvents,
-    symptoms,
-    mode,
-  }: Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'mode'>) {
+  constructor({ brokerEvents, symptoms }: Pick<ClusterEvidence, 'brokerEvents' | 'symptoms'>) {
     this.all = linesOfOutages(brokerEvents, symptoms)
-      .map((lines) => outageOf(lines, mode === 'zookeeper'))
+      .map(outageOf)
       .sort((one, other) => (one.began?.latest ?? 0) - (other.began?.latest ?? 0));
     this.byBroker = groupBy(
       this.all.toSorted((one, other) => one.window.earliest - other.window.earliest || 0),
@@ -109,7 +89,7 @@ export class Outages {
     const next = own[byWindow.right(own, outage.window.earliest)];
     if (next === undefined || !showsDeparture(next)) return next?.ended.earliest ?? Infinity;
     // Only a restart repairs a log directory (SF-1).
-    return outage.cause === 'failedDirectory' ? next.ended.earliest : -Infinity;
+    return outage.hasFailedDirectory ? next.ended.earliest : -Infinity;
   }
 
   /** The outage that certainly kept the broker out of every ISR at this time. */
@@ -125,19 +105,14 @@ export function showsDeparture({ leaving, symptoms }: Outage): boolean {
   return leaving.length + symptoms.length > 0;
 }
 
-function outageOf(lines: Lines, isZooKeeper: boolean): Outage {
+function outageOf(lines: Lines): Outage {
   const { broker, leaving, start, unfencing, symptoms } = lines;
   const [first] = leaving;
-  // ZooKeeper's controller also reports a start when a running broker gets a new session.
-  const isNewProcess =
-    start !== null &&
-    (isOfProcess(start) || !(isZooKeeper || leaving.some(({ kind }) => kind === 'zkSessionLost')));
-  const cause = causeOf(lines, isNewProcess);
-  const hasRestarted =
-    start !== null && (isNewProcess || cause === 'shutdown' || cause === 'crash');
+  const hasFailedDirectory =
+    first?.kind === 'logDirFailed' || symptoms.some(({ kind }) => kind === 'offlineLogs');
   const own = symptoms.filter((symptom) => symptom.broker === broker);
   const signs = own.filter(({ kind }) => kind !== 'uncleanStart');
-  const known = { ...lines, cause, hasRestarted, observers: observersOf(own) };
+  const known = { ...lines, hasFailedDirectory, observers: observersOf(own) };
   const isAnnounced = first?.kind === 'controlledShutdown' || first?.kind === 'logDirFailed';
   const latest = Math.min(
     (first ?? start ?? unfencing)?.time ?? Infinity,
@@ -146,20 +121,17 @@ function outageOf(lines: Lines, isZooKeeper: boolean): Outage {
   if (latest === Infinity)
     return { ...known, began: null, removal: null, ended: NEVER, window: exactly(-Infinity) };
   const unnoticedMs = leaving.length + signs.length > 0 ? UNNOTICED_MS : LONGEST_STOP_MS;
-  const began = { earliest: latest - (isAnnounced || cause === 'pause' ? 0 : unnoticedMs), latest };
+  const began = { earliest: latest - (isAnnounced ? 0 : unnoticedMs), latest };
   const lastSign = Math.max(latest, ...own.map(({ until }) => until));
   const removal = removalOf(lines, began, signs);
-  const ended = endOf(lines, lastSign, cause);
+  const ended = endOf(lines, lastSign);
   const until = removal === null ? lastSign + UNNOTICED_MS : ended.earliest;
   return { ...known, began, removal, ended, window: { earliest: began.earliest, latest: until } };
 }
 
-function endOf({ leaving, start, unfencing }: Lines, lastSign: number, cause: OutageCause): Bounds {
+function endOf({ leaving, start, unfencing }: Lines, lastSign: number): Bounds {
   const backAt = (unfencing ?? start)?.time ?? null;
-  if (backAt === null)
-    return leaving.length > 0
-      ? NEVER
-      : { earliest: lastSign, latest: cause === 'pause' ? lastSign : Infinity };
+  if (backAt === null) return leaving.length > 0 ? NEVER : { earliest: lastSign, latest: Infinity };
   // With KRaft, a process serves nothing until it is unfenced.
   const isServing = unfencing !== null || leaving.some(({ kind }) => kind === 'zkSessionLost');
   return { earliest: backAt, latest: isServing ? backAt : Infinity };
@@ -178,36 +150,4 @@ function removalOf(
   if (signs.length === 0) return { event, time: { ...began, latest: event.time } };
   const lastFetch = Math.max(...signs.map(({ until }) => until));
   return { event, time: { earliest: began.latest, latest: Math.min(lastFetch, event.time) } };
-}
-
-function causeOf(
-  { broker, leaving, start, unfencing, symptoms }: Lines,
-  isNewProcess: boolean,
-): OutageCause {
-  const has = (kind: Symptom['kind']): boolean => symptoms.some((each) => each.kind === kind);
-  const [first] = leaving;
-  if (first?.kind === 'logDirFailed' || has('offlineLogs')) return 'failedDirectory';
-  if (first?.kind === 'controlledShutdown' || first?.kind === 'stopped') return 'shutdown';
-  // A failed log directory gets no clean shutdown file either, and a log that lacks the start may lack that failure.
-  if (has('uncleanStart') && (start !== null || symptoms.length > 1)) return 'crash';
-  if (has('pause')) return 'pause';
-  // A log that begins with the fencing may have lost the lines of a shutdown.
-  const hasNoShutdown =
-    first?.lines[0]?.line !== 1 && leaving.every(({ kind }) => kind === first?.kind);
-  if (isNewProcess) return first !== undefined && hasNoShutdown ? 'likelyCrash' : 'unknown';
-  const backAt = (unfencing ?? start)?.time ?? -Infinity;
-  const wasRunning = symptoms.some(
-    (each) =>
-      each.observer === broker &&
-      each.broker !== broker &&
-      (each.time ?? Infinity) < backAt - CLOCK_SKEW_MS,
-  );
-  if (wasRunning) return 'network';
-  // A controller logs "Registering a new incarnation" from Kafka 3.9 on (KAFKA-16952), and an epoch in a fencing only after that.
-  const mayHideStart = /Fencing broker \d+ because/.test(first?.lines[0]?.text ?? '');
-  const hasNoRestart =
-    first !== undefined && unfencing !== null && !isOfProcess(unfencing) && !mayHideStart;
-  return (hasNoRestart && !has('noConnection')) || has('noZooKeeper')
-    ? 'pauseOrNetwork'
-    : 'unknown';
 }

@@ -1,10 +1,10 @@
 /**
  * Why brokers leave and rejoin one partition's ISR. A broker that leaves has the first of these reasons that fits: a
- * reassignment, its own outage, its failures to fetch from a leader that kept working, and lag if the leader made the change.
+ * reassignment, its own outage, and lag if the leader made the change.
  */
-import { NO_LEADER, type PartitionState } from '../evidence';
+import type { PartitionState } from '../evidence';
 import type { Assignments } from './assignments';
-import { CLOCK_SKEW_MS, exactly, overlaps, type Bounds } from './bounds';
+import { CLOCK_SKEW_MS, type Bounds } from './bounds';
 import type { Change, Movement } from './change';
 import { mayBeLink } from './outage-lines';
 import { showsDeparture, type Outage, type Outages } from './outages';
@@ -15,8 +15,8 @@ interface Removal {
   readonly state: PartitionState;
   readonly stateIndex: number;
   readonly isByLeader: boolean;
-  /** When a line last had the broker in the ISR, and who led then. */
-  readonly before: Pick<PartitionState, 'time' | 'leader'>;
+  /** When a line last had the broker in the ISR. */
+  readonly lastSeenAt: number | null;
 }
 
 export class Reasons {
@@ -54,7 +54,10 @@ export class Reasons {
     return at < 0 ? this.absent.length : at;
   }
 
-  ofRemoval(broker: number, { time, state, stateIndex, isByLeader, before }: Removal): Movement {
+  ofRemoval(
+    broker: number,
+    { time, state, stateIndex, isByLeader, lastSeenAt }: Removal,
+  ): Movement {
     const { outages } = this;
     if (
       state.replicas?.includes(broker) === false ||
@@ -63,10 +66,10 @@ export class Reasons {
       return { broker, reason: 'reassignment' };
     if (outages.all.length === 0) return { broker, reason: isByLeader ? 'lag' : 'unknown' };
     // An outage is over for this partition once a later ISR has the broker.
-    const inSyncAt = (before.time ?? -Infinity) - CLOCK_SKEW_MS;
+    const inSyncAt = (lastSeenAt ?? -Infinity) - CLOCK_SKEW_MS;
     // A start alone may be the broker's first, unless an earlier line has it in the ISR.
     const wasRunningBefore = ({ began }: Outage): boolean =>
-      began === null || (before.time ?? Infinity) + CLOCK_SKEW_MS < began.latest;
+      began === null || (lastSeenAt ?? Infinity) + CLOCK_SKEW_MS < began.latest;
     const possible = (
       time === null
         ? [outages.atLine(broker, state.lines[0]?.line ?? 0)]
@@ -77,24 +80,16 @@ export class Reasons {
         !this.used.has(outage) &&
         (outage.removal?.time.latest ?? Infinity) >= inSyncAt &&
         (showsDeparture(outage) || (!isByLeader && wasRunningBefore(outage))) &&
-        !(isByLeader && mayBeLink(outage)),
+        !mayBeLink(outage),
     );
     // A failed directory takes only some replicas offline, and any other outage takes all of them.
     const own =
       possible.find(
         (outage) =>
-          outage?.cause !== 'failedDirectory' &&
+          !outage?.hasFailedDirectory &&
           (outage === possible[0] || (outage?.began?.latest ?? Infinity) <= (time?.latest ?? 0)),
       ) ?? possible[0];
-    if (own !== undefined && !mayBeLink(own)) return { broker, reason: 'outage', outage: own };
-    const leader = state.leader ?? NO_LEADER;
-    const link = (time === null ? [] : outages.during(leader, time)).findLast(
-      (outage) => mayBeLink(outage) && outage.observers.every((observer) => observer === broker),
-    );
-    if (link !== undefined && leader === before.leader)
-      return { broker, reason: 'link', outage: link };
-    if (own !== undefined && overlaps(own.window, exactly(time?.latest ?? NaN)))
-      return { broker, reason: 'outage', outage: own };
+    if (own !== undefined) return { broker, reason: 'outage', outage: own };
     return { broker, reason: isByLeader ? 'lag' : 'unknown' };
   }
 

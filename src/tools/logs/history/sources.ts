@@ -14,10 +14,7 @@ export interface Sources {
   readonly hasControllerLogAt: (time: number | null) => boolean;
 }
 
-export type ClusterFacts = Pick<
-  ClusterEvidence,
-  'brokerEvents' | 'symptoms' | 'families' | 'mode' | 'knownLines'
->;
+export type ClusterFacts = Pick<ClusterEvidence, 'brokerEvents' | 'symptoms' | 'families' | 'mode'>;
 
 const known = new WeakMap<ClusterFacts, Sources>();
 

@@ -215,7 +215,6 @@ export const incidentSchema = v.object({
       observer: known(broker),
       from: signed,
       until: signed,
-      replicas: v.optional(whole(0)),
       ...sourced,
     }),
   ),

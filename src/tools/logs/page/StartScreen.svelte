@@ -1,8 +1,8 @@
 <script lang="ts">
   import { storyOf } from '../cluster/story/story';
   import { contentTitle } from '../../../app/ui/routes/content-pages';
-  import CauseCard from './cluster/CauseCard.svelte';
-  import Findings from './Findings.svelte';
+  import NextStepCard from './cluster/NextStepCard.svelte';
+  import StoryEvents from './cluster/StoryEvents.svelte';
   import type { Incident } from './incident.svelte';
   import LineAnswers from './LineAnswers.svelte';
   import LogInput from './LogInput.svelte';
@@ -15,9 +15,13 @@
   /** `incident` is what was read so far, if that names no partition. */
   const { incident }: { incident: Incident | null } = $props();
 
-  const story = $derived(incident && storyOf(incident.cluster, incident.history));
-  const findings = $derived(
-    story?.episodes.map(({ tone, title, lesson }) => ({ tone, text: title, lesson })) ?? [],
+  const story = $derived(
+    incident &&
+      storyOf(
+        incident.cluster,
+        incident.history,
+        incident.choices.showsAllEpisodes ? { episodesMax: Infinity } : {},
+      ),
   );
 </script>
 
@@ -29,8 +33,10 @@
   <ReadStatus />
   {#if incident !== null}
     <LineAnswers {incident} />
-    {#if story?.cause}<CauseCard cause={story.cause} />{/if}
-    {#if findings.length > (story?.cause ? 1 : 0)}<Findings {findings} />{/if}
+    {#if story?.episodes.length}<NextStepCard next={story.next} /><StoryEvents
+        episodes={story.episodes}
+        {incident}
+      />{/if}
     <div class="callout inline spread">
       <div role="status">{t().noPartitions}<ReadCounts evidence={incident.evidence} /></div>
       <button type="button" onclick={logs.clear}>{t().clearButton}</button>

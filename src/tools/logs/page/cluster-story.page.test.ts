@@ -18,20 +18,24 @@ import {
   textOf,
   upload,
 } from '../../../app/testing/user';
+import { IncidentText } from '../testing/incident-text';
 import './testing/forget-logs';
 
-test('an episode opens a partition that no line shows offline at the fencing', async () => {
-  const log = [
-    at(1, updated(1, '1', 8)),
-    at(2, updated(2, '2,3', 8).replace('t-0', 't-1')),
-    at(40, '[QuorumController id=9] Fencing broker 1 because its session has timed out.'),
-  ];
+test('a long story links the method, and unfolds where events are left out', async () => {
+  const text = new IncidentText({ brokers: 3, partitions: 2 }).begin(0);
+  for (let second = 100; second <= 3000; second += 100)
+    text
+      .fence(second, 2)
+      .start(second + 20, 2)
+      .rejoin([second + 23, second + 24], 2);
   await open('#/logs');
-  await fill(byRole('textbox'), log.join('\n'));
+  await fill(byRole('textbox'), text.log);
   await click(button('Read'));
-  await expectText('episodes', /fences broker 1.*offline/);
-  await click(all('episodes')[0]?.querySelector('a') ?? 'a link');
-  await expectText('caption', 'The controller fences broker 1.');
+  await expectText('next-step', /Add describe output.*From an alert to its cause/);
+  await click(button('… 10 more events'));
+  const lines = all('episodes')[0]?.querySelectorAll('summary');
+  expect(lines).toHaveLength(60);
+  expect(document.activeElement).toBe(lines?.[25]);
 });
 
 test('an episode opens its typical partition at its lines, and a what-if opens a sample @full', async () => {
@@ -39,9 +43,9 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
   await click(link('Example: a cluster'));
   await byRole(
     'heading',
-    '1 partition rejected acks=all writes for 56 s, and 3 partitions were under-replicated',
+    'At least 1 partition was below min.insync.replicas (longest period: about 56 s)',
   );
-  await expectText('episodes', /fences broker 1.*Fencing broker 1.*returns.*preferred leader/);
+  await expectText('episodes', /fences broker 1.*Fencing broker 1.*unfenced.*preferred leader/);
   await click(all('episodes')[0]?.querySelector('a') ?? 'a link');
   await expectText('caption', 'Broker 3 replaces broker 1 as the leader.');
   await expectText('source-line', 'starts at leader epoch 1');

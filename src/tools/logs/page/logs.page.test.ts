@@ -193,5 +193,5 @@ test('shows the lines that it did not recognize, as text, and the events of brok
   await click(button('Unrecognized lines'));
   await expectText(byRole('group', 'Unrecognized lines'), '<b>hello</b>');
   await read(sample('disk-failure'));
-  await expectText('cause', 'A log directory fails on broker 2.');
+  await expectText('episodes', 'A log directory fails on broker 2');
 });

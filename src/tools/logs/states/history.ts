@@ -1,5 +1,11 @@
 import { CLOCK_SKEW_MS } from '../history/bounds';
-import { NO_BROKERS, isToolRow, type Brokers, type PartitionFactDetails } from '../evidence';
+import {
+  NO_BROKERS,
+  NO_LEADER,
+  isToolRow,
+  type Brokers,
+  type PartitionFactDetails,
+} from '../evidence';
 import { LIMITS } from '../limits';
 import type { Observation } from '../store/observation';
 import { Consistency } from './consistency';
@@ -115,7 +121,11 @@ export class History {
     state.time ??= seen.time;
     state.believed &&= isBelief;
     state.observers ??= seen.details.observers ?? null;
-    if (isNew || !this.isDump) state.unclean ??= seen.details.unclean ?? null;
+    // The mark RECOVERING outlasts its election, so the controller's word against it counts.
+    const mayBeElection =
+      state.leader !== NO_LEADER && (state.leaderEpoch ?? NaN) !== states.at(-2)?.leaderEpoch;
+    if ((isNew || !this.isDump) && mayBeElection && state.unclean !== false)
+      state.unclean = seen.details.unclean ?? state.unclean;
     state.previousLeader ??= seen.details.previousLeader ?? null;
     state.underMinIsr ??= seen.details.underMinIsr ?? null;
     addOffsets(state, seen);

@@ -1,5 +1,4 @@
 import { METADATA_PARTITION } from '../forms/patterns';
-import type { Bounds } from '../history/bounds';
 import { messageIn, type MessageName } from '../known-messages/match';
 import { LIMITS } from '../limits';
 import { detach } from '../text/detach';
@@ -7,7 +6,7 @@ import { lastTimeIn } from '../text/time';
 import { shortened } from './quotes';
 
 const PARTITIONS_KEPT = 3;
-const PERIODS_KEPT = 100;
+const TIMES_KEPT = 100;
 
 /** These name a partition that may not exist. */
 const OF_UNKNOWN_TOPIC = /^UNKNOWN_TOPIC|^TOPIC_NOT_PRESENT/;
@@ -30,8 +29,8 @@ export interface KnownLines {
   readonly partitions: string[];
   /** The same for guesses, which count only if the rest of the input has such a partition. */
   readonly guesses: string[];
-  /** For the first partitions that are no guess, the period of their dated lines. */
-  readonly periods: Map<string, Bounds | null>;
+  /** For the first partitions that are no guess, the time of their last dated line. */
+  readonly lastTimes: Map<string, number | null>;
 }
 
 /** A line that names a partition. An undated one may be the latest, and has an infinite time. */
@@ -69,7 +68,7 @@ export class KnownLineLog {
       count: 0,
       partitions: [],
       guesses: [],
-      periods: new Map(),
+      lastTimes: new Map(),
     };
     this.byName.set(name, lines);
     lines.count++;
@@ -79,7 +78,7 @@ export class KnownLineLog {
     if (names.length < PARTITIONS_KEPT && !names.includes(kept)) names.push(kept);
     if (isGuess) return true;
     const time = lastTimeIn(text);
-    extendPeriod(lines, kept, time);
+    noteTime(lines, kept, time);
     if (!OF_UNKNOWN_TOPIC.test(name) && kept !== METADATA_PARTITION)
       this.addMention({ partition: kept, time: time ?? Infinity, position: { file, line } });
     return true;
@@ -97,16 +96,8 @@ export class KnownLineLog {
   }
 }
 
-function extendPeriod({ periods }: KnownLines, partition: string, time: number | null): void {
-  if (periods.size >= PERIODS_KEPT && !periods.has(partition)) return;
-  const period = periods.get(partition) ?? null;
-  periods.set(
-    partition,
-    time === null
-      ? period
-      : {
-          earliest: Math.min(time, period?.earliest ?? time),
-          latest: Math.max(time, period?.latest ?? time),
-        },
-  );
+function noteTime({ lastTimes }: KnownLines, partition: string, time: number | null): void {
+  if (lastTimes.size >= TIMES_KEPT && !lastTimes.has(partition)) return;
+  const last = lastTimes.get(partition) ?? null;
+  lastTimes.set(partition, (time ?? 0) > (last ?? 0) ? time : last);
 }

@@ -12,7 +12,7 @@ interface Run extends Omit<Symptom, 'from' | 'until' | 'lineCount'> {
 
 /** Without `broker`, it is about the broker that wrote the file. */
 export type Reported = Pick<Symptom, 'kind' | 'from' | 'until'> &
-  Partial<Pick<Symptom, 'broker' | 'observer' | 'replicas'>>;
+  Partial<Pick<Symptom, 'broker' | 'observer'>>;
 
 /** The lines that show trouble with a broker. Those that repeat each other are one symptom. */
 export class Symptoms {

@@ -1,5 +1,4 @@
 import { Cluster, type Zones } from '../cluster/cluster';
-import { sentencesOf } from '../cluster/story/item';
 import { storyOf } from '../cluster/story/story';
 import { surveyOf } from '../cluster/survey';
 import type { Evidence } from '../evidence';
@@ -11,7 +10,16 @@ export function storyIn(evidence: Evidence, zones?: Zones) {
   const cluster = new Cluster(layout, evidence);
   const story = storyOf(cluster, history, { zones: zones ?? cluster.zones });
   const items = [...story.episodes, ...story.findings];
-  const sentences = [...story.historyCaveats, ...story.caveats, ...items.flatMap(sentencesOf)];
-  const text = [story.headline, ...items.map(({ title }) => title), ...sentences].join('\n');
+  const sentences = [
+    ...story.historyCaveats,
+    ...story.caveats,
+    ...items.flatMap(({ details }) => details),
+  ];
+  const text = [
+    story.headline,
+    ...story.harms,
+    ...items.map(({ title }) => title),
+    ...sentences,
+  ].join('\n');
   return { ...story, cluster, history, sentences, text };
 }

@@ -1,9 +1,10 @@
-/** Splits a change of a partition by its causes, for the episodes that group them. */
-import { NO_LEADER, type SourceLine } from '../../evidence';
-import { CLOCK_SKEW_MS } from '../../history/bounds';
-import { isOffline, type Change, type Election, type Movement } from '../../history/change';
-import { decisiveDepartures } from '../../history/last-in-sync';
-import type { Fault, Faults } from './faults';
+/** What each line of a partition shows that the one before did not. Nothing here comes from a line about a broker. */
+import { NO_LEADER, type Brokers, type PartitionEvidence, type Sourced } from '../../evidence';
+import { deletionTime } from '../../explain/incarnations';
+import { missingFromIsr, without } from '../../explain/partition';
+import { isOffline, type Change } from '../../history/change';
+import type { PartitionHistory } from '../../history/changes';
+import type { Truncation } from '../../history/truncations';
 
 /** What can happen to a partition, with the most telling last. */
 export const EFFECTS = [
@@ -14,20 +15,19 @@ export const EFFECTS = [
   'lostReplica',
   'regainedLeader',
   'newLeader',
-  'mayBeOffline',
   'belowMinIsr',
   'offline',
   'truncatedCommitted',
 ] as const;
 export type Effect = (typeof EFFECTS)[number];
 
-/** The kinds of change that no line about a broker explains. */
-export type OwnCause =
-  /** A leader removes a follower, or takes it back. */
+export type ChangeKind =
+  /** A leader logs that it removes a follower. */
   | 'lag'
-  /** A broker leaves an ISR, and the lines do not say why. */
   | 'departure'
   | 'rejoin'
+  | 'offline'
+  | 'belowMinIsr'
   | 'preferredElection'
   | 'leaderMove'
   | 'uncleanElection'
@@ -38,90 +38,166 @@ export type OwnCause =
   /** A topic is deleted, and its partition was last seen offline or under-replicated. */
   | 'deletion';
 
-/** What one cause did to one partition. */
-export interface Impact {
-  readonly cause: Fault | OwnCause;
+/** One thing that a line shows of one partition. */
+export interface Impact extends Pick<Sourced, 'time' | 'lines'> {
+  readonly kind: ChangeKind;
   /** In the order of `EFFECTS`. */
   readonly effects: readonly Effect[];
   /** The broker that left, joined, took over or truncated, or else `NO_LEADER`. */
   readonly broker: number;
-  readonly time: number | null;
-  /** Empty for an inferred change. */
-  readonly lines: readonly SourceLine[];
+  /** The line is from the moment of the change, and no other change came since the line before. */
+  readonly isExact: boolean;
   readonly stateIndex: number;
-  /** Null for what is no change of the leader or the ISR. */
-  readonly change: Change | null;
-  /** How long the high watermark certainly waited for a broker that had stopped fetching. */
-  readonly hungMs: number | null;
 }
 
-const OF_ELECTION: Readonly<Record<Exclude<Election, 'recovery'>, OwnCause>> = {
+const OF_ELECTION: Readonly<Record<NonNullable<Change['election']>, ChangeKind>> = {
   unclean: 'uncleanElection',
   outsideIsr: 'electionOutsideIsr',
   preferred: 'preferredElection',
   move: 'leaderMove',
+  recovery: 'leaderMove',
 };
 
-export function addImpacts(impacts: Impact[], change: Change, faults: Faults): void {
-  const { before, after, left, joined, election, source, state, stateIndex } = change;
-  const time = change.time?.latest ?? null;
-  const lines = source === 'inferred' ? [] : state.lines;
-  const add = (
-    cause: Impact['cause'],
-    effects: Effect[],
-    broker: number,
-    hungMs: number | null = null,
-  ) => impacts.push({ cause, effects, broker, time, lines, stateIndex, change, hungMs });
-
-  const causeOf = (
-    movement: Movement,
-    ofOutage: Faults['returns'],
-    unknown: OwnCause,
-  ): Impact['cause'] =>
-    movement.outage === undefined
-      ? movement.reason === 'unknown'
-        ? unknown
-        : movement.reason
-      : ((movement.reason === 'link' ? faults.links : ofOutage).get(movement.outage) ?? unknown);
-
-  const decisive = decisiveDepartures(change);
-  for (const movement of left) {
-    // The unclean election has an impact of its own.
-    if (election === 'unclean' && movement.reason === 'unknown') continue;
-    const effects: Effect[] = ['lostReplica'];
-    if (movement.broker === before.leader && after.isr?.length !== 0) effects.push('newLeader');
-    if (after.mayBeOffline) effects.push('mayBeOffline');
-    if (decisive.includes(movement)) effects.push(isOffline(after) ? 'offline' : 'belowMinIsr');
-    add(
-      causeOf(movement, faults.departures, 'departure'),
-      effects,
-      movement.broker,
-      hungMsOf(change, movement),
-    );
-  }
-  const leader = after.leader ?? NO_LEADER;
-  if (election !== null && election !== 'recovery')
-    add(OF_ELECTION[election], ['newLeader'], leader);
-  for (const movement of source === 'inferred' ? [] : joined) {
-    const isElected = election === 'recovery' && movement.broker === leader;
-    const cause = causeOf(movement, faults.returns, 'rejoin');
-    // A follower that was removed for lagging cannot have caught up without a leader.
-    if (isElected && isOffline(before))
-      add(cause === 'lag' ? 'leaderMove' : cause, ['regainedLeader'], leader);
-    else add(cause, ['rejoined'], movement.broker);
-  }
+/** The values that lines last gave. */
+interface Shown {
+  readonly leader: number | null;
+  readonly isr: Brokers | null;
+  /** The line just before gave that ISR. */
+  readonly isFresh: boolean;
+  readonly harm: 'offline' | 'belowMinIsr' | null;
 }
 
-/** A broker that stops on purpose, or loses a log directory, says so at once. */
-function hungMsOf({ time, lagMs }: Change, { outage, reason }: Movement): number | null {
-  if (!outage?.began || time === null) return null;
-  if (outage.cause === 'shutdown' || outage.cause === 'failedDirectory') return null;
-  // Only the leader's line or the controller's dates the end of the wait.
-  const logged = outage.leaving.length > 0 ? outage.removal?.time.latest : undefined;
-  const removedAt = reason === 'link' && lagMs !== null ? time.earliest : (logged ?? -Infinity);
-  const ms = Math.min(
-    Math.min(time.latest, removedAt) - outage.began.latest,
-    (reason === 'link' ? lagMs : null) ?? Infinity,
+export function impactsOfStates({ changes, assignments }: PartitionHistory): Impact[] {
+  const impacts: Impact[] = [];
+  let shown: Shown | null = null;
+  for (const change of changes) {
+    const { source, state, stateIndex, election, isFirst, isDirect } = change;
+    // After a gap, the ISR that was proposed may have come about in another way.
+    const proposal = isDirect || change.proposal?.answer !== 'unanswered' ? change.proposal : null;
+    if (source === 'inferred') continue;
+    const before: Shown = shown === null || isFirst ? impliedBy(change) : shown;
+    const after: Shown = (shown = shownBy(change, before));
+    // One output shows a state, but no event.
+    if (isFirst && source === 'output') continue;
+    const isStep = (isDirect || proposal !== null) && before.isFresh;
+    const isExact = isStep && !change.mayBeLate;
+    const add = (kind: ChangeKind, effects: Effect[], broker = NO_LEADER): void => {
+      const { time, lines } = kind === 'lag' && proposal !== null ? proposal : state;
+      impacts.push({
+        kind,
+        effects,
+        broker,
+        time,
+        lines,
+        isExact,
+        stateIndex,
+      });
+    };
+    const left = without(before.isr, after.isr);
+    const leader = after.leader ?? NO_LEADER;
+    const isElected = leader !== NO_LEADER && leader !== (before.leader ?? leader);
+    const isRisky = election === 'unclean' || election === 'outsideIsr';
+    const isReplaced = isElected && !isRisky && isStep && left.includes(before.leader ?? NO_LEADER);
+    const harm = after.harm === before.harm ? null : after.harm;
+    // After a gap in the lines, any broker may have been the last to leave.
+    const isHarmOfRemoval = isStep && left.length > 0;
+    for (const broker of left) {
+      const effects: Effect[] = ['lostReplica'];
+      if (isReplaced && broker === before.leader) effects.push('newLeader');
+      if (harm !== null && isHarmOfRemoval) effects.push(harm);
+      const isMoved =
+        state.replicas?.includes(broker) === false ||
+        assignments.removedBy(stateIndex).includes(broker);
+      add(
+        isMoved ? 'reassignment' : proposal?.from.includes(broker) ? 'lag' : 'departure',
+        effects,
+        broker,
+      );
+    }
+    if (isRisky || (isElected && !isReplaced))
+      add(
+        OF_ELECTION[election ?? 'move'],
+        [before.harm === 'offline' && !isRisky ? 'regainedLeader' : 'newLeader'],
+        leader,
+      );
+    if (harm !== null && !isHarmOfRemoval) add(harm, [harm]);
+    for (const broker of without(after.isr, before.isr)) {
+      if (broker === leader && after.isr?.length === 1) continue;
+      add(
+        assignments.beingAdded(stateIndex - 1).includes(broker) ? 'reassignment' : 'rejoin',
+        ['rejoined'],
+        broker,
+      );
+    }
+  }
+  return impacts;
+}
+
+function shownBy({ state, after }: Change, before: Shown): Shown {
+  const { leader, isr } = state;
+  if (leader === NO_LEADER) return { leader, isr: [], isFresh: true, harm: 'offline' };
+  const isBelow = isr === null ? before.harm === 'belowMinIsr' : after.isBelowMinIsr;
+  return {
+    leader: leader ?? before.leader,
+    isr: isr ?? before.isr,
+    isFresh: isr !== null,
+    harm: isBelow ? 'belowMinIsr' : null,
+  };
+}
+
+/** A first line can list the replicas and name the previous leader. In a new partition, nobody has left yet. */
+function impliedBy({ state }: Change): Shown {
+  const { isr, leaderEpoch, partitionEpoch } = state;
+  const leader = leaderEpoch === 0 ? null : state.previousLeader;
+  const gone = partitionEpoch === 0 ? [] : missingFromIsr(state);
+  return {
+    leader,
+    isr: isr && [...new Set([...isr, ...gone, ...(leader === null ? [] : [leader])])],
+    isFresh: false,
+    harm: null,
+  };
+}
+
+/** The deletion of a partition that is in trouble would otherwise read as its recovery. */
+export function impactsOfFacts(
+  partition: PartitionEvidence,
+  last: Change | undefined,
+  truncations: readonly Truncation[],
+): Impact[] {
+  const impacts = truncations.map(({ fact, broker, isBelowHighWatermark }) =>
+    ofFact(
+      'truncation',
+      fact,
+      isBelowHighWatermark ? ['truncated', 'truncatedCommitted'] : ['truncated'],
+      broker,
+    ),
   );
-  return ms > CLOCK_SKEW_MS && removedAt <= outage.window.latest ? ms : null;
+  const fact = partition.facts.at(-1);
+  if (!fact || deletionTime(partition) === null || !last?.after.isUnderReplicated) return impacts;
+  return [
+    ...impacts,
+    ofFact(
+      'deletion',
+      fact,
+      [isOffline(last.after) ? 'deletedOffline' : 'deletedUnderReplicated'],
+      null,
+    ),
+  ];
+}
+
+function ofFact(
+  kind: ChangeKind,
+  { time, lines, afterState }: PartitionEvidence['facts'][number],
+  effects: Effect[],
+  broker: number | null,
+): Impact {
+  return {
+    kind,
+    effects,
+    broker: broker ?? NO_LEADER,
+    time,
+    lines,
+    isExact: true,
+    stateIndex: afterState,
+  };
 }

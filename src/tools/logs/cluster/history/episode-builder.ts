@@ -1,214 +1,164 @@
-/** Collects the impacts on all partitions by their cause. It keeps only counts, since there can be millions. */
+/** Sorts the lines of all brokers and partitions into episodes. It keeps few of them, since there can be millions. */
+import { bisector } from 'd3';
+import { groupBy } from '../../../../core/group-by';
 import { NO_LEADER, type SourceLine } from '../../evidence';
-import { ascending, type PartitionId } from '../../explain/partition';
-import type { Outage } from '../../history/outages';
-import { hasKnownUsers } from '../known-topics';
-import { EFFECTS, type Effect, type Impact, type OwnCause } from './effects';
-import type { Episode, Typical } from './episode';
-import { isNews, withFault } from './fault-episode';
-import type { Fault, Faults } from './faults';
+import { ascending, isSnapshotLine, type PartitionId } from '../../explain/partition';
+import { CLOCK_SKEW_MS } from '../../history/bounds';
+import type { BrokerNews } from './broker-events';
+import { EFFECTS, type ChangeKind, type Effect, type Impact } from './effects';
+import { mayLoseRecords, type Episode, type Typical } from './episode';
 
-/** Changes of one kind, without a fault as their cause, are separate episodes after this much quiet. */
-const QUIET_MS = 5 * 60_000;
-const LINES_KEPT = 2;
-/** Stands for the time of a change that has none. */
+/** Lines that say the same are separate episodes after this much quiet. Followers fall behind and catch up one partition at a time. */
+const quietMs = (kind: Episode['kind']): number =>
+  kind === 'lag' || kind === 'rejoin' ? 60_000 : CLOCK_SKEW_MS;
+const LINES_KEPT = 4;
+/** Stands for the time of a line that has none. */
 const UNDATED = -1;
 
-interface Example {
-  readonly rank: number;
-  readonly typical: Typical;
-  readonly lines: readonly SourceLine[];
-}
+/** A partition's line is part of a broker's event only if it shows that very broker leave or join, at that moment. */
+const CHANGE_IN: Partial<Record<Episode['kind'], ChangeKind>> = {
+  fenced: 'departure',
+  sessionLost: 'departure',
+  shutdown: 'departure',
+  logDirFailed: 'departure',
+  return: 'rejoin',
+  start: 'rejoin',
+};
 
-/** The impacts of one cause within one period of `QUIET_MS`. */
-class Period {
-  /** The partitions with each effect, by the period in which they last had it. */
-  readonly counts = new Map<Period | undefined, Partial<Record<Effect, number>>>();
-  readonly brokers = new Set<number>();
-  readonly shrinks: number[] = [];
-  readonly blockedTopics = new Set<string>();
-  readonly leftTooEarly = new Set<number>();
-  readonly sources = new Set<string>();
-  example: Example | null = null;
-  removals = 0;
-  hungMs = Infinity;
-  lagMs = 0;
-  from = Infinity;
-  to = -Infinity;
+/** A broker's event, or the lines of one kind about one broker within `quietMs`. */
+class Part {
+  /** The positions of the partitions with each effect, as often as they had it. */
+  readonly affected: Partial<Record<Effect, number[]>> = {};
+  example: { rank: number; typical: Typical; line: SourceLine | undefined } | null = null;
+  lines: readonly SourceLine[];
+  from: number;
+  to: number;
+  isLatest: boolean;
 
-  add(id: PartitionId, impact: Impact): void {
-    const { effects, broker, change, lines, stateIndex, time } = impact;
-    this.from = Math.min(this.from, time ?? UNDATED);
-    this.to = Math.max(this.to, time ?? UNDATED);
-    this.hungMs = Math.min(this.hungMs, impact.hungMs ?? Infinity);
-    this.lagMs = Math.max(this.lagMs, change?.lagMs ?? 0);
-    this.sources.add(change?.source ?? 'log');
-    if (broker !== NO_LEADER) this.brokers.add(broker);
-    if (effects[0] === 'lostReplica') this.removals += 1;
-    if (effects.includes('belowMinIsr') || effects.includes('offline')) {
-      if (hasKnownUsers(id.topic)) this.blockedTopics.add(id.topic);
-      if (change?.before.isUnderReplicated === true) this.leftTooEarly.add(broker);
-    }
-    const rank = rankOf(impact);
+  constructor(
+    readonly kind: Episode['kind'],
+    readonly broker: number,
+    readonly news?: BrokerNews,
+  ) {
+    this.lines = news?.lines ?? [];
+    this.from = news ? (news.time ?? UNDATED) : Infinity;
+    this.to = news?.until ?? news?.time ?? UNDATED;
+    this.isLatest = kind === 'absent';
+  }
+
+  add({ topic, partition }: PartitionId, position: number, impact: Impact): void {
+    const { kind, effects, lines, stateIndex, isExact } = impact;
+    const time = impact.time ?? UNDATED;
+    if (!this.news && time < this.from) [this.from, this.lines] = [time, lines.slice(0, 1)];
+    this.to = Math.max(this.to, time);
+    this.isLatest ||= !isExact && !this.news;
+    for (const effect of effects) (this.affected[effect] ??= []).push(position);
+    const rank = 2 * EFFECTS.indexOf(effects.at(-1) ?? 'rejoined') + (lines[0]?.text ? 1 : 0);
     if (rank <= (this.example?.rank ?? -1)) return;
-    const isAfterState = change === null || change.source === 'inferred';
-    const later = isAfterState && time !== null ? { laterAt: time } : {};
-    const typical = { topic: id.topic, partition: id.partition, stateIndex, ...later };
-    this.example = { rank, typical, lines: lines.slice(0, LINES_KEPT) };
+    const later = kind === 'truncation' || kind === 'deletion' ? { laterAt: time } : {};
+    this.example = { rank, typical: { topic, partition, stateIndex, ...later }, line: lines[0] };
   }
 }
 
-/**
- * The most telling change that has a line makes the best example, and among those one whose line has kept its text. Going
- * offline is often not logged, and comes before any lesser change even then.
- */
-function rankOf({ effects, lines: [line] }: Impact): number {
-  const rank = 2 * (1 + EFFECTS.indexOf(effects.at(-1) ?? 'rejoined'));
-  if (line === undefined)
-    return effects.includes('offline') || effects.includes('mayBeOffline') ? rank : 0;
-  return rank + (line.text === '' ? 0 : 1);
-}
+type Run = [Part, ...Part[]];
 
-class Group {
-  readonly periods = new Map<number, Period>();
-  /** The partition that was added last, and the period in which it last had each effect. */
-  position = NaN;
-  lastPeriods: Partial<Record<Effect, Period>> = {};
-  readonly shrunk = new Map<number, Period>();
-}
+const byTime = bisector((part: Part) => part.from);
 
 export class EpisodeBuilder {
-  private readonly groups = new Map<Fault | string, Group>();
+  private readonly events: readonly Part[];
+  private readonly eventsOf: ReadonlyMap<string, readonly Part[]>;
+  private readonly changes = new Map<string, Part>();
 
-  /** `position` tells the partitions apart. Each one's impacts come together, and in order. */
+  constructor(news: readonly BrokerNews[]) {
+    this.events = news.map((each) => new Part(each.kind, each.broker, each)).sort(inOrder);
+    this.eventsOf = groupBy(this.events, ({ kind, broker }) => `${CHANGE_IN[kind]} ${broker}`);
+  }
+
+  /** `position` tells the partitions apart. */
   add(id: PartitionId, position: number, impact: Impact): void {
-    const { cause, broker, time, effects, change } = impact;
-    const key = cause === 'departure' || cause === 'rejoin' ? `${cause} ${broker}` : cause;
-    const group = valueOf(this.groups, key, () => new Group());
-    const index =
-      typeof cause === 'string'
-        ? Math.floor((time ?? UNDATED) / QUIET_MS)
-        : time === null
-          ? UNDATED
-          : 0;
-    const period = valueOf(group.periods, index, () => new Period());
-    if (group.position !== position) {
-      [group.position, group.lastPeriods] = [position, {}];
-      group.shrunk.clear();
+    const { kind, broker, time } = impact;
+    const key = `${kind} ${broker} ${Math.floor((time ?? UNDATED) / quietMs(kind))}`;
+    let part = this.eventOf(impact) ?? this.changes.get(key);
+    if (part === undefined) this.changes.set(key, (part = new Part(kind, broker)));
+    part.add(id, position, impact);
+  }
+
+  private eventOf({ kind, broker, time, isExact }: Impact): Part | undefined {
+    // A broker may have left during a gap in the lines, but cannot have rejoined before its return.
+    const events =
+      isExact || kind === 'rejoin' ? this.eventsOf.get(`${kind} ${broker}`) : undefined;
+    if (events === undefined || time === null) return undefined;
+    const nearest = events[byTime.center(events, time)];
+    return Math.abs((nearest?.from ?? NaN) - time) <= CLOCK_SKEW_MS ? nearest : undefined;
+  }
+
+  /** In order. Changes of state without a time count only if none has one, because they may be the same changes. */
+  finish(): Episode[] {
+    const changes = [...this.changes.values()];
+    const isDated = [...this.events, ...changes].some(
+      ({ from, example }) => example && from !== UNDATED,
+    );
+    const kept = changes.filter(
+      ({ from, kind }) => !isDated || from !== UNDATED || mayLoseRecords({ kind }),
+    );
+    const runs: Run[] = [];
+    const open = new Map<string, { run: Run; to: number }>();
+    for (const part of [...this.events, ...kept].sort(inOrder)) {
+      const { kind, broker, from, to } = part;
+      const key = `${kind} ${broker}`;
+      const own = open.get(key);
+      const goesOn = own && !(kind in CHANGE_IN) && from - own.to <= quietMs(kind);
+      const last = runs.at(-1);
+      // Joining failed fetches from two leaders would not tell who failed to fetch from whom.
+      const isTogether =
+        last?.[0].kind === kind &&
+        kind !== 'outage' &&
+        from !== UNDATED &&
+        from - last[0].from <= CLOCK_SKEW_MS;
+      let run = goesOn ? own.run : isTogether ? last : undefined;
+      if (run === undefined) runs.push((run = [part]));
+      else run.push(part);
+      open.set(key, { run, to: Math.max(to, own?.to ?? to) });
     }
-    period.add(id, impact);
-    for (const effect of effects) {
-      const earlier = group.lastPeriods[effect];
-      if (earlier === period) continue;
-      const counts = valueOf(period.counts, earlier, () => ({}));
-      counts[effect] = (counts[effect] ?? 0) + 1;
-      group.lastPeriods[effect] = period;
-    }
-    if (cause !== 'lag' || effects[0] !== 'lostReplica' || group.shrunk.get(broker) === period)
-      return;
-    group.shrunk.set(broker, period);
-    period.shrinks.push(position, change?.after.leader ?? NO_LEADER, broker);
-  }
-
-  /** In order. Changes without a time count only if none has one, because they may be the same changes. */
-  finish(faults: Faults, recovered: ReadonlySet<Outage>): Episode[] {
-    const isDated = [...this.groups.values()].some(({ periods }) =>
-      [...periods.keys()].some((index) => index >= 0),
-    );
-    const periodsOf = (key: Fault | string | undefined): Period[] =>
-      [...(this.groups.get(key ?? '')?.periods.values() ?? [])]
-        .filter(({ from }) => !isDated || from !== UNDATED)
-        .sort((one, other) => one.from - other.from);
-    const own = [...this.groups.keys()].flatMap((key) =>
-      typeof key === 'string'
-        ? splitByQuiet(periodsOf(key)).map((run) => episodeOf(key.split(' ')[0] as OwnCause, run))
-        : [],
-    );
-    const isLink = (outage: Outage): boolean => periodsOf(faults.links.get(outage)).length > 0;
-    const ofFaults = faults.all.flatMap((fault) => {
-      const periods = periodsOf(fault);
-      const isShown = periods.length > 0 || (isNews(fault) && !fault.outages.some(isLink));
-      return isShown ? withFault(episodeOf(fault.kind, periods), fault, recovered) : [];
-    });
-    return [...ofFaults, ...own].sort(
-      (one, other) =>
-        (one.time ?? 0) - (other.time ?? 0) ||
-        (one.typical?.stateIndex ?? 0) - (other.typical?.stateIndex ?? 0),
-    );
+    return runs.map(episodeOf);
   }
 }
 
-function valueOf<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
-  let value = map.get(key);
-  if (value === undefined) map.set(key, (value = create()));
-  return value;
+function inOrder(one: Part, other: Part): number {
+  const lineOf = ({ from, lines }: Part): number => (from === UNDATED ? (lines[0]?.line ?? 0) : 0);
+  const stateOf = ({ news, example }: Part): number =>
+    news ? 0 : (example?.typical.stateIndex ?? 0);
+  return one.from - other.from || stateOf(one) - stateOf(other) || lineOf(one) - lineOf(other);
 }
 
-function splitByQuiet(periods: readonly Period[]): Period[][] {
-  const runs: Period[][] = [];
-  for (const period of periods) {
-    const run = runs.at(-1);
-    if (period.from - (run?.at(-1)?.to ?? -Infinity) <= QUIET_MS) run?.push(period);
-    else runs.push([period]);
-  }
-  return runs;
-}
-
-function episodeOf(kind: Episode['kind'], periods: readonly Period[]): Episode {
-  const example = periods.reduce<Example | null>(
-    (best, { example: next }) => ((next?.rank ?? -1) > (best?.rank ?? -1) ? next : best),
-    null,
+function episodeOf(run: Run, index: number): Episode {
+  const [{ kind, from }] = run;
+  const { example } = run.reduce((best, part) =>
+    (part.example?.rank ?? -1) > (best.example?.rank ?? -1) ? part : best,
   );
-  const timeOf = (time: number | undefined) => (time === UNDATED ? null : (time ?? null));
-  const sources = new Set(periods.flatMap((period) => [...period.sources]));
-  const own = new Set<Period | undefined>(periods);
-  const firstTimes = periods.flatMap(({ counts }) =>
-    [...counts].flatMap(([earlier, each]) => (own.has(earlier) ? [] : each)),
-  );
-  const countOf = (effect: Effect): number =>
-    firstTimes.reduce((sum, counts) => sum + (counts[effect] ?? 0), 0);
-  const hungMs = periods.reduce((least, period) => Math.min(least, period.hungMs), Infinity);
-  const lagMs = periods.reduce((most, period) => Math.max(most, period.lagMs), 0);
-  const removals = periods.reduce((sum, period) => sum + period.removals, 0);
+  const affected = (parts: readonly Part[], effect: Effect): number[] =>
+    parts.flatMap((part) => part.affected[effect] ?? []);
+  const byBroker = [...groupBy(run, ({ broker }) => broker).values()];
+  const lines = [
+    ...byBroker.flatMap(([first]) => first.lines).slice(0, LINES_KEPT),
+    example?.line ?? [],
+  ].flat();
   return {
     kind,
-    brokers: ascending(periods.flatMap(({ brokers }) => [...brokers])),
-    time: timeOf(periods[0]?.from),
-    until: timeOf(periods.at(-1)?.to),
-    isFromOutputs: sources.size === 1 && sources.has('output'),
-    isInferred: sources.has('inferred'),
-    counts: Object.fromEntries(EFFECTS.map((effect) => [effect, countOf(effect)])) as Record<
-      Effect,
-      number
-    >,
-    removals,
-    shrinks: distinctShrinks(periods),
-    hang:
-      hungMs < Infinity
-        ? { ms: hungMs, isProven: true }
-        : kind === 'lag' && removals > 0
-          ? { ms: lagMs, isProven: false }
-          : null,
-    blockedTopics: [...new Set(periods.flatMap(({ blockedTopics }) => [...blockedTopics]))],
-    leftTooEarly: ascending(periods.flatMap(({ leftTooEarly }) => [...leftTooEarly])),
+    position: index + 1,
+    brokers: ascending(run.flatMap(({ broker }) => (broker === NO_LEADER ? [] : broker))),
+    observers: ascending(run.flatMap(({ news }) => news?.observer ?? [])),
+    time: from === UNDATED ? null : from,
+    until: from === UNDATED ? null : run.reduce((last, { to }) => Math.max(last, to), from),
+    isLatest: run.some(({ isLatest }) => isLatest),
+    isFromOutputs: lines.length > 0 && lines.every(isSnapshotLine),
+    counts: Object.fromEntries(
+      EFFECTS.map((effect) => [effect, new Set(affected(run, effect)).size]),
+    ) as Episode['counts'],
+    repeats: byBroker
+      .map((parts) => affected(parts, 'lostReplica'))
+      .some((all) => new Set(all).size < all.length),
     typical: example?.typical ?? null,
-    lines: example?.lines ?? [],
-    outage: null,
+    lines: [...new Set(lines)],
   };
-}
-
-function distinctShrinks(periods: readonly Period[]): number[] {
-  const [only, second] = periods;
-  if (second === undefined) return only?.shrinks ?? [];
-  const positionsOf = new Map<number, Set<number>>();
-  const distinct: number[] = [];
-  for (const { shrinks } of periods)
-    for (let at = 0; at < shrinks.length; at += 3) {
-      const position = shrinks[at] ?? 0;
-      const follower = shrinks[at + 2] ?? 0;
-      const seen = valueOf(positionsOf, follower, () => new Set());
-      if (seen.size < seen.add(position).size)
-        distinct.push(position, shrinks[at + 1] ?? 0, follower);
-    }
-  return distinct;
 }

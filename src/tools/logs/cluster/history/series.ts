@@ -40,14 +40,17 @@ export class SeriesBuilder {
   private level = 0;
   private time = -Infinity;
 
+  constructor(private readonly isZooKeeper: boolean) {}
+
   /** `until` is when the partition was deleted. */
   add(history: PartitionHistory, until: number | null): void {
     [this.level, this.time] = [0, -Infinity];
     let lines: readonly SourceLine[] = [];
-    for (const change of history.changes) {
+    for (const [index, change] of history.changes.entries()) {
       const { time, heldUntil, source, joined, state } = change;
       if (time === null) continue;
-      const level = levelAfter(change);
+      const level =
+        levelAfter(change) & (this.level | ~this.unprovenIn(change, history.changes[index + 1]));
       // Where no line shows a rejoin, the count falls when the broker is back.
       const isBack = source === 'inferred' && joined.length > 0 && time.earliest > this.time;
       const at = isBack || time.latest === Infinity ? time.earliest : time.latest;
@@ -66,6 +69,19 @@ export class SeriesBuilder {
       this.move(until, 0);
       this.cover(this.time);
     }
+  }
+
+  /** The proven counts that the change cannot raise. */
+  private unprovenIn({ source, mayBeLate, time, after }: Change, next: Change | undefined): number {
+    // A broker that was disconnected logs all the states that it missed at once, when they are long over.
+    const isReplayed =
+      source === 'log' &&
+      mayBeLate &&
+      (next?.time?.latest ?? NaN) - (time?.latest ?? NaN) < MOMENT_MS;
+    if (isOffline(after)) return isReplayed ? PROVEN_OFFLINE : 0;
+    // With ZooKeeper, a leader can take a stopping broker back into the ISR, which only that leader logs.
+    const hasUnseenRejoin = next?.state.lines[0]?.form === 'shrinkingIsr' && next.joined.length > 0;
+    return this.isZooKeeper && (source === 'inferred' || hasUnseenRejoin) ? PROVEN_SHORT : 0;
   }
 
   /** Keeps the level until `next`. After `heldUntil`, only the outputs among the state's `lines` prove it, each for a moment. */

@@ -9,7 +9,7 @@ import type { Story } from './story';
 export const MARK_RADIUS = 11;
 const MARGIN = { top: 16, right: 20, bottom: 26 };
 /** A mark that others would push further than this from its time is left out. */
-const MARK_SHIFT_MAX = 80;
+const MARK_SHIFT_MAX = 2 * MARK_RADIUS;
 const DIGIT_WIDTH = 8;
 const TICK_WIDTH = 110;
 const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
@@ -72,14 +72,14 @@ export function chartOf(
   const tickCount = Math.max(2, Math.floor((right - left) / TICK_WIDTH));
   const ticks = utcTicks(dateOf(from - room), dateOf(to + room), tickCount).map(Number);
   let nextFree = -Infinity;
-  const marks = episodes.flatMap(({ time }, index) => {
+  const marks = episodes.flatMap(({ time, position }) => {
     if (time === null) return [];
-    // The changes follow their cause by a moment.
+    // The counts change a moment after an event.
     const level = series.findLast((point) => x(point.time) <= x(time) + 3)?.underReplicated ?? 0;
     const at = Math.max(x(time), nextFree);
     if (at - x(time) > MARK_SHIFT_MAX) return [];
     nextFree = at + 2 * MARK_RADIUS + 1;
-    return { x: at, y: Math.min(y(level), bottom - 4), label: index + 1 };
+    return { x: at, y: Math.min(y(level), bottom - 4), label: position };
   });
   return {
     left,

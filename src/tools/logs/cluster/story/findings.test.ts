@@ -42,34 +42,22 @@ const storyOfRows = (rows: readonly Row[], topic = 't') =>
 
 describe('what under-replicated partitions have in common', () => {
   test.each<[string, (follower: Replica) => boolean, RegExp]>([
-    ['one follower', ({ broker }) => broker === 3, /^The missing follower is broker 3\./],
-    [
-      'one follower, in part',
-      ({ broker, partition }) => broker === 3 && partition % 7 < 2,
-      /^The missing follower is broker 3\./,
-    ],
-    ['one leader', ({ leader }) => leader === 5, /^All are led by broker 5, and different/],
+    ['one follower', ({ broker }) => broker === 3, /^The missing follower is on broker 3\.$/],
+    ['one leader', ({ leader }) => leader === 5, /\d\. All are led by broker 5\.$/],
     [
       'one pair',
       ({ leader, broker }) => broker === 3 && leader === ACROSS,
-      new RegExp(`link from broker 3 to broker ${ACROSS}`),
+      /on broker 3\. All are led by broker \d\.$/,
     ],
+    ['one zone', ({ broker }) => ZONES.get(broker) === 'rack-1', /in zone “rack-1”\.$/],
+    ['one topic', ({ topic }) => topic === 2, /All belong to the topic “t2”\.$/],
     [
-      'one pair, both ways',
-      ({ leader, broker }) => [leader, broker].every((id) => id === 3 || id === ACROSS),
-      /in both directions(?!.*fetcher)/,
+      'nothing that holds for all',
+      ({ broker, topic }) => broker === 3 || topic === 2,
+      /^The missing followers are on [^.]*\.$/,
     ],
-    ['one zone', ({ broker }) => ZONES.get(broker) === 'rack-1', /in zone “rack-1”/],
-    ['one topic', ({ topic }) => topic === 2, /^All belong to the topic “t2”/],
-    [
-      'nothing',
-      ({ topic, partition, broker }) => (7 * topic + 5 * partition + broker) % 23 === 0,
-      /No broker, zone.* stands out/,
-    ],
-  ])('%s', (name, isMissing, expected) => {
-    const found = shortIn(without(isMissing));
-    expect(found).toEqual([expect.stringMatching(expected)]);
-    if (name !== 'nothing') expect(found[0]).toContain('would fit too');
+  ])('%s', (_, isMissing, expected) => {
+    expect(shortIn(without(isMissing))).toEqual([expect.stringMatching(expected)]);
   });
 
   test('one log directory', () => {
@@ -104,37 +92,16 @@ describe('what under-replicated partitions have in common', () => {
     ).toEqual([expect.stringContaining('reports an error for “/disk1” on broker 3')]);
   });
 
-  test('two faults are told apart', () => {
-    expect(shortIn(without(({ broker, topic }) => broker === 3 || topic === 2))).toEqual([
-      expect.stringContaining('follower is broker 3'),
-      expect.stringContaining('topic “t2”'),
-    ]);
-  });
-
-  test('one leader’s log does not blame the link to that leader', () => {
-    const { log } = new IncidentText(SHAPE).lag(60, 3, ({ leader }) => leader === ACROSS);
-    expect(shortIn(log)).toEqual([expect.stringMatching(/^The missing follower is broker 3\./)]);
-  });
-
   test('filtered output does not prove that a broker is in no ISR', () => {
     const rows = without(({ leader }) => leader === 5).split('\n');
     expect(shortIn(rows.filter((row) => row.includes('Leader: 5')).join('\n'))).toEqual([
-      expect.stringMatching(/^All are led by broker 5.*describe all topics/),
+      expect.stringMatching(/^The missing .* led by broker 5.*describe all topics/),
     ]);
   });
 
-  test('the only topic is no common factor', () => {
-    const rows = TOPICS.flat().map((replicas, index) => ({
-      replicas,
-      isr: replicas.slice(0, index % 23 === 0 ? 2 : 3),
-    }));
-    expect(storyOfRows(rows).text).toContain('stands out');
-  });
-
-  test('two brokers that are down do not blame the leader that is left', () => {
+  test('two brokers that are down are in no ISR', () => {
     const rows = [0, 1, 2].map(() => ({ replicas: [1, 2, 3], isr: [1] }));
     expect(storyOfRows(rows).text).toMatch(/Brokers 2 and 3 are not in the ISR of any/);
-    expect(storyOfRows(rows).text).not.toContain('points to the leader');
   });
 });
 
@@ -221,32 +188,4 @@ describe('the view by broker', () => {
       { brokers: [1, 2], zone: 'a', partitions: [{ partition: 1 }] },
     ]);
   });
-});
-
-test('a topic is no common factor if the others are affected as much', () => {
-  const rows = (count: number) =>
-    Array.from({ length: count }, (_, index) => {
-      const replicas = [0, 1 + (index % 2), 3 + (index % 3)].map(
-        (step) => 1 + ((index + step) % 7),
-      );
-      return { replicas, isr: replicas.slice(0, 2) };
-    });
-  const { text } = storyIn(
-    readEvidence(topicText('big', 2, rows(84)) + topicText('small', 2, rows(14))),
-  );
-  expect(text).toContain('under-replicated');
-  expect(text).not.toContain('burst of writes');
-});
-
-test('two followers that are missing everywhere are not blamed on the leader that has most of them', () => {
-  const many = (count: number, replicas: number[], isr: number[]) =>
-    Array.from({ length: count }, () => ({ replicas, isr }));
-  const rows = [
-    ...many(10, [2, 3, 4], [2]),
-    ...many(2, [3, 4, 1], [3, 1]),
-    ...many(2, [4, 3, 1], [4, 1]),
-  ];
-  const { text } = storyIn(readEvidence(topicText('t', 1, rows)));
-  for (const broker of [3, 4]) expect(text).toContain(`points to broker ${broker} itself`);
-  expect(text).not.toContain('points to the leader');
 });

@@ -14,15 +14,15 @@ import {
   type SinglePoint,
 } from '../brokers';
 import type { Cluster, Zones } from '../cluster';
-import { groupsOf, type Follower } from '../common-factor';
+
 import { awaitedBy, holdersOf, type LayoutPartition } from '../layout';
 import {
   brokersIn,
   consequences,
-  diagnose,
-  diagnoseAbsence,
+  describeMissing,
   someBrokers,
   type Absence,
+  type Follower,
 } from './factors';
 import type { Draft } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
@@ -46,6 +46,11 @@ export function offlineFinding(cluster: Cluster, rows: readonly BrokerRow[]): Dr
   const withFailedDisk = awaited.filter((id) =>
     evidence.brokerEvents.some(({ broker, kind }) => broker === id && kind === 'logDirFailed'),
   );
+  const advice = [
+    ...startWarnings(cluster),
+    adviceOnAwaited(awaited, rows),
+    ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
+  ];
   const hasOtherReplicas = offline.some((each) => holdersOf(each).length > 1);
   return [
     {
@@ -58,15 +63,14 @@ export function offlineFinding(cluster: Cluster, rows: readonly BrokerRow[]): Dr
         t().offlineMeans,
         ...sayOf(layout.presumedOffline, t().presumedOffline),
         ...aboutTopics(offline),
-        ...startWarnings(cluster),
-        adviceOnAwaited(awaited, rows),
-        ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
+        ...advice,
         ...sayOf(withElr, t().keepElr),
         ...(isCurrent && hasOtherReplicas ? [t().onlyUnclean] : []),
       ],
       example,
       steps: [STEPS.offline(), STEPS.liveBrokers(), STEPS.uncleanElection(offline)],
       lesson: LESSONS.noLeader,
+      next: { sentences: advice, step: STEPS.liveBrokers() },
     },
   ];
 }
@@ -109,6 +113,11 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
         STEPS.lowerMinIsr(example),
       ],
       lesson: LESSONS.minIsr,
+      // Otherwise a follower is missing, which has a finding of its own.
+      next: tooSmall[0] && {
+        sentences: sayOf(tooSmall, t().tooFewReplicas),
+        step: STEPS.topicSettings(tooSmall[0].topic),
+      },
     },
   ];
 }
@@ -120,12 +129,11 @@ function aboutTopics(partitions: readonly LayoutPartition[]): string[] {
   return [...(isOneTopic ? [commonFactors().topic(inQuotes(only))] : []), ...consequences(topics)];
 }
 
-/** One finding for each group of missing followers with something in common. Without a leader, nobody can fetch. */
+/** One finding for each status of the missing followers' brokers. Without a leader, nobody can fetch. */
 export function underReplicatedFindings(
   cluster: Cluster,
   rows: readonly BrokerRow[],
   zones: Zones,
-  returned: Brokers,
 ): Draft[] {
   const { partitions } = cluster.layout;
   const followers = partitions.flatMap((partition) =>
@@ -138,38 +146,21 @@ export function underReplicatedFindings(
         })),
   );
   const absences = new Map(rows.map(({ broker, status }) => [broker, ABSENCES[status]]));
-  const behind = rows.filter(
-    ({ broker, status }) =>
-      (status === 'partlyInSync' || status === 'started') && returned.includes(broker),
+  const groups = [...groupBy(followers, ({ broker }) => absences.get(broker) ?? null)].map(
+    ([absence, members]) => ({
+      members,
+      described: describeMissing(absence, members, cluster, zones),
+    }),
   );
-  // For a single broker, the search for a common factor says more.
-  if (behind.length > 1) for (const { broker } of behind) absences.set(broker, 'returned');
-  const byAbsence = groupBy(followers, ({ broker }) => absences.get(broker) ?? null);
-  const groups = [
-    ...[...byAbsence].flatMap(([absence, some]) =>
-      absence === null
-        ? []
-        : {
-            followers: some,
-            diagnosis: diagnoseAbsence(absence, some, cluster, zones),
-            isCommon: true,
-          },
-    ),
-    ...groupsOf(byAbsence.get(null) ?? [], cluster, zones).map((group) => ({
-      followers: group.followers,
-      diagnosis: diagnose(group, zones),
-      isCommon: group.kind !== 'unrelated' && group.kind !== 'unsearched',
-    })),
-  ];
   const hasOffline = partitions.some(({ leader }) => leader === NO_LEADER);
   const isUnexplained = ({ broker }: Follower) => (absences.get(broker) ?? 'inNoIsr') === 'inNoIsr';
   const sizeOf = (some: readonly Follower[]) => new Set(some.map((each) => each.partition)).size;
   const total = sizeOf(followers);
-  return groups.map(({ followers: members, diagnosis, isCommon }) => ({
+  return groups.map(({ members, described }) => ({
     ...UNDATED,
-    ...diagnosis,
+    ...described,
     details: [
-      ...diagnosis.details,
+      ...described.details,
       ...(hasOffline && groups.length === 1 ? [t().offlineNotCounted] : []),
       ...(cluster.layout.oldestOutput === null && members.some(isUnexplained)
         ? [t().mayBeReassigned]
@@ -181,14 +172,12 @@ export function underReplicatedFindings(
     title:
       groups.length === 1
         ? t().underReplicated(total, cluster.isCurrent)
-        : isCommon
-          ? t().partOfUnderReplicated(
-              sizeOf(members),
-              total,
-              someBrokers(brokersIn(members)),
-              cluster.isCurrent,
-            )
-          : t().restOfUnderReplicated(sizeOf(members), cluster.isCurrent),
+        : t().partOfUnderReplicated(
+            sizeOf(members),
+            total,
+            someBrokers(brokersIn(members)),
+            cluster.isCurrent,
+          ),
     example: members[0].partition,
   }));
 }
@@ -290,6 +279,7 @@ export function reassignmentFinding({ layout: { reassignments }, isCurrent }: Cl
       example,
       steps: [STEPS.reassignments()],
       lesson: LESSONS.reassignment,
+      next: { sentences: [t().watchReassignment], step: STEPS.reassignments() },
     },
   ];
 }

@@ -1,121 +1,82 @@
 /**
- * What users suffered, the worst first: a possible loss of committed records, what still holds, and then what is over.
+ * The present state, and the harm in total.
  *
- * The present says "may" if only logs show it, or if outputs disagree or cover different topics. A count or a length of the
- * past is what the lines prove, so more input can only raise it.
+ * The present says "may" if only logs show it, or if outputs disagree or cover different topics. A count of the past is
+ * what the lines prove, so more input can only raise it.
  */
 import { capitalized } from '../../../../i18n/words';
-import { NO_LEADER } from '../../evidence';
-import { lengthText, timeParts } from '../../explain/time';
-import { isNarrow } from '../../history/bounds';
+import { measuredLength, timeParts } from '../../explain/time';
+import { isDeparture } from '../../history/outage-lines';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
 import type { Effect } from '../history/effects';
-import { isUnended, type ClusterHistory, type Episode } from '../history/episode';
+import type { ClusterHistory, Episode } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { writeErrorsIn, type WriteError } from '../history/write-errors';
 import { countsOf } from '../what-if';
-import { mayHaveLostCommitted } from './cause';
-import { someBrokers } from './factors';
 import { clusterFindings } from './messages/cluster-findings';
 import { clusterHeadline as t } from './messages/cluster-headline';
 
-/** Beside a loss of committed records. */
-const HARMS_NAMED = 2;
-
-interface Present {
-  readonly text: string;
-  /** The harm that goes on, and how many partitions suffer it. */
-  readonly harm?: {
-    readonly kind: 'offline' | 'belowMinIsr' | 'underReplicated';
-    readonly count: number;
-  };
-}
-
 export interface Headline {
-  /** Null if no harm is known, so that the main episode says more. */
-  readonly harm: string | null;
-  /** The present state, unless `harm` has it. */
+  /** Harm that goes on, or else the worst of the past, or else the present state. It always names a possible loss of records. */
+  readonly headline: string;
+  /** The present state, unless the headline has it. */
   readonly present: string | null;
+  /** The totals that the headline does not have. */
+  readonly harms: readonly string[];
 }
 
 export function headlineOf(
   cluster: Cluster,
   history: ClusterHistory,
   rows: readonly BrokerRow[],
-  main: Episode | undefined,
 ): Headline {
   const { episodes, harms } = history;
-  const present = presentClause(cluster, episodes, rows, main);
-  const past = (
-    kind: NonNullable<Present['harm']>['kind'],
-    say: (count: number) => string,
-  ): string[] => {
-    const { count } = harms[kind];
-    const goesOnNow = present.harm?.kind === kind;
-    // Outputs alone show a state, but not how long it lasted.
-    const isOver =
-      episodes.length > 0 &&
-      (goesOnNow ? kind === 'offline' && count > present.harm.count : count > 0);
-    return [
-      ...(goesOnNow ? [present.text] : []),
-      ...(isOver
-        ? [kind === 'underReplicated' ? say(count) : withLength(say(count), harms[kind])]
-        : []),
-    ];
-  };
-  const deleted = totalIn(episodes, 'deletedOffline');
-  const loss = lossClause(history);
-  const isLossLikely = episodes.some(mayHaveLostCommitted);
-  const isOffline = present.harm?.kind === 'offline' || harms.offline.count > 0;
-  const blocked = past('belowMinIsr', t().wasBelowMinIsr);
-  const errors =
-    blocked.length > 0 ? harms.otherErrors : writeErrorsIn(cluster.evidence.knownLines);
-  const clauses = [
-    ...past('offline', present.harm?.kind === 'offline' ? t().wasOfflineInAll : t().wasOffline),
-    // Health must not read as the recovery of partitions that are gone.
-    ...(deleted > 0 ? [t().deletedOffline(deleted)] : []),
-    ...blocked,
-    ...errorClause(cluster, errors),
-    ...(harms.mayBeOffline > 0 && !isOffline ? [t().mayHaveBeenOffline(harms.mayBeOffline)] : []),
-    ...hangClause(main),
-    ...(isLossLikely || loss === null ? [] : [loss]),
-    // A partition that is offline or below its minimum is under-replicated too.
-    ...(harms.underReplicated.count >
-    Math.max(harms.offline.count + harms.mayBeOffline, harms.belowMinIsr.count)
-      ? past('underReplicated', t().wasUnderReplicated)
-      : []),
-    // A line without a partition may only mention the error's name.
-    ...(errors[0]?.partition === null ? [t().mayHaveBeenBlocked] : []),
+  const now = presentHarm(cluster);
+  const present = now ?? presentClause(cluster, history, rows);
+  const counts = countsOf(cluster);
+  // A total that the present accounts for would only repeat the findings.
+  const beyondNow = (name: 'offline' | 'belowMinIsr' | 'underReplicated'): number =>
+    harms[name].count > counts[name] ? harms[name].count : 0;
+  const past = (count: number, say: (count: number) => string): string[] =>
+    count > 0 ? [say(count)] : [];
+  const { offsets } = harms.truncated;
+  const losses = [
+    ...past(harms.truncated.count, (count) =>
+      offsets > count ? t().truncated(offsets, count) : t().someTruncated(count),
+    ),
+    ...past(harms.unclean, t().hadUncleanElection),
+    ...past(harms.outsideIsr, t().mayHaveHadUncleanElection),
   ];
-  const [first, second] = [...new Set([...(present.harm ? [present.text] : []), ...clauses])].slice(
-    0,
-    HARMS_NAMED,
-  );
-  const rest = first && capitalized(second === undefined ? first : t().both(first, second));
-  // A possible loss is always named.
-  const ofLoss = loss === null || loss === first || loss === second ? [] : [capitalized(loss)];
-  const ofRest = rest === undefined ? [] : [rest];
-  const [lead = null, more] = isLossLikely ? [...ofLoss, ...ofRest] : [...ofRest, ...ofLoss];
+  const errors = writeErrorsIn(cluster.evidence.knownLines);
+  const others = [
+    ...past(beyondNow('offline'), (count) => withLength(t().wasOffline(count), harms.offline)),
+    // Health must not read as the recovery of partitions that are gone.
+    ...past(totalIn(episodes, 'deletedOffline'), t().deletedOffline),
+    ...past(beyondNow('belowMinIsr'), (count) =>
+      withLength(t().wasBelowMinIsr(count), harms.belowMinIsr),
+    ),
+    ...errorClause(cluster, errors),
+    ...past(beyondNow('underReplicated'), t().wasUnderReplicated),
+    // A line without a partition may only mention the error's name.
+    ...(errors[0]?.partition === null && harms.belowMinIsr.count === 0
+      ? [t().mayHaveBeenBlocked]
+      : []),
+  ];
+  const worst = [now ?? others[0] ?? [], losses[0] ?? []].flat();
+  // Most truncations follow an ordinary failover.
+  const [first = present, second] =
+    now === null && harms.unclean + harms.outsideIsr > 0 ? worst.reverse() : worst;
   return {
-    harm: lead === null || more === undefined ? lead : t().twoSentences(lead, more),
-    present: present.harm ? null : capitalized(present.text),
+    headline:
+      second === undefined
+        ? capitalized(first)
+        : t().twoSentences(capitalized(first), capitalized(second)),
+    present: first === present ? null : capitalized(present),
+    harms: [...losses, ...others]
+      .filter((harm) => harm !== first && harm !== second)
+      .map(capitalized),
   };
-}
-
-function lossClause({ harms: { truncated }, episodes }: ClusterHistory): string | null {
-  const electionsOf = (kind: Episode['kind']): number =>
-    totalIn(
-      episodes.filter((each) => each.kind === kind),
-      'newLeader',
-    );
-  const [unclean, outside] = [electionsOf('uncleanElection'), electionsOf('electionOutsideIsr')];
-  if (truncated.count > 0 && truncated.count >= unclean)
-    return truncated.offsets > truncated.count
-      ? t().truncated(truncated.offsets, truncated.count)
-      : t().someTruncated(truncated.count);
-  if (unclean > 0) return t().hadUncleanElection(unclean);
-  return outside > 0 ? t().mayHaveHadUncleanElection(outside) : null;
 }
 
 /** It says “blocked”, because a retry may have succeeded, and some errors come after the append. */
@@ -132,63 +93,38 @@ function errorClause(cluster: Cluster, errors: readonly WriteError[]): string[] 
   return [t().seenAt(harm, `${date} ${clock.slice(0, 5)}`)];
 }
 
-function withLength(harm: string, { count, longest }: Harm): string {
-  if (longest.earliest === 0) return harm;
-  if (isNarrow(longest))
-    return (count === 1 ? t().forLength : t().forUpTo)(harm, lengthText(longest.latest));
-  return (count === 1 ? t().forAtLeast : t().longestAtLeast)(harm, lengthText(longest.earliest));
+function withLength(harm: string, { longest }: Harm): string {
+  const length = measuredLength(longest);
+  return length === null ? harm : t().withLongest(harm, length);
 }
 
-function hangClause(episode: Episode | undefined): string[] {
-  if (!episode?.hang) return [];
-  const { ms, isProven } = episode.hang;
-  const harm = (isProven ? t().hung : t().mayHaveHung)(episode.counts.lostReplica);
-  return [ms === 0 ? harm : (isProven ? t().forAtLeast : t().forUpTo)(harm, lengthText(ms))];
+function presentHarm(cluster: Cluster): string | null {
+  const { isCurrent, layout } = cluster;
+  const { offline, belowMinIsr } = countsOf(cluster);
+  if (offline > 0) return (isCurrent ? t().offline : t().mayBeOffline)(offline);
+  if (belowMinIsr > 0) {
+    const isAssumed = layout.partitions.some(
+      (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
+    );
+    return (isCurrent && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr);
+  }
+  const short = layout.partitions.filter(({ missing }) => missing.length > 0).length;
+  return short === 0 ? null : (isCurrent ? t().underReplicated : t().mayBeUnderReplicated)(short);
 }
 
 function presentClause(
   cluster: Cluster,
-  episodes: readonly Episode[],
+  history: ClusterHistory,
   rows: readonly BrokerRow[],
-  main: Episode | undefined,
-): Present {
+): string {
   const { partitions, reassignments } = cluster.layout;
-  const { offline, belowMinIsr } = countsOf(cluster);
-  const short = partitions.filter(
-    ({ leader, missing }) => leader !== NO_LEADER && missing.length > 0,
-  ).length;
-  const { isCurrent } = cluster;
-  if (offline > 0) {
-    const text = (isCurrent ? t().offline : t().mayBeOffline)(offline);
-    return { text, harm: { kind: 'offline', count: offline } };
-  }
-  if (belowMinIsr > 0) {
-    const isAssumed = partitions.some(
-      (each) => each.isBelowMinIsr && each.minIsr?.certain === false,
-    );
-    return {
-      text: (isCurrent && !isAssumed ? t().rejectWrites : t().mayRejectWrites)(belowMinIsr),
-      harm: { kind: 'belowMinIsr', count: belowMinIsr },
-    };
-  }
-  if (short > 0) {
-    const absent = rows.flatMap(({ broker, missingFrom }) =>
-      missingFrom.length > 0 ? broker : [],
-    );
-    // The first clause must not seem to be the cause of what other brokers do.
-    const text =
-      main === undefined || absent.every((broker) => main.brokers.includes(broker))
-        ? (isCurrent ? t().underReplicated : t().mayBeUnderReplicated)(short)
-        : (isCurrent ? t().missing : t().mayBeMissing)(short, someBrokers(absent));
-    return { text, harm: { kind: 'underReplicated', count: short } };
-  }
-  if (cluster.isInDoubt || !isCurrent) return unprovenClause(cluster, episodes, rows);
+  if (cluster.isInDoubt || !cluster.isCurrent) return unprovenClause(cluster, history, rows);
   if (reassignments.length > 0)
-    return { text: clusterFindings().beingReassigned(reassignments.length, true) };
+    return clusterFindings().beingReassigned(reassignments.length, true);
   const sole = rows.find(({ leaders }) => leaders === partitions.length);
   return sole !== undefined && rows.length > 1 && partitions.length > 2
-    ? { text: t().leadsAll(sole.broker, partitions.length) }
-    : { text: t().healthy(partitions.length) };
+    ? t().leadsAll(sole.broker, partitions.length)
+    : t().healthy(partitions.length);
 }
 
 function totalIn(episodes: readonly Episode[], effect: Effect): number {
@@ -198,13 +134,13 @@ function totalIn(episodes: readonly Episode[], effect: Effect): number {
 /** For an input that shows no problem, but does not prove the present state. */
 function unprovenClause(
   { evidence, layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
-  episodes: readonly Episode[],
+  { episodes, lastEvents }: ClusterHistory,
   rows: readonly BrokerRow[],
-): Present {
+): string {
   const mayBeOutdated = lateOutages.length + troubled.length > 0;
   if (mayBeOutdated || partitions.length === 0 || partitions.some(({ isr }) => isr === null))
-    return { text: t().unknown };
-  if (oldestOutput !== null) return { text: t().outputInDoubt };
+    return t().unknown;
+  if (oldestOutput !== null) return t().outputInDoubt;
   // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
   const lost = totalIn(episodes, 'lostReplica');
   const isWhole =
@@ -213,10 +149,10 @@ function unprovenClause(
   // A broker that is still down may have replicas that no line mentions, and a rejection may be newer than every state.
   const mayGoOn =
     writeErrorsIn(evidence.knownLines).length > 0 ||
-    episodes
-      .filter(isUnended)
-      .some(({ brokers }) => brokers.some((id) => rows.every(({ broker }) => broker !== id)));
+    lastEvents.some(
+      (event) => isDeparture(event) && rows.every(({ broker }) => broker !== event.broker),
+    );
   return isWhole && !mayGoOn && rows.every(({ status }) => status === 'inSync')
-    ? { text: t().logsEndWell }
-    : { text: t().unknown };
+    ? t().logsEndWell
+    : t().unknown;
 }

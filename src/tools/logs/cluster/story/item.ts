@@ -3,6 +3,8 @@ import type { SourceLine } from '../../evidence';
 import type { Tone } from '../../explain/explanation';
 import type { Lesson } from '../../explain/lessons';
 import { partitionName, type PartitionId } from '../../explain/partition';
+import { timeParts } from '../../explain/time';
+import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { clusterReport as t } from './messages/cluster-report';
 import type { Typical } from '../history/episode';
 import type { Step, Suggestion } from './steps';
@@ -13,13 +15,12 @@ export interface Item {
   readonly tone: Tone;
   /** Null for a finding, and for an episode without a time. */
   readonly time: number | null;
+  readonly until?: number | null;
   /** It may have happened before `time`. */
   readonly isLatest?: boolean;
   readonly title: string;
   /** Whole sentences. */
   readonly details: readonly string[];
-  /** Further sentences, which the page shows only on request. */
-  readonly reasoning?: readonly string[];
   /** A partition that shows it. Without `stateIndex`, its last state does. */
   readonly example: (PartitionId & Partial<Typical>) | null;
   readonly lines: readonly SourceLine[];
@@ -31,16 +32,32 @@ export interface Item {
 /** An item whose suggestions are not yet checked against the rules in steps.ts. */
 export interface Draft extends Omit<Item, 'steps'> {
   readonly steps: readonly Suggestion[];
-}
-
-export function sentencesOf({ details, reasoning = [] }: Item): string[] {
-  return [...details, ...reasoning];
+  /** What to do about a finding. Its command never asks for describe output. */
+  readonly next?:
+    | { readonly sentences: readonly string[]; readonly step: Suggestion | null }
+    | undefined;
 }
 
 /** For text without links, which has to name the example. */
 export function sentencesWithExample(item: Item): string[] {
-  const sentences = sentencesOf(item);
+  const sentences = item.details;
   const name = item.example === null ? null : oneLine(partitionName(item.example));
   const isNew = name !== null && !sentences.some((sentence) => sentence.includes(name));
   return isNew ? [...sentences, t().example(name)] : sentences;
+}
+
+export function spansDays(items: readonly Item[]): boolean {
+  const times = items.flatMap(({ time, until }) => [time ?? [], until ?? []].flat());
+  return new Set(times.map((time) => timeParts(time).date)).size > 1;
+}
+
+/** As in `10:15:02`, `By 10:15:02` or `10:15:02–10:16:40`. Empty without a time. */
+export function whenOf({ time, until = null, isLatest }: Item, withDate: boolean): string {
+  if (time === null) return '';
+  const times = until !== null && until - time > CLOCK_SKEW_MS ? [time, until] : [time];
+  const text = times
+    .map((each) => timeParts(each))
+    .map(({ date, clock }) => `${withDate ? `${date} ` : ''}${clock.slice(0, 8)}`)
+    .join('–');
+  return isLatest === true ? t().byTime(text) : text;
 }

@@ -28,7 +28,7 @@ test('has the story, the chart, the brokers and the plan', () => {
   const markdown = report();
   expect(markdown.match(/^##? .*/gm)).toEqual([
     '# 6 partitions reject acks=all writes now',
-    '## Most likely cause',
+    '## Next step',
     '## What happened',
     '## When last seen',
     '## Known messages in the logs (1)',

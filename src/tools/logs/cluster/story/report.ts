@@ -4,7 +4,6 @@ import { brokersNamed, ended, paragraph, series } from '../../../../i18n/words';
 import { lessonHash } from '../../explain/lessons';
 import { partitionName } from '../../explain/partition';
 import { openQuestions } from '../../explain/restart';
-import { timeParts } from '../../explain/time';
 import type { Cluster, Zones } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
 import { restartPlan } from '../restart-plan';
@@ -12,18 +11,19 @@ import { answersIn } from './answers';
 import { brokerTable } from './broker-table';
 import { chartOf, MARK_RADIUS } from './chart';
 import { pointName } from './findings';
-import { sentencesWithExample, type Item } from './item';
+import { sentencesWithExample, whenOf, type Item } from './item';
 import { clusterReport as t } from './messages/cluster-report';
 import { clusterStops } from './messages/cluster-stops';
 import { lineAnswers } from './messages/line-answers';
 import { nextSteps } from './messages/next-steps';
+import { methodUrl } from './next-step';
 import { describePlan } from './plan';
 import type { Step } from './steps';
 import { storyOf, type Story } from './story';
 import { textChart } from './text-chart';
 
 const CHART = { width: 860, height: 200 };
-const LISTED = { episodes: 20, partitions: 20, warnings: 50 };
+const LISTED = { partitions: 20, warnings: 50 };
 
 /** `pageUrl` is where the lessons are. */
 export function reportOf(
@@ -31,8 +31,8 @@ export function reportOf(
   history: ClusterHistory,
   { zones, pageUrl }: { zones: Zones; pageUrl: string },
 ): string {
-  const story = storyOf(cluster, history, { zones, episodesMax: LISTED.episodes });
-  const { cause, episodes, findings, omittedEpisodes, singlePoints } = story;
+  const story = storyOf(cluster, history, { zones, episodesMax: Infinity });
+  const { next, episodes, findings, singlePoints } = story;
   const answers = answersIn(cluster, history);
   const hasChart = story.series.length > 0;
   const section = (title: string, blocks: readonly string[]): string[] =>
@@ -43,16 +43,20 @@ export function reportOf(
     ...[story.present && ended(story.present), story.scope].flatMap((line) =>
       line ? text(line) : [],
     ),
-    ...section(
-      t().causeTitle,
-      cause === null ? [] : [text(cause.text), ...(cause.step ? stepBlocks(cause.step) : [])],
-    ),
+    ...list(story.harms),
+    ...section(t().nextStepTitle, [
+      text(next.text),
+      ...(next.step ? stepBlocks(next.step) : []),
+      `[${t().methodLink}](<${methodUrl(pageUrl)}>)`,
+    ]),
     // Some viewers, such as GitHub's, show no embedded picture.
     ...(hasChart ? [`![${t().chartTitle}][chart]`, code(textChart(story.series))] : []),
     ...section(t().episodesTitle, [
       ...story.historyCaveats.map(text),
-      ...episodes.flatMap((item, index) => itemBlocks(item, `${index + 1}. `, pageUrl)),
-      ...(omittedEpisodes > 0 ? [t().omittedEpisodes(omittedEpisodes)] : []),
+      ...episodes.flatMap((item) => [
+        ...(item.omittedBefore > 0 ? [`… ${t().omittedEpisodes(item.omittedBefore)}`] : []),
+        ...itemBlocks({ ...item, steps: [] }, `${item.position}. `, pageUrl),
+      ]),
     ]),
     ...section(t().findingsTitle, [
       ...story.caveats.map(text),
@@ -84,15 +88,13 @@ export function reportOf(
 }
 
 function itemBlocks(item: Item, numbering: string, pageUrl: string): string[] {
-  const { time, title, lines, steps, lesson } = item;
-  const when = time === null ? null : timeParts(time);
-  const stamp = when && `${when.date} ${when.clock.slice(0, 8)}`;
-  const label = stamp !== null && item.isLatest === true ? t().byTime(stamp) : stamp;
+  const { title, lines, steps, lesson } = item;
+  const label = whenOf(item, true);
   const quoted = lines
     .filter(({ file }) => file !== '')
     .map(({ file, line, text: quote }) => `${file}:${line}: ${quote.replaceAll('\t', ' ')}`);
   return [
-    `### ${numbering}${text(label === null ? title : t().labelled(label, title))}`,
+    `### ${numbering}${text(label === '' ? title : t().labelled(label, title))}`,
     text(paragraph(sentencesWithExample(item))),
     ...(quoted.length > 0 ? [code(quoted)] : []),
     ...steps.flatMap(stepBlocks),

@@ -204,17 +204,7 @@ test.each([
 ])('a broker that first appears at %s was missing at 10:00: %s', (clock, isMissing) => {
   const log = `[2025-03-04 10:00:00,100] INFO [Controller id=1] Currently active brokers in the cluster: Set(1, 2, 3)
 [2025-03-04 ${clock},010] INFO [Controller id=1] New broker startup callback for 4 (kafka.controller.KafkaController)\n`;
-  expect(advice(log).cause?.text.startsWith('Broker 4 is missing') ?? false).toBe(isMissing);
-});
-
-test('a restart that changed nothing is not why another broker is missing', () => {
-  const lifecycle = (change: string, second: number) =>
-    logged(`[BrokerServer id=1] Transition from ${change}`, second);
-  const restart = lifecycle('STARTED to SHUTTING_DOWN', 1) + lifecycle('SHUTDOWN to STARTING', 9);
-  const causeWith = (isr: number[]) =>
-    advice(restart, dated('04 10:05:00', topicText('t', 1, [{ replicas, isr }]))).cause?.text;
-  expect(causeWith([1, 3])).toBeUndefined();
-  expect(causeWith(replicas)).toMatch(/^Broker 1 shuts down/);
+  expect(advice(log).text.includes('Broker 4 is missing')).toBe(isMissing);
 });
 
 describe('kafka-log-dirs', () => {
@@ -294,15 +284,11 @@ describe('commands', () => {
       preferredElection,
       uncleanElection,
       lowerMinIsr,
-      gcPauses,
-      outOfMemory,
       ...plain
     } = STEPS;
     const suggestions = [
       ...Object.values(plain).map((suggest) => suggest()),
       describeTopic('t'),
-      gcPauses([1]),
-      outOfMemory([1]),
       topicSettings('t'),
       logDirectories([1]),
       fetcherLines(1, 2),

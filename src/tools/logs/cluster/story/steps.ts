@@ -152,17 +152,6 @@ export const STEPS = {
         ...(others.length > 0 ? [diskLines(others)] : []),
       ];
     },
-  gcPauses:
-    (brokers: Brokers): Suggestion =>
-    () => [
-      local(
-        t().gcPauses(brokersNamed(brokers)),
-        String.raw`grep -E 'Pause.* [0-9]{4,}\.[0-9]+ms|real=[1-9]' kafkaServer-gc.log*`,
-      ),
-    ],
-  outOfMemory:
-    (brokers: Brokers): Suggestion =>
-    () => [local(t().outOfMemory(brokersNamed(brokers)), "dmesg -T | grep -i 'killed process'")],
   /** The second wording is that of old releases. */
   truncatedLines: (): Suggestion => () => [
     grep(t().truncatedLines, "-E 'Truncating to offset|Truncating log .* to offset'"),

@@ -1,10 +1,10 @@
-/** The story of a cluster in the chosen language: a headline, its episodes, and what is wrong now. */
+/** The story of a cluster in the chosen language: the present state, the harm in total, and the events in order. */
+import { sum } from 'd3';
 import { number } from '../../../../i18n/format';
-import { brokersNamed, ended, paragraph } from '../../../../i18n/words';
-import type { SourceLine } from '../../evidence';
+import { brokersNamed } from '../../../../i18n/words';
 import { logDoubts } from '../../explain/messages/log-doubts';
 import { logOverview } from '../../explain/messages/log-overview';
-import { sameBrokers, without } from '../../explain/partition';
+import { without } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
 import {
@@ -15,10 +15,9 @@ import {
   type SinglePoint,
 } from '../brokers';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
-import { mostImportant, returnedIn, type ClusterHistory, type Episode } from '../history/episode';
+import { shortened, type ClusterHistory } from '../history/episode';
 import { deletedButDescribed, troubledOnlyInLogs } from '../layout';
 import type { Point } from '../history/series';
-import { blockedByOtherThan, followsOtherHarm, mainEpisode } from './cause';
 import { describeEpisode } from './episodes';
 import { someBrokers } from './factors';
 import {
@@ -29,35 +28,29 @@ import {
   singlePointFinding,
   underReplicatedFindings,
 } from './findings';
-import { headlineOf } from './headline';
+import { headlineOf, type Headline } from './headline';
 import type { Draft, Item } from './item';
-import { clusterEpisodes } from './messages/cluster-episodes';
 import { clusterHeadline as t } from './messages/cluster-headline';
-import { stepsOf, type Step } from './steps';
+import { nextStepOf, type NextStep } from './next-step';
+import { stepsOf } from './steps';
 
-/** How many episodes make a short list. */
-const EPISODES_SHOWN = 5;
+/** Beside those that may lose records. */
+const EPISODES_SHOWN = 50;
 
-export interface Cause {
-  /** Whole sentences. */
-  readonly text: string;
-  readonly line: SourceLine | null;
-  readonly step: Step | null;
+export interface StoryEvent extends Item {
+  readonly position: number;
+  /** How many are left out between the one before and this. */
+  readonly omittedBefore: number;
 }
 
-export interface Story {
-  /** What users suffered. Without any harm, the main episode or the present state. */
-  readonly headline: string;
-  /** The present state, unless the headline has it. */
-  readonly present: string | null;
-  /** The episode that most likely caused the harm, with the one thing to do next. */
-  readonly cause: Cause | null;
+export interface Story extends Headline {
+  readonly next: NextStep;
   /** The size of the cluster, and the period. */
   readonly scope: string;
   /** Empty if no partition was under-replicated or offline at any known time. */
   readonly series: readonly Point[];
-  /** The most important, in order. */
-  readonly episodes: readonly Item[];
+  /** In order. */
+  readonly episodes: readonly StoryEvent[];
   readonly omittedEpisodes: number;
   /** Why the chart and the episodes may count too few. */
   readonly historyCaveats: readonly string[];
@@ -80,55 +73,29 @@ export function storyOf(
   const brokers = brokerRows(cluster, lastEvents);
   // Only an output shows the present ISRs.
   const points = cluster.layout.oldestOutput === null ? [] : singlePoints(cluster, zones);
-  // Saying that one is left out would take as much room as listing it.
-  const shown =
-    episodes.length <= episodesMax + 1 ? episodes : mostImportant(episodes, episodesMax);
+  const shown = shortened(episodes, episodesMax);
   const down = brokersDown(cluster, brokers, lastEvents);
   const itemOf = (draft: Draft): Item => ({ ...draft, steps: stepsOf(draft.steps, cluster, down) });
-  const describe = (episode: Episode) =>
-    describeEpisode(episode, episodes.slice(0, episodes.indexOf(episode)), cluster, zones);
   const findings = [
     ...offlineFinding(cluster, brokers),
     ...belowMinIsrFinding(cluster),
-    ...underReplicatedFindings(cluster, brokers, zones, returnedIn(episodes)),
+    ...underReplicatedFindings(cluster, brokers, zones),
     ...reassignmentFinding(cluster),
     ...leadershipFinding(cluster, brokers),
     ...singlePointFinding(points),
-  ].map(itemOf);
-  const main = mainEpisode(cluster, history, brokers);
-  const blocked = main && blockedByOtherThan(main, cluster, history);
-  const times = episodes.filter((each) => main !== undefined && isRepetition(each, main)).length;
-  const draft = main && describe(main);
-  const { harm, present } = headlineOf(cluster, history, brokers, main);
-  const headline = harm ?? draft?.title ?? null;
+  ];
   return {
-    headline: headline ?? present ?? '',
-    present: headline === null ? null : present,
-    cause:
-      draft === undefined
-        ? null
-        : {
-            text: paragraph([
-              ended(draft.title),
-              ...(draft.why === null ? [] : [draft.why]),
-              ...(times > 1 ? [clusterEpisodes().repeats(times, omittedEpisodes > 0)] : []),
-              ...(blocked ? [otherCauseText(cluster, blocked)] : []),
-              ...(!blocked && main && followsOtherHarm(main, history)
-                ? [clusterEpisodes().earlierHarm]
-                : []),
-            ]),
-            line: draft.lines.find(({ file }) => file !== '') ?? null,
-            // What still blocks writes comes before the cause.
-            step:
-              findings.find(({ tone }) => tone === 'bad')?.steps[0] ??
-              stepsOf([...draft.checks, ...draft.steps], cluster, down)[0] ??
-              null,
-          },
+    ...headlineOf(cluster, history, brokers),
+    next: nextStepOf(findings, cluster, down),
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
-    episodes: shown.map(describe).map(itemOf),
+    episodes: shown.map((episode, at) => ({
+      ...itemOf(describeEpisode(episode)),
+      position: episode.position,
+      omittedBefore: episode.position - (shown[at - 1]?.position ?? 0) - 1,
+    })),
     omittedEpisodes: omittedEpisodes + episodes.length - shown.length,
-    findings,
+    findings: findings.map(itemOf),
     historyCaveats: historyCaveatsOf(cluster, history),
     caveats: caveatsOf(cluster),
     brokers,
@@ -174,6 +141,10 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
       ? [t().gapToOutput]
       : []),
     ...(history.shortAtStart > 0 ? [t().shortAtStart(history.shortAtStart)] : []),
+    ...(history.episodes.length > 0 &&
+    history.harms.offline.count > sum(history.episodes, ({ counts }) => counts.offline)
+      ? [t().offlineWithoutEvent]
+      : []),
     ...(history.undatedOffline > 0 ? [t().undatedOffline(history.undatedOffline)] : []),
     ...(history.underOtherMinIsr > 0 ? [t().minIsrChanged(history.underOtherMinIsr)] : []),
     ...(history.isShortened ? [t().shortened] : []),
@@ -193,21 +164,4 @@ export function caveatsOf({ layout, isPartlyOutdated }: Cluster): string[] {
     ...sayOf(troubled, logDoubts().lateTrouble),
     ...sayOf(contested, logDoubts().rivals),
   ];
-}
-
-/** The same thing happens to the same brokers. An episode of lag can also be a mere catching up. */
-function isRepetition(one: Episode, other: Episode): boolean {
-  return (
-    one.kind === other.kind &&
-    sameBrokers(one.brokers, other.brokers) &&
-    one.outage?.cause === other.outage?.cause &&
-    (['lostReplica', 'truncatedCommitted'] as const).every(
-      (effect) => one.counts[effect] > 0 === other.counts[effect] > 0,
-    )
-  );
-}
-
-function otherCauseText(cluster: Cluster, blocked: string): string {
-  const t = clusterEpisodes();
-  return cluster.partitionNamed(blocked) ? t.otherCause(blocked) : t.otherCauseOfSome;
 }

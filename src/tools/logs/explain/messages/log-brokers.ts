@@ -39,5 +39,5 @@ export const logBrokers = messages('log-brokers', {
   inferredOffline: (broker: number) =>
     `Without broker ${broker}, the partition has no leader. This is inferred, because a broker that is down logs nothing.`,
   inferredMaybeOffline: (broker: number) =>
-    `Broker ${broker} was the last known member of the ISR, so the partition may have no leader now.`,
+    `Broker ${broker} was the last known member of the ISR, and no line shows who leads now.`,
 });

@@ -36,5 +36,5 @@ export const logBrokers: Translation<typeof english> = {
   inferredOffline: (broker) =>
     `没有 broker ${broker}，该分区就没有 leader。这是推断，因为宕机的 broker 不会写日志。`,
   inferredMaybeOffline: (broker) =>
-    `Broker ${broker} 是 ISR 中最后一个已知成员，因此该分区现在可能没有 leader。`,
+    `Broker ${broker} 是 ISR 中最后一个已知成员，没有日志行显示现在谁是 leader。`,
 };

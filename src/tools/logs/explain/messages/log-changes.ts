@@ -34,7 +34,6 @@ export const logChanges = messages('log-changes', {
   wasBehind: (brokers: string, count: number, size: number) =>
     `${brokers} ${size === 1 ? 'was' : 'were'} ${count} ${count === 1 ? 'offset' : 'offsets'} behind.`,
   neverFetched: (brokers: string) => `${brokers} had not fetched from this leader yet.`,
-  allFollowersAtOnce: 'All followers left at once, which points to the leader or its network.',
   commitAssumed: 'This Kafka version logs only a failure of the change, and none follows.',
   causeSlowFollower: (brokers: string) =>
     `A slow disk, a long GC pause or an outage on ${brokers}.`,
@@ -48,8 +47,7 @@ export const logChanges = messages('log-changes', {
   leaves: (brokers: string, count: number) =>
     `${brokers} ${count === 1 ? 'leaves' : 'leave'} the ISR.`,
   removerUnknown: 'The lines do not show whether the leader or the controller made this change.',
-  noFencingRecord:
-    'The metadata dump shows no fencing or shutdown at this time, which points to a shrink by the leader.',
+  noFencingRecord: 'The metadata dump shows no fencing or shutdown at this time.',
   causeLeaderShrank: (brokers: string) => `The leader removed ${brokers} for lagging.`,
   causeControllerRemoved: (brokers: string) =>
     `The controller removed ${brokers} after a shutdown or a lost session.`,
@@ -84,7 +82,7 @@ export const logChanges = messages('log-changes', {
   probablyClean: (leader: number) =>
     `Broker ${leader} was in the last ISR shown, so the election was clean unless a change in between is missing.`,
   preferredLeader: (leader: number) =>
-    `Broker ${leader} is the preferred replica and the old leader stays in sync, which fits a preferred leader election.`,
+    `Broker ${leader} is the preferred replica and the old leader stays in sync.`,
   eligibleElection: (leader: number) =>
     `Broker ${leader} is elected from the eligible leader replicas.`,
   eligibleRule: (leader: number) =>
@@ -93,8 +91,6 @@ export const logChanges = messages('log-changes', {
     `Broker ${leader} was last shown as an eligible leader replica, which can be elected cleanly from outside the ISR.`,
   uncleanElection: (leader: number) =>
     `Broker ${leader} becomes the leader in an unclean election.`,
-  uncleanRule: (leader: number) =>
-    `Broker ${leader} was not in the ISR, so acknowledged records that it lacks are lost. The lines do not say whether it lacked any.`,
   wasOutsideIsr: (leader: number) =>
     `Broker ${leader} was not in the last ISR shown, so the election may have been unclean.`,
   isrBeforeUnknown:
@@ -127,6 +123,6 @@ export const logChanges = messages('log-changes', {
   orderUnknown:
     'No time orders this state and the one shown before it. Either view may be stale, so no change is proven.',
   causeDisk: (brokers: string) => `A full or failed disk on ${brokers}.`,
-  couldNotFetch: (broker: number) =>
-    `Broker ${broker} logged that its fetches from the leader failed.`,
+  uncleanRule: (leader: number) =>
+    `Kafka does not guarantee that broker ${leader} has every acknowledged record, and any that it lacks are lost. The election does not say whether it lacked any.`,
 });

@@ -30,7 +30,6 @@ export const logChanges: Translation<typeof english> = {
     `当 follower 超过 replica.lag.time.max.ms（这里是 ${limit}）仍未追上时，leader 就会这样做。`,
   wasBehind: (brokers, count) => `${brokers} 落后 ${count} 个偏移量。`,
   neverFetched: (brokers) => `${brokers} 还没有从这个 leader 拉取过。`,
-  allFollowersAtOnce: '所有 follower 同时离开，这指向 leader 本身或它的网络。',
   commitAssumed: '这个 Kafka 版本只在变更失败时记录日志，而后面没有失败记录。',
   causeSlowFollower: (brokers) => `${brokers} 磁盘慢、GC 停顿长或发生故障。`,
   causeSlowNetwork: 'Follower 与 leader 之间的网络缓慢或中断。',
@@ -41,7 +40,7 @@ export const logChanges: Translation<typeof english> = {
   removalRule: '只要 broker 停止或丢失会话，无论是否落后，controller 都会立即这样做。',
   leaves: (brokers) => `${brokers} 离开 ISR。`,
   removerUnknown: '这些日志行没有显示这次变更来自 leader 还是 controller。',
-  noFencingRecord: '元数据转储中此时没有隔离或关闭记录，这指向 leader 发起的收缩。',
+  noFencingRecord: '元数据转储中此时没有隔离或关闭记录。',
   causeLeaderShrank: (brokers) => `Leader 因落后而移除了 ${brokers}。`,
   causeControllerRemoved: (brokers) => `Controller 在关闭或会话丢失后移除了 ${brokers}。`,
   causeDown: (brokers) => `${brokers} 已关闭、崩溃或丢失会话。`,
@@ -68,15 +67,12 @@ export const logChanges: Translation<typeof english> = {
   cleanRule: (leader) => `这是干净的选举：broker ${leader} 当时在 ISR 中。`,
   probablyClean: (leader) =>
     `Broker ${leader} 在最后显示的 ISR 中，因此只要中间没有遗漏变更，这就是干净的选举。`,
-  preferredLeader: (leader) =>
-    `Broker ${leader} 是首选副本，且旧 leader 仍保持同步，这符合首选 leader 选举。`,
+  preferredLeader: (leader) => `Broker ${leader} 是首选副本，且旧 leader 仍保持同步。`,
   eligibleElection: (leader) => `Broker ${leader} 从合格 leader 副本中当选。`,
   eligibleRule: (leader) => `这是干净的选举：broker ${leader} 虽已离开 ISR，但此后没有记录被提交。`,
   wasEligible: (leader) =>
     `Broker ${leader} 最后显示为合格 leader 副本，这样的副本可以在 ISR 之外干净地当选。`,
   uncleanElection: (leader) => `Broker ${leader} 通过 unclean 选举成为 leader。`,
-  uncleanRule: (leader) =>
-    `Broker ${leader} 当时不在 ISR 中，因此它缺少的已确认记录会丢失。这些日志行没有说明它是否缺少记录。`,
   wasOutsideIsr: (leader) => `Broker ${leader} 不在最后显示的 ISR 中，因此这可能是 unclean 选举。`,
   isrBeforeUnknown: '选举前的 ISR 未知，因此无法从这些日志行判断选举是否干净。',
   causeWasInSync: (leader) => `Broker ${leader} 那时已在 ISR 中，选举是干净的。`,
@@ -102,5 +98,6 @@ export const logChanges: Translation<typeof english> = {
   orderUnknown:
     '没有时间能确定此状态与前一个状态的先后。任何一个都可能已过时，因此无法证明发生了变更。',
   causeDisk: (brokers) => `${brokers} 的磁盘已满或发生故障。`,
-  couldNotFetch: (broker) => `Broker ${broker} 的日志显示它从 leader 拉取失败。`,
+  uncleanRule: (leader) =>
+    `Kafka 不保证 broker ${leader} 拥有全部已确认的记录，它缺少的记录会丢失。选举本身不能说明它是否缺少记录。`,
 };

@@ -64,6 +64,4 @@ export const logSummary = messages('log-summary', {
   recreated: 'The topic was deleted and created again.',
   reassignmentCompleted: 'A reassignment completed.',
   about: (length: string) => `about ${length}`,
-  atLeast: (length: string) => `at least ${length}`,
-  atMost: (length: string) => `at most ${length}`,
 });

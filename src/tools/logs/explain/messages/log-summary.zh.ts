@@ -48,6 +48,4 @@ export const logSummary: Translation<typeof english> = {
   recreated: '该主题被删除后又重新创建。',
   reassignmentCompleted: '一次副本重新分配已完成。',
   about: (length) => `约 ${length}`,
-  atLeast: (length) => `至少 ${length}`,
-  atMost: (length) => `至多 ${length}`,
 };

@@ -3,6 +3,7 @@
   import { reportOf } from '../../cluster/story/report';
   import { storyOf } from '../../cluster/story/story';
   import { adviceOn } from '../../explain/restart';
+  import { ended, paragraph } from '../../../../i18n/words';
   import { saveFile } from '../../../../app/run/run-files';
   import SegmentedSwitch from '../../../../app/ui/SegmentedSwitch.svelte';
   import type { Incident } from '../incident.svelte';
@@ -65,6 +66,7 @@
 <div class="cluster stack loose">
   <header>
     <h1 tabindex="-1">{story.headline}</h1>
+    {#if story.harms.length > 0}<p data-testid="harms">{paragraph(story.harms.map(ended))}</p>{/if}
     <div class="scope inline muted">
       {#if story.present !== null}<p data-testid="present">{story.present}</p>{/if}
       <p>

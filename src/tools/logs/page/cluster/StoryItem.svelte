@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Item } from '../../cluster/story/item';
-  import { clusterReport } from '../../cluster/story/messages/cluster-report';
-  import { timeParts } from '../../explain/time';
+  import { whenOf, type Item } from '../../cluster/story/item';
+  import { number } from '../../../../i18n/format';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
   import LessonLink from '../LessonLink.svelte';
+  import { incidentPage } from '../messages/incident-page';
   import SourceLines from '../SourceLines.svelte';
   import ToneMark from '../ToneMark.svelte';
   import { clusterPage as t } from './messages/cluster-page';
@@ -19,8 +19,7 @@
     readonly showsDates?: boolean;
   }
   const { item, incident, position, showsDates = false }: Props = $props();
-  const { title, details, reasoning, example, tone, steps, lesson } = $derived(item);
-  const when = $derived(item.time === null ? null : timeParts(item.time));
+  const { title, details, example, tone, steps, lesson } = $derived(item);
   const lines = $derived(item.lines.filter(({ file }) => file !== ''));
   const id = $props.id();
 </script>
@@ -28,16 +27,12 @@
 <li class="card">
   <div class="inline">
     {#if position === undefined}<ToneMark {tone} />{:else}<b>{position}</b>{/if}
-    {#if when !== null}
-      {@const clock = when.clock.slice(0, 8)}
-      <time>
-        {#if showsDates}{when.date}<br />{/if}{item.isLatest === true
-          ? clusterReport().byTime(clock)
-          : clock}
-      </time>
-    {/if}
+    {#if item.time !== null}<time>{whenOf(item, showsDates)}</time>{/if}
   </div>
-  <h3 {id}>{title}</h3>
+  <h3 {id}>
+    {#if position !== undefined && tone === 'bad'}<ToneMark {tone} />{/if}
+    {title}
+  </h3>
   {#if example !== null}
     <span class="example">
       <PartitionLink {incident} partition={example} describedBy={id}>
@@ -47,9 +42,10 @@
   {/if}
   {#if details.length > 0}<p class="muted">{paragraph(details)}</p>{/if}
   <details>
-    <summary>{lines.length > 0 ? t().linesAndNextStep : t().nextStep}</summary>
+    <summary>
+      {lines[0] ? incidentPage().linePlace(lines[0].file, number(lines[0].line)) : t().commands}
+    </summary>
     <div class="stack">
-      {#if reasoning?.length}<p class="muted">{paragraph(reasoning)}</p>{/if}
       <SourceLines {lines} />
       <NextSteps {steps} />
       <LessonLink {lesson} />
@@ -68,6 +64,8 @@
     text-align: center;
   }
   time {
+    width: 12ch;
+    text-align: right;
     color: var(--ink2);
     font: var(--text-xs) var(--mono);
   }

@@ -1,15 +1,13 @@
 /** Compares the history that a story words with the truth. */
 import type { ClusterHistory, Episode } from '../../cluster/history/episode';
 import { provenAt } from '../../cluster/history/series';
+import { isFault } from '../../cluster/story/episodes';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
-import type { OutageCause } from '../../history/outages';
 import {
   CONDITIONS,
   longestPeriods,
   countDuring,
-  hasSecondFault,
   removalsOf,
-  takenOfflineBy,
   type TrueFault,
   type Truth,
 } from './truth';
@@ -17,17 +15,21 @@ import {
 type Kind = TrueFault['kind'];
 
 const ANY: readonly Kind[] = ['crash', 'pause', 'shutdown', 'isolation', 'link', 'disk'];
+const AWAY = ANY.filter((kind) => kind !== 'link');
 
-/** What each cause allows. A broker that was stopped or has crashed can be found fenced. */
-const ALLOWED: Readonly<Record<OutageCause, readonly Kind[]>> = {
-  shutdown: ['shutdown'],
-  failedDirectory: ['disk'],
-  crash: ['crash'],
-  likelyCrash: ['crash'],
-  pause: ['pause'],
-  network: ['isolation'],
-  pauseOrNetwork: ['pause', 'isolation'],
-  unknown: ANY,
+/** The faults of which each event of a broker is true. */
+const ALLOWED: Partial<Record<Episode['kind'], readonly Kind[]>> = {
+  shutdown: ['shutdown', 'disk'],
+  logDirFailed: ['disk'],
+  uncleanStart: ['crash', 'disk'],
+  overdueRequest: ['pause'],
+  noZooKeeper: ['pause', 'isolation'],
+  fenced: AWAY,
+  sessionLost: AWAY,
+  absent: AWAY,
+  start: AWAY,
+  return: AWAY,
+  outage: ANY,
 };
 
 /** How long after a fault has ended its followers can still be out, or log it. */
@@ -70,95 +72,50 @@ export function contradictions(
       }
   atMost('truncated partitions', harms.truncated.count, truth.truncated?.count ?? Infinity);
   atMost('truncated offsets', harms.truncated.offsets, truth.truncated?.offsets ?? Infinity);
-  const unclean = episodes.filter(({ kind }) => kind === 'uncleanElection');
-  atMost(
-    'unclean elections',
-    unclean.reduce((sum, { counts }) => sum + counts.newLeader, 0),
-    truth.uncleanElections,
-  );
+  atMost('unclean elections', harms.unclean, truth.uncleanElections);
 
   for (const episode of episodes) {
-    const { kind, brokers, counts, outage, hang } = episode;
-    const name = `${kind} ${outage?.cause ?? ''} of ${brokers.join()}`;
+    const { kind, brokers, counts, time, until, isLatest } = episode;
+    const name = `${kind} of ${brokers.join()}`;
     if (kind === 'reassignment' || kind === 'deletion') found.push(`${name} did not happen`);
-    if (counts.lostReplica > 0) {
-      const removed =
-        kind === 'brokenLink' && outage?.observers.length ? outage.observers : brokers;
-      const removals = removalsOf(
-        truth,
-        kind === 'brokenLink' && removed === brokers
-          ? truth.faults.flatMap((each) => [each.broker, each.peer ?? []].flat())
-          : removed,
-      );
-      atMost(`${name} lost replicas`, counts.lostReplica, removals.length);
-      // An inference cannot know that an earlier fault, of which no line is left, has removed the broker already.
-      if (!episode.isInferred || !removed.some((broker) => hasSecondFault(truth, broker)))
-        atMost(`${name} took offline`, counts.offline, takenOfflineBy(truth, removed));
-    }
-    if (outage === null || kind === 'return') continue;
-    for (const broker of brokers) {
-      const faults = truth.faults.filter((fault) => explains(fault, episode, broker));
-      if (faults.length === 0) found.push(`${name}: broker ${broker} had no such fault`);
-      else {
-        const longest =
-          Math.max(...faults.map(({ to }) => to)) - Math.min(...faults.map(({ from }) => from));
-        atMost(`${name} lasted`, outage.length.earliest, longest + toleranceMs);
-        if (hang?.isProven === true)
-          atMost(
-            `${name} hung`,
-            hang.ms,
-            Math.min(longest, longestWait(truth, faults)) + toleranceMs,
-          );
-      }
-    }
+    const isThen = (at: number): boolean =>
+      (isLatest || at >= (time ?? 0) - toleranceMs) && at <= (until ?? Infinity) + toleranceMs;
+    atMost(
+      `${name} lost replicas`,
+      counts.lostReplica,
+      removalsOf(truth, brokers).filter((times) => times.some(isThen)).length,
+    );
+    for (const broker of kind in ALLOWED ? brokers : [])
+      if (!truth.faults.some((fault) => shows(episode, broker, fault)))
+        found.push(`${name}: broker ${broker} had no such fault`);
   }
   return found;
 }
 
-/** From the first of the faults until the last removal of a broker that they concern. */
-function longestWait(truth: Truth, faults: readonly TrueFault[]): number {
-  const ends = faults.flatMap(({ broker, peer }) => [broker, peer ?? []].flat());
-  const last = Math.max(...faults.map(({ to }) => to));
-  const removals = removalsOf(truth, ends)
-    .flat()
-    .filter((time) => time <= last);
-  return removals.length === 0
-    ? Infinity
-    : Math.max(...removals) - Math.min(...faults.map(({ from }) => from));
-}
-
 /** “Cannot fetch from” is true of a fault at either end. */
-function explains(fault: TrueFault, { kind, time, outage }: Episode, broker: number): boolean {
-  const ends = [fault.broker, fault.peer];
-  const isAtThatTime =
-    kind === 'rollingRestart' ||
-    (time !== null && time >= fault.from - AFTERMATH_MS && time <= fault.to + AFTERMATH_MS);
-  if (!isAtThatTime || outage === null) return false;
-  const isOfFollower =
-    outage.observers.length === 0 || outage.observers.some((id) => ends.includes(id));
-  if (kind === 'brokenLink')
-    return fault.kind === 'link'
-      ? ends.includes(broker) && isOfFollower
-      : fault.broker !== broker && isOfFollower;
-  if (kind === 'outage' && outage.cause === 'unknown' && !outage.hasRestarted)
-    return ends.includes(broker) || isOfFollower;
+function shows({ kind, time, observers }: Episode, broker: number, fault: TrueFault): boolean {
+  const concerned =
+    kind !== 'outage' ? [broker] : observers.length > 0 ? [broker, ...observers] : [fault.broker];
   return (
-    fault.broker === broker && fault.kind !== 'link' && ALLOWED[outage.cause].includes(fault.kind)
+    time !== null &&
+    time >= fault.from - AFTERMATH_MS &&
+    time <= fault.to + AFTERMATH_MS &&
+    ALLOWED[kind]?.includes(fault.kind) === true &&
+    concerned.some((id) => id === fault.broker || id === fault.peer)
   );
 }
 
-/** The faults that some episode tells as what they were, or as one of the things that they may have been. */
+/** The faults of which some episode tells. */
 export function faultsNamedIn({ episodes }: ClusterHistory, { faults }: Truth): TrueFault[] {
   return faults.filter((fault) =>
-    episodes.some((episode) => {
-      const { kind, brokers, counts } = episode;
-      if (kind === 'lag') return fault.kind === 'link' && counts.lostReplica > 0;
-      return (
-        kind !== 'return' &&
-        brokers.some(
-          (id) => (id === fault.broker || id === fault.peer) && explains(fault, episode, id),
-        )
-      );
-    }),
+    episodes
+      .filter(isFault)
+      .some((episode) =>
+        episode.brokers.some(
+          (id) =>
+            (id === fault.broker || id === fault.peer) &&
+            shows(episode.kind === 'lag' ? { ...episode, kind: 'outage' } : episode, id, fault),
+        ),
+      ),
   );
 }

@@ -52,7 +52,7 @@ export function partsOf(
 }
 
 /** Only what was written from this time on. */
-export function rotated({ name, text }: NamedText, time: number): NamedText[] {
+function rotated({ name, text }: NamedText, time: number): NamedText[] {
   if (!name.endsWith('.log')) return name === 'describe-after.txt' ? [{ name, text }] : [];
   const first = [...text.matchAll(STAMP)].find(([stamp]) => defined(lastTimeIn(stamp)) >= time);
   return first === undefined ? [] : [{ name, text: text.slice(first.index) }];

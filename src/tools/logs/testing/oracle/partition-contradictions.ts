@@ -1,21 +1,13 @@
 /** Compares each partition's history with its true states. In a total, one error can hide behind a count that is too low. */
 import { defined } from '../../../../core/testing/defined';
-import { addImpacts, type Impact } from '../../cluster/history/effects';
-import { Faults } from '../../cluster/history/faults';
-import type { Evidence } from '../../evidence';
+import { impactsOfStates, type Impact } from '../../cluster/history/effects';
+import { NO_LEADER, type Evidence } from '../../evidence';
 import { partitionName } from '../../explain/partition';
 import type { Bounds } from '../../history/bounds';
 import { isOffline, lengthOf, periodsOf, type Change, type Condition } from '../../history/change';
 import { PartitionHistory } from '../../history/changes';
 import { sourcesOf } from '../../history/sources';
-import {
-  CONDITIONS,
-  hasSecondFault,
-  longestPeriods,
-  statesDuring,
-  type TruePartition,
-  type Truth,
-} from './truth';
+import { CONDITIONS, longestPeriods, statesDuring, type TruePartition, type Truth } from './truth';
 
 const STATED = {
   offline: isOffline,
@@ -29,24 +21,23 @@ export function partitionContradictions(
   toleranceMs: number,
 ): string[] {
   const sources = sourcesOf(evidence);
-  const faults = new Faults(sources.outages.all);
+
   return evidence.partitions.flatMap((partition) => {
     const name = partitionName(partition);
     const real = defined(truth.partitions.find((each) => each.name === name));
-    const { changes } = new PartitionHistory(partition, sources);
+    const history = new PartitionHistory(partition, sources);
+    const { changes } = history;
     const found = changes.flatMap((change) => {
       const { earliest = -Infinity, latest = Infinity } = change.time ?? {};
       const time = { earliest: earliest - toleranceMs, latest: latest + toleranceMs };
-      const impacts: Impact[] = [];
-      addImpacts(impacts, change, faults);
-      return [
-        ...falseConditions(change, real, time),
-        ...impacts
-          .filter((impact) => !isOnlyCondition(impact, truth))
-          .flatMap((impact) => falseBlame(impact, real, time)),
-      ].map((text) => `${text} (${change.source})`);
+      return falseConditions(change, real, time).map((text) => `${text} (${change.source})`);
     });
-    return [...found, ...falseLengths(changes, real, toleranceMs)].map((text) => `${name} ${text}`);
+    const blamed = impactsOfStates(history).flatMap((impact) =>
+      falseBlame(impact, real, toleranceMs),
+    );
+    return [...found, ...blamed, ...falseLengths(changes, real, toleranceMs)].map(
+      (text) => `${name} ${text}`,
+    );
   });
 }
 
@@ -57,23 +48,17 @@ function falseConditions({ after }: Change, real: TruePartition, time: Bounds): 
     .map((name) => `was not ${name}`);
 }
 
-/**
- * An inference cannot know that an earlier fault has removed the broker already, or whether a broker that is back can lead.
- * The story gives only the condition, which `falseConditions` checks.
- */
-function isOnlyCondition({ change, broker, effects }: Impact, truth: Truth): boolean {
-  return (
-    change?.source === 'inferred' && (hasSecondFault(truth, broker) || !effects.includes('offline'))
-  );
-}
-
-/** A broker is to blame if the condition began with its removal from the ISR. */
+/** A harm is told with a broker only if it began with that broker's removal from the ISR, at the time of the line. */
 function falseBlame(
-  { effects, broker }: Impact,
+  { effects, broker, time, isExact }: Impact,
   real: TruePartition,
-  { latest }: Bounds,
+  toleranceMs: number,
 ): string[] {
-  const states = statesDuring(real, { earliest: -Infinity, latest });
+  if (broker === NO_LEADER) return [];
+  const states = statesDuring(real, {
+    earliest: isExact ? (time ?? 0) - toleranceMs : -Infinity,
+    latest: (time ?? Infinity) + toleranceMs,
+  });
   const began = (holds: typeof CONDITIONS.blocked): boolean =>
     states.slice(1).some((after, at) => {
       const before = defined(states[at]);

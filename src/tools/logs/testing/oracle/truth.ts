@@ -92,21 +92,3 @@ export function countDuring(
     statesDuring(partition, time).some((state) => holds(state, partition)),
   ).length;
 }
-
-/** How many partitions went offline while one of these brokers was in their ISR. */
-export function takenOfflineBy({ partitions }: Truth, brokers: readonly number[]): number {
-  return partitions.filter(({ states }) =>
-    states.some(
-      ({ leader, isr }, at) =>
-        leader !== null &&
-        states[at + 1]?.leader === null &&
-        isr.some((id) => brokers.includes(id)),
-    ),
-  ).length;
-}
-
-/** Whether one fault of the broker began during another. */
-export function hasSecondFault({ faults }: Truth, broker: number): boolean {
-  const own = faults.filter((fault) => fault.broker === broker);
-  return own.some(({ from }) => own.some((each) => each.from < from && from < each.to));
-}

@@ -42,8 +42,6 @@ export const clusterFindings = messages('cluster-findings', {
     `${partitionsAre(count, isNow)} under-replicated${when(isNow)}`,
   partOfUnderReplicated: (count: number, total: number, brokers: string, isNow: boolean) =>
     `${number(count)} of the ${number(total)} under-replicated partitions ${are(count, isNow)} missing a replica on ${brokers}${when(isNow)}`,
-  restOfUnderReplicated: (count: number, isNow: boolean) =>
-    `${counted(count, 'further partition')} ${are(count, isNow)} under-replicated${when(isNow)}`,
   offlineNotCounted: 'This count leaves out the offline partitions.',
   mayBeReassigned:
     'Logs can look the same after a reassignment that lowers the replication factor. Describe output tells the two apart.',
@@ -77,4 +75,10 @@ export const clusterFindings = messages('cluster-findings', {
   zoneName: (zone: string) => `Zone ${zone}`,
   waitsForOthers: (added: string, awaited: string) =>
     `The new replicas on ${added} are in sync already, so the move probably waits for ${awaited}. A ZooKeeper controller waits for every target replica, as KRaft does from Kafka 3.8 until the fix for KAFKA-19975.`,
+  watchReassignment: 'Check that the reassignment is making progress.',
+  findPresent:
+    'Logs do not show the present state. Add describe output before you change anything.',
+  nothingToRepair: 'Replication needs no repair now.',
+  nothingSeenToRepair:
+    'The last known states show nothing to repair, but they may be outdated or incomplete.',
 });

@@ -28,7 +28,6 @@ export const clusterFindings: Translation<typeof english> = {
   underReplicated: (count, isNow) => `${when(isNow)}${number(count)} 个分区副本不足`,
   partOfUnderReplicated: (count, total, brokers, isNow) =>
     `${when(isNow)}${number(total)} 个副本不足的分区中，有 ${number(count)} 个缺少 ${brokers} 上的副本`,
-  restOfUnderReplicated: (count, isNow) => `${when(isNow)}另有 ${number(count)} 个分区副本不足`,
   offlineNotCounted: '此数量不含离线的分区。',
   mayBeReassigned: '降低副本因子的重新分配也可能留下同样的日志。describe 输出可以区分这两种情况。',
   onlySomeListed: '输入可能不含健康的分区，请 describe 所有主题来确认。',
@@ -60,4 +59,8 @@ export const clusterFindings: Translation<typeof english> = {
     `没有任何一行显示 ${partitions} 的副本。可能缺少一个 follower。在 Kafka 3.7 之前，也可能是主题的副本太少，例如只有一个，这种情况等待无济于事。`,
   waitsForOthers: (added, awaited) =>
     `${added} 上的新副本已经同步，所以这次迁移很可能在等待 ${awaited}。ZooKeeper 控制器会等待每个目标副本，KRaft 从 Kafka 3.8 起到 KAFKA-19975 修复之前也是如此。`,
+  watchReassignment: '请确认重分配仍在推进。',
+  findPresent: '日志不能显示当前状态。请先添加 describe 输出，再做任何更改。',
+  nothingToRepair: '复制目前不需要修复。',
+  nothingSeenToRepair: '最后已知的状态没有需要修复之处，但它们可能已经过时或不完整。',
 };

@@ -2,15 +2,10 @@ import { counted } from '../../../../../i18n/counted';
 import { number } from '../../../../../i18n/format';
 import { messages } from '../../../../../i18n/messages';
 
-/** A count of 0 is unknown. */
-const writes = (count: number): string =>
-  `writes with acks=all${count === 0 ? '' : ` to ${counted(count, 'partition')}`}`;
 const were = (count: number): string => counted(count, 'partition was', 'partitions were');
 
 /** The clauses of a cluster's headline, and the line under it. */
 export const clusterHeadline = messages('cluster-headline', {
-  both: (past: string, present: string) => `${past}, and ${present}`,
-
   twoSentences: (first: string, second: string) => `${first}. ${second}`,
   truncated: (offsets: number, count: number) =>
     `at least ${counted(offsets, 'offset')} in ${counted(count, 'partition')} ${offsets === 1 ? 'was' : 'were'} truncated and may have held acknowledged records`,
@@ -20,20 +15,14 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition')} had an unclean election, which may have lost acknowledged records`,
   mayHaveHadUncleanElection: (count: number) =>
     `${counted(count, 'partition')} may have had an unclean election`,
-  wasOffline: (count: number) => `${were(count)} offline`,
-  wasOfflineInAll: (count: number) => `a total of ${number(count)} went offline`,
-  mayHaveBeenOffline: (count: number) => `${counted(count, 'partition')} may have been offline`,
-  wasBelowMinIsr: (count: number) => `${counted(count, 'partition')} rejected acks=all writes`,
+  wasOffline: (count: number) => `at least ${were(count)} offline`,
+  wasBelowMinIsr: (count: number) => `at least ${were(count)} below min.insync.replicas`,
   wereBlocked: (partition: string, hasOthers: boolean) =>
     `writes with acks=all to ${partition}${hasOthers ? ' and others' : ''} were blocked`,
   someWereBlocked: 'some writes with acks=all were blocked',
   mayHaveBeenBlocked: 'writes with acks=all may have been blocked',
   seenAt: (harm: string, time: string) => `${harm} (seen at ${time})`,
-  wasUnderReplicated: (count: number) => `${were(count)} under-replicated`,
-  forLength: (harm: string, length: string) => `${harm} for ${length}`,
-  forUpTo: (harm: string, length: string) => `${harm} for up to ${length}`,
-  forAtLeast: (harm: string, length: string) => `${harm} for at least ${length}`,
-  longestAtLeast: (harm: string, length: string) => `${harm} (some for about ${length} or more)`,
+  wasUnderReplicated: (count: number) => `at least ${were(count)} under-replicated`,
   deletedOffline: (count: number) => `${were(count)} deleted before any sign of recovery`,
 
   offline: (count: number) => `${counted(count, 'partition is', 'partitions are')} offline now`,
@@ -45,10 +34,6 @@ export const clusterHeadline = messages('cluster-headline', {
     `${counted(count, 'partition is', 'partitions are')} under-replicated`,
   mayBeUnderReplicated: (count: number) =>
     `${counted(count, 'partition')} may still be under-replicated`,
-  missing: (count: number, brokers: string) =>
-    `${counted(count, 'partition is', 'partitions are')} now missing a replica on ${brokers}`,
-  mayBeMissing: (count: number, brokers: string) =>
-    `${counted(count, 'partition')} may now be missing a replica on ${brokers}`,
   logsEndWell: 'the logs end with no partition under-replicated',
   outputInDoubt: 'the output does not prove that the cluster is healthy',
   unknown: 'the present state is unknown',
@@ -78,11 +63,12 @@ export const clusterHeadline = messages('cluster-headline', {
   deletedButDescribed: (partitions: string) =>
     `The logs show the deletion of ${partitions}. If the output is older, ignore the findings about what was deleted.`,
   minIsrChanged: (count: number) =>
-    `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the episodes may not show every blocked write.`,
+    `min.insync.replicas may have changed for ${counted(count, 'partition')}, so the events may not show every blocked write.`,
   undatedOffline: (count: number) =>
     `${counted(count, 'partition')} may have gone offline earlier than shown, because a broker that is down logs nothing. Add the controller.log from that time.`,
   shortened: 'Some partitions keep only their latest states, so the counts may be too low.',
   period: (from: string, to: string) => `${from} to ${to}`,
-  hung: (count: number) => `${writes(count)} hung`,
-  mayHaveHung: (count: number) => `${writes(count)} may have hung`,
+  withLongest: (harm: string, length: string) => `${harm} (longest period: ${length})`,
+  offlineWithoutEvent:
+    'The totals and the chart also count offline partitions that have no event below, because a broker that is down logs nothing.',
 });

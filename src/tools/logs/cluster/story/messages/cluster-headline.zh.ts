@@ -4,28 +4,20 @@ import type { clusterHeadline as english } from './cluster-headline';
 
 /** Chinese of cluster-headline.ts. */
 export const clusterHeadline: Translation<typeof english> = {
-  both: (past, present) => `${past}，${present}`,
-
   twoSentences: (first, second) => `${first}。${second}`,
   truncated: (offsets, count) =>
     `${number(count)} 个分区至少有 ${number(offsets)} 个偏移量被截断，其中可能有已确认的记录`,
   someTruncated: (count) => `${number(count)} 个分区有记录被截断，这些记录可能已被确认`,
   hadUncleanElection: (count) => `${number(count)} 个分区发生过 unclean 选举，已确认的记录可能丢失`,
   mayHaveHadUncleanElection: (count) => `${number(count)} 个分区可能发生过 unclean 选举`,
-  wasOffline: (count) => `${number(count)} 个分区曾经离线`,
-  wasOfflineInAll: (count) => `共有 ${number(count)} 个分区曾离线`,
-  mayHaveBeenOffline: (count) => `${number(count)} 个分区可能曾经离线`,
-  wasBelowMinIsr: (count) => `${number(count)} 个分区曾拒绝 acks=all 写入`,
+  wasOffline: (count) => `至少 ${number(count)} 个分区曾经离线`,
+  wasBelowMinIsr: (count) => `至少 ${number(count)} 个分区的 ISR 曾小于 min.insync.replicas`,
   wereBlocked: (partition, hasOthers) =>
     `对 ${partition} ${hasOthers ? '等分区' : ''}的 acks=all 写入曾受阻`,
   someWereBlocked: '部分使用 acks=all 的写入曾受阻',
   mayHaveBeenBlocked: '使用 acks=all 的写入可能曾受阻',
   seenAt: (harm, time) => `${harm}（见于 ${time}）`,
-  wasUnderReplicated: (count) => `${number(count)} 个分区曾经副本不足`,
-  forLength: (harm, length) => `${harm}（${length}）`,
-  forUpTo: (harm, length) => `${harm}（最长 ${length}）`,
-  forAtLeast: (harm, length) => `${harm}（至少 ${length}）`,
-  longestAtLeast: (harm, length) => `${harm}（最久的至少约 ${length}）`,
+  wasUnderReplicated: (count) => `至少 ${number(count)} 个分区曾经副本不足`,
   deletedOffline: (count) => `${number(count)} 个分区未见恢复就被删除`,
 
   offline: (count) => `目前 ${number(count)} 个分区离线`,
@@ -34,8 +26,6 @@ export const clusterHeadline: Translation<typeof english> = {
   mayRejectWrites: (count) => `${number(count)} 个分区可能仍在拒绝 acks=all 写入`,
   underReplicated: (count) => `目前 ${number(count)} 个分区副本不足`,
   mayBeUnderReplicated: (count) => `${number(count)} 个分区可能仍然副本不足`,
-  missing: (count, brokers) => `目前 ${number(count)} 个分区缺少 ${brokers} 上的副本`,
-  mayBeMissing: (count, brokers) => `${number(count)} 个分区目前可能缺少 ${brokers} 上的副本`,
   logsEndWell: '日志结束时没有分区副本不足',
   outputInDoubt: '输出无法证明集群是健康的',
   unknown: '当前状态未知',
@@ -66,7 +56,7 @@ export const clusterHeadline: Translation<typeof english> = {
     `${number(count)} 个分区实际离线的时间可能比显示的更早，因为宕机的 broker 不会写日志。请添加当时的 controller.log。`,
   shortened: '部分分区只保留了最近的状态，因此图表和事件中的数量可能偏少。',
   period: (from, to) => `${from} 至 ${to}`,
-  hung: (count) => `${count === 0 ? '使用' : `${number(count)} 个分区上`} acks=all 的写入曾被挂起`,
-  mayHaveHung: (count) =>
-    `${count === 0 ? '使用' : `${number(count)} 个分区上`} acks=all 的写入可能曾被挂起`,
+  withLongest: (harm, length) => `${harm}（最长一次${length}）`,
+  offlineWithoutEvent:
+    '总数和图表也计入了下面没有对应事件的离线分区，因为宕机的 broker 不会写日志。',
 };

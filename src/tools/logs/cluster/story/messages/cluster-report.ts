@@ -10,8 +10,6 @@ export const clusterReport = messages('cluster-report', {
   peak: (name: string, count: string) => `${name} (peak: at least ${count})`,
   unproven: 'May have recovered',
   episodesTitle: 'What happened',
-  omittedEpisodes: (count: number) =>
-    `${counted(count, 'smaller episode is', 'smaller episodes are')} not listed.`,
   findingsTitle: 'When last seen',
   example: (partition: string) => `An example is ${partition}.`,
   lesson: 'Lesson',
@@ -41,7 +39,8 @@ export const clusterReport = messages('cluster-report', {
   offlineStatus: 'Offline',
   startedStatus: 'Started',
   unknownStatus: 'Unknown',
-  causeTitle: 'Most likely cause',
   nextStepTitle: 'Next step',
   byTime: (time: string) => `By ${time}`,
+  omittedEpisodes: (count: number) => counted(count, 'more event'),
+  methodLink: 'To find the cause, follow “From an alert to its cause”',
 });

@@ -10,7 +10,6 @@ export const clusterReport: Translation<typeof english> = {
   peak: (name, count) => `${name}（峰值：至少 ${count}）`,
   unproven: '可能已恢复',
   episodesTitle: '事件经过',
-  omittedEpisodes: (count) => `另有 ${number(count)} 个较小的事件未列出。`,
   findingsTitle: '最后看到的状态',
   example: (partition) => `例如 ${partition}。`,
   lesson: '课程',
@@ -40,7 +39,8 @@ export const clusterReport: Translation<typeof english> = {
   offlineStatus: '离线',
   startedStatus: '已启动',
   unknownStatus: '未知',
-  causeTitle: '最可能的原因',
   nextStepTitle: '下一步',
   byTime: (time) => `不晚于 ${time}`,
+  omittedEpisodes: (count) => `另有 ${number(count)} 个事件`,
+  methodLink: '要找出原因，请参照《从告警到原因》',
 };

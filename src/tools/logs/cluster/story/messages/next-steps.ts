@@ -35,8 +35,6 @@ export const nextSteps = messages('next-steps', {
   looks: 'Read-only',
   changes: 'Changes the cluster',
   losesData: 'Can lose data',
-  gcPauses: (brokers: string) => `On ${brokers}, look for garbage collections of a second or more.`,
-  outOfMemory: (brokers: string) => `On ${brokers}, see whether the kernel killed the process.`,
   truncatedLines:
     'On each broker, list the truncations, any of which may have removed committed records. A missing “below high watermark” warning proves nothing, because a broker that crashed knows only its last checkpoint of the high watermark.',
 });

@@ -35,8 +35,6 @@ export const nextSteps: Translation<typeof english> = {
   looks: '只读',
   changes: '会更改集群',
   losesData: '可能丢失数据',
-  gcPauses: (brokers) => `在 ${brokers} 上查找持续一秒以上的垃圾回收。`,
-  outOfMemory: (brokers) => `在 ${brokers} 上查看进程是否被内核杀死。`,
   truncatedLines:
     '在每个 broker 上列出所有截断，其中任何一次都可能删除了已提交的记录。没有“below high watermark”警告并不能说明没有丢失，因为崩溃过的 broker 只知道上一个检查点中的高水位。',
 };

@@ -14,10 +14,6 @@ export const clusterPage = messages('cluster-page', {
   chartName: (underReplicated: string, offline: string) =>
     `A chart of partitions over time. ${underReplicated}. ${offline}.`,
   showOneLink: 'Show one',
-  nextStep: 'Next step',
-  linesAndNextStep: 'Log lines and next step',
-  moreEpisodesButton: 'Show more episodes',
-  fewerEpisodesButton: 'Show only the main episodes',
   noEpisodes:
     'The input shows no change over time. To see what happened, add controller.log and the brokers’ state-change.log and server.log.',
   nothingWrong: 'Every partition had a leader and was fully replicated.',
@@ -59,4 +55,5 @@ export const clusterPage = messages('cluster-page', {
   noSinglePoints: 'The input shows none.',
   singlePointsUnknown: 'The input shows none, but it does not prove the present state.',
   zonesUnknown: 'Some brokers have no zone, so what the loss of a zone would do is unknown.',
+  commands: 'Commands',
 });

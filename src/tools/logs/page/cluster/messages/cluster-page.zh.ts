@@ -14,10 +14,6 @@ export const clusterPage: Translation<typeof english> = {
   chartName: (underReplicated, offline) =>
     `分区数随时间变化的图表。${underReplicated}。${offline}。`,
   showOneLink: '查看一例',
-  nextStep: '下一步',
-  linesAndNextStep: '日志行和下一步',
-  moreEpisodesButton: '显示更多事件',
-  fewerEpisodesButton: '只显示主要事件',
   noEpisodes:
     '输入中没有随时间发生的变化。要了解事件经过，请添加 controller.log 以及各 broker 的 state-change.log 和 server.log。',
   nothingWrong: '每个分区都有 leader 且副本齐全。',
@@ -59,4 +55,5 @@ export const clusterPage: Translation<typeof english> = {
   noSinglePoints: '输入中没有这样的分区。',
   singlePointsUnknown: '输入中没有这样的分区，但它无法证明当前状态。',
   zonesUnknown: '部分 broker 没有可用区，因此无法判断可用区故障的后果。',
+  commands: '命令',
 };

@@ -1,4 +1,4 @@
-/** Combines each harm with each event, at several times and on several brokers, and knows which pairs are connected. */
+/** Combines each harm with each event, at several times and on several brokers. */
 import { describe, expect, test } from 'vitest';
 import { readEvidence } from '../../read-evidence';
 import { described, shrinking, updated } from '../../testing/short-states';
@@ -10,8 +10,8 @@ const HOUR_S = 3600;
 const stamp = (second: number) =>
   new Date(NOON + 1000 * second).toISOString().slice(0, 19).replace('T', ' ');
 const line = (second: number, text: string) => `[${stamp(second)},000] WARN ${text} (kafka.Log)\n`;
-const causeOf = (...texts: string[]) =>
-  storyIn(readEvidence(texts.map((text, index) => ({ name: `${index}.log`, text })))).cause?.text;
+const storyOf = (...texts: string[]) =>
+  storyIn(readEvidence(texts.map((text, index) => ({ name: `${index}.log`, text }))));
 
 /** At noon, broker 1 is alone in the ISR of orders-0. The outputs list brokers 1 to 3 as its replicas. */
 const REJECTION = `${line(0, '[ReplicaManager broker=1] Error processing append operation on partition orders-0')}org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2 for partition orders-0\n`;
@@ -47,54 +47,32 @@ const EVENTS = {
 };
 
 describe.each(Object.entries(EVENTS))('%s', (_, event) => {
-  test('is the cause where no harm is known', () => {
-    expect(causeOf(event(0, 3))).toMatch(/roker 3/);
-  });
-
-  test.each([-3 * HOUR_S, -600, 600, 3 * HOUR_S])(
-    'is no cause of a rejection %i s away',
-    (second) => {
-      for (const harm of [REJECTION, PRODUCER])
-        expect(causeOf(harm, event(second, 3))).toBeUndefined();
-    },
-  );
-
   test.each([
     ['a rejection', [REJECTION, output(100, '1,2,3')]],
     ['a producer’s error', [PRODUCER, output(100, '1,2,3')]],
-    ['a blocked partition', [output(0, '1')]],
-    ['an under-replicated partition', [output(0, '1,2')]],
-  ])('is the cause of %s only on a missing replica, whatever else happens', (_name, harm) => {
-    expect(causeOf(...harm, event(-10, 5))).toBeUndefined();
-    expect(causeOf(...harm, warning(-10, 5, 3))).toBeUndefined();
-    const cause = causeOf(...harm, event(-10, 3));
-    expect(cause).toMatch(/roker 3/);
-    for (const other of Object.values(EVENTS))
-      for (const second of [-HOUR_S, -100, HOUR_S])
-        expect(causeOf(...harm, event(-10, 3), other(second, 5))).toBe(cause);
+    ['a blocked partition', [output(-100, '1,2,3'), output(0, '1')]],
+    ['a leader’s shrink', [recovery]],
+  ])('is listed with its line, and never tied to %s', (_name, harm) => {
+    for (const second of [-HOUR_S, -90, -10, 0, 600])
+      for (const broker of [2, 3, 5]) {
+        const own = storyOf(event(second, broker), ...harm).history.episodes.find(
+          ({ lines }) => lines[0]?.file === '0.log',
+        );
+        expect(own).toMatchObject({ time: NOON + 1000 * second, brokers: [broker] });
+        expect(new Set(Object.values(own?.counts ?? {}))).toEqual(new Set([0]));
+      }
   });
-});
 
-test.each([
-  [3, 6, false],
-  [3, 1, true],
-  [1, 3, true],
-])(
-  'without the replicas, a failed fetch from %i by %i needs a member of the ISR',
-  (leader, follower, isCause) => {
-    expect(causeOf(REJECTION, warning(-3, leader, follower)) !== undefined).toBe(isCause);
-  },
-);
-
-test('the cause of another partition’s harm says what it does not explain, and yields to one that does', () => {
-  const lag = line(-HOUR_S, shrinking(2, '2,3,4', '2,4')) + line(-HOUR_S, updated(2, '2,4', 5));
-  expect(causeOf(REJECTION, lag)).toMatch(/lagging.* orders-0 may have another cause\.$/);
-  const blocking = line(-HOUR_S, shrinking(1, '1,3', '1')) + line(-HOUR_S, updated(1, '1', 5));
-  const earlier = REJECTION.replace(stamp(0), stamp(1 - HOUR_S)).replaceAll('orders', 't');
-  expect(causeOf(blocking + earlier)).not.toContain('another cause');
-  expect(causeOf(blocking + earlier + REJECTION)).toMatch(/orders-0 may have another cause/);
-  expect(causeOf(REJECTION, lag, warning(-3, 2, 1))).toMatch(
-    /^Broker 1 cannot fetch(?!.*another cause)/,
+  test.each(['1', '1,2', '1,2,3'])(
+    'that is over does not change the next step for ISR %s',
+    (isr) => {
+      const { next } = storyOf(output(0, isr));
+      expect(JSON.stringify(next)).not.toContain('kafka-topics');
+      expect(storyOf(event(-HOUR_S, 1), output(0, isr)).next).toMatchObject({
+        text: next.text,
+        step: next.step && { command: next.step.command },
+      });
+    },
   );
 });
 
@@ -106,7 +84,7 @@ test('logs alone do not end well if a producer is rejected', () => {
     );
 });
 
-describe('the headline names blocked writes', () => {
+describe('the totals name blocked writes', () => {
   const AFTER_APPEND = PRODUCER.replace('NOT_ENOUGH_REPLICAS', '$&_AFTER_APPEND');
   const contexts = {
     'an earlier recovery': recovery,
@@ -116,27 +94,20 @@ describe('the headline names blocked writes', () => {
     'a blocked partition': output(100, '1'),
     ...Object.fromEntries(Object.entries(EVENTS).map(([name, event]) => [name, event(-10, 3)])),
   };
-  const headlineOf = (text: string) => storyIn(readEvidence(text)).headline;
+  const headlineOf = (text: string) => {
+    const { headline, harms } = storyOf(text);
+    return [headline, ...harms].join('. ');
+  };
   const orders = output(100, '1,2,3');
   const users = output(100, '1,2,3').replaceAll('orders', 'users');
 
   describe.each(Object.entries(contexts))('beside %s', (_, context) => {
-    test('once for each partition', () => {
-      for (const error of [REJECTION, PRODUCER, PRODUCER.repeat(20), AFTER_APPEND])
-        for (const text of [context + error, error + context, recovery + context + error])
-          expect(headlineOf(text).match(/reject|blocked/g), text).toHaveLength(1);
-    });
-
     test('whichever error names another partition', () => {
       for (const error of [PRODUCER, AFTER_APPEND].map((each) => each.replace('orders', 'users'))) {
         for (const earlier of ['', 'NotEnoughReplicasAfterAppendException\n'])
           expect(headlineOf(context + earlier + error + users)).toMatch(/ to users-0 were blocked/);
-        // A headline has room for two harms, and what still holds comes first.
         expect(headlineOf(context + REJECTION + error + users)).toMatch(
-          / to users-0 were blocked|^1 partition is under-replicated, and 1 partition rejected/,
-        );
-        expect(headlineOf(context + error + PRODUCER + users + orders)).toMatch(
-          /to users-0 and others were blocked|reject.* to users-0 were blocked/,
+          / to \S+ and others were blocked/,
         );
       }
     });
@@ -153,32 +124,9 @@ describe('the headline names blocked writes', () => {
         `${words.replace('NAME', 'shard')} Broker: Not enough in-sync replicas`,
       );
       for (const text of [context + error, error + PRODUCER + context]) {
-        const { headline, cause, present } = storyIn(readEvidence(text));
-        expect([headline, cause?.text, present].join(' ')).not.toContain('shard');
+        expect(headlineOf(text)).not.toContain('shard');
       }
     });
-  });
-
-  describe.each(['t', 'orders'])('of %s, after t-0 was below its minimum', (topic) => {
-    const blocking =
-      recovery + `${stamp(2 * HOUR_S)}\n` + described('1,2,3', 't') + described('1,2,3', 'orders');
-    const errorAt = (second: number) =>
-      PRODUCER.replace(stamp(0), stamp(second)).replace('orders', topic);
-
-    test.each([[[-80]], [[-HOUR_S]], [[HOUR_S]], [[-80, HOUR_S]], [[-HOUR_S, -80]]])(
-      'unless that accounts for the errors at %j s',
-      (seconds) => {
-        const { headline, cause } = storyIn(readEvidence(seconds.map(errorAt).join('') + blocking));
-        const other = seconds.find((second) => topic !== 't' || second !== -80);
-        expect(headline).toMatch(/^1 partition rejected acks=all writes for 30/);
-        expect(/ to (\S+) were blocked \(seen at (.*)\)/.exec(headline)?.slice(1)).toEqual(
-          other === undefined ? undefined : [`${topic}-0`, stamp(other).slice(0, 16)],
-        );
-        expect(cause?.text.includes(`${topic}-0 may have another cause`)).toBe(
-          seconds.some((second) => second !== -80),
-        );
-      },
-    );
   });
 
   test('with the first partition that an output has', () => {
@@ -188,11 +136,8 @@ describe('the headline names blocked writes', () => {
   });
 
   test('without a name, where only the error has the partition', () => {
-    const { headline, cause } = storyIn(
-      readEvidence(recovery + PRODUCER.replace(stamp(0), stamp(HOUR_S))),
-    );
+    const headline = headlineOf(recovery + PRODUCER.replace(stamp(0), stamp(HOUR_S)));
     expect(headline).toMatch(/ome writes with acks=all were blocked \(seen at 2025-01-01 13:00\)/);
-    expect(cause?.text).toMatch(/ Some blocked writes may have another cause\.$/);
   });
 
   test('and an answer takes a guessed partition only if an output has it', () => {
@@ -207,6 +152,6 @@ describe('the headline names blocked writes', () => {
     expect(headlineOf(output(0, '1,2,3') + mention)).toBe(
       'Writes with acks=all may have been blocked',
     );
-    expect(headlineOf(recovery + mention)).toBe(headlineOf(recovery));
+    expect(storyOf(recovery + mention).headline).toBe(storyOf(recovery).headline);
   });
 });

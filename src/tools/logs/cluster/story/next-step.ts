@@ -1,0 +1,44 @@
+/** The one thing to do next. It follows from the present state, and never from an episode. */
+import { METHOD_QUESTION } from '../../../../core/method-question';
+import { questionPath } from '../../../../input/article-path';
+import { paragraph } from '../../../../i18n/words';
+import type { Brokers } from '../../evidence';
+import { adviceOn } from '../../explain/restart';
+import type { Cluster } from '../cluster';
+import type { Draft } from './item';
+import { clusterFindings as t } from './messages/cluster-findings';
+import { STEPS, stepsOf, type Step } from './steps';
+
+export interface NextStep {
+  readonly text: string;
+  readonly step: Step | null;
+}
+
+/** `findings` have the worst first. */
+export function nextStepOf(findings: readonly Draft[], cluster: Cluster, down: Brokers): NextStep {
+  const { sentences, step } = suggestionFor(findings, cluster);
+  return {
+    text: paragraph(sentences),
+    step: stepsOf(step ? [step] : [], cluster, down)[0] ?? null,
+  };
+}
+
+function suggestionFor(findings: readonly Draft[], cluster: Cluster): NonNullable<Draft['next']> {
+  if (cluster.layout.oldestOutput === null)
+    return { sentences: [t().findPresent], step: STEPS.describeAll() };
+  const next = findings.find((finding) => finding.next)?.next;
+  if (next)
+    return cluster.isCurrent ? next : { ...next, sentences: [...next.sentences, t().mayBeOver] };
+  const isProven = cluster.isCurrent && !cluster.isInDoubt;
+  return {
+    sentences: isProven
+      ? [t().nothingToRepair]
+      : [t().nothingSeenToRepair, ...(adviceOn(cluster)?.doubts ?? [])],
+    step: null,
+  };
+}
+
+/** The page that leads from a symptom to its cause, beside the application at `pageUrl`. */
+export function methodUrl(pageUrl: string): string {
+  return pageUrl.slice(0, pageUrl.lastIndexOf('/') + 1) + questionPath(METHOD_QUESTION);
+}
