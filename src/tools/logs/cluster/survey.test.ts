@@ -536,7 +536,7 @@ describe('the story claims no more than the lines prove', () => {
     expect(new Date(defined(start).time).toISOString()).toContain('06:16:26');
     expect(story.history.episodes.find(({ kind }) => kind === 'departure')).toMatchObject({
       brokers: [1],
-      counts: { lostReplica: 1 },
+      counts: { lostReplica: 2 },
     });
     expect(story.text).toContain('no state-change.log line from brokers 1, 3 and 4');
     expect(storyIn(readEvidence(recordedFiles(/./))).historyCaveats).toEqual([]);

@@ -320,7 +320,12 @@ export class PartitionHistory {
       election,
       proposal,
       isFirst: previous === undefined,
-      mayBeLate: isLate,
+      // A broker that catches up logs several states in a row, which others can then repeat.
+      mayBeLate:
+        isLate ||
+        (this.changes.at(-1)?.mayBeLate === true &&
+          !followsOutput &&
+          mayBeLoggedLate({ ...state, lines: state.lines.slice(0, 1) }, before)),
     });
   }
 

@@ -18,7 +18,6 @@ import {
   textOf,
   upload,
 } from '../../../app/testing/user';
-import { IncidentText } from '../testing/incident-text';
 import './testing/forget-logs';
 
 test('a long story links the method, and unfolds where events are left out', async () => {

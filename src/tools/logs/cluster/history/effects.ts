@@ -75,10 +75,16 @@ export function impactsOfStates({ changes, assignments }: PartitionHistory): Imp
     // After a gap, the ISR that was proposed may have come about in another way.
     const proposal = isDirect || change.proposal?.answer !== 'unanswered' ? change.proposal : null;
     if (source === 'inferred') continue;
-    const before: Shown = shown === null || isFirst ? impliedBy(change) : shown;
+    const before: Shown =
+      isFirst || shown === null
+        ? impliedBy(change)
+        : shown.isr === null && source === 'log'
+          ? { ...shown, isr: impliedBy(change).isr }
+          : shown;
     const after: Shown = (shown = shownBy(change, before));
-    // One output shows a state, but no event.
-    if (isFirst && source === 'output') continue;
+    // One output shows no event, and a proposal without an answer does not date one.
+    if (isFirst ? source === 'output' : proposal === null && change.proposal?.time === state.time)
+      continue;
     const isStep = (isDirect || proposal !== null) && before.isFresh;
     const isExact = isStep && !change.mayBeLate;
     const add = (kind: ChangeKind, effects: Effect[], broker = NO_LEADER): void => {

@@ -72,7 +72,10 @@ export class SeriesBuilder {
   }
 
   /** The proven counts that the change cannot raise. */
-  private unprovenIn({ source, mayBeLate, time, after }: Change, next: Change | undefined): number {
+  private unprovenIn(
+    { source, mayBeLate, time, state, after }: Change,
+    next: Change | undefined,
+  ): number {
     // A broker that was disconnected logs all the states that it missed at once, when they are long over.
     const isReplayed =
       source === 'log' &&
@@ -80,8 +83,9 @@ export class SeriesBuilder {
       (next?.time?.latest ?? NaN) - (time?.latest ?? NaN) < MOMENT_MS;
     if (isOffline(after)) return isReplayed ? PROVEN_OFFLINE : 0;
     // With ZooKeeper, a leader can take a stopping broker back into the ISR, which only that leader logs.
-    const hasUnseenRejoin = next?.state.lines[0]?.form === 'shrinkingIsr' && next.joined.length > 0;
-    return this.isZooKeeper && (source === 'inferred' || hasUnseenRejoin) ? PROVEN_SHORT : 0;
+    const isRelayed =
+      state.lines.every(({ form }) => form === 'cachedLeaderInfo') && !next?.isDirect;
+    return this.isZooKeeper && (source === 'inferred' || isRelayed) ? PROVEN_SHORT : 0;
   }
 
   /** Keeps the level until `next`. After `heldUntil`, only the outputs among the state's `lines` prove it, each for a moment. */
@@ -93,11 +97,12 @@ export class SeriesBuilder {
   ): void {
     const { level } = this;
     if (level === 0 || heldUntil >= next) return;
-    // The lines of a state without a leader share its leader epoch, so no election came between them.
+    // The lines of a state without a leader share its leader epoch, so no election came between them. The last may be replayed.
     if (level & OFFLINE)
       heldUntil = Math.max(
         heldUntil,
-        lines.findLast((line) => !isSnapshotLine(line))?.time ?? heldUntil,
+        lines.findLast((line) => !isSnapshotLine(line) && (line.time ?? 0) < next - MOMENT_MS)
+          ?.time ?? heldUntil,
       );
     for (const { time } of lines.filter(isSnapshotLine)) {
       if (time === null || time >= next) continue;
