@@ -1,7 +1,7 @@
-import type { MessageName } from './keywords';
-import { MESSAGE_KEYWORDS } from './match';
+import { paragraph } from '../../../i18n/words';
+import { MESSAGE_KEYWORDS, type MessageName } from './match';
 import { knownMessages as t } from './messages/known-messages';
-import { KNOWN_MESSAGES, SOURCE_VERSION, type KnownMessage } from './table';
+import { INTERNAL_TOPICS, KNOWN_MESSAGES, SOURCE_VERSION, type KnownMessage } from './table';
 
 export interface MessageAnswer extends Pick<KnownMessage, 'group' | 'example' | 'harmless'> {
   readonly name: MessageName;
@@ -15,15 +15,16 @@ export interface MessageAnswer extends Pick<KnownMessage, 'group' | 'example' | 
   readonly shownIn: NonNullable<KnownMessage['shownIn']> | null;
 }
 
-/** All that is known of a message, in the chosen language. */
-export function answerOf(name: MessageName): MessageAnswer {
+/** All that is known of a message, in the chosen language, and of the internal topics that `lines` name. */
+export function answerOf(name: MessageName, lines = ''): MessageAnswer {
   const { title, path, version = SOURCE_VERSION, shownIn, ...facts } = KNOWN_MESSAGES[name];
+  const notes = INTERNAL_TOPICS.filter(([, form]) => form.test(lines)).map(([key]) => t()[key]);
   return {
     ...facts,
     name,
     title: title ?? name,
     meaning: t()[`${name}.meaning`],
-    harm: t()[`${name}.harm`],
+    harm: paragraph([t()[`${name}.harm`], ...notes]),
     check: t()[`${name}.check`],
     source: { path, version, url: `https://github.com/apache/kafka/blob/${version}/${path}` },
     shownIn: shownIn ?? null,

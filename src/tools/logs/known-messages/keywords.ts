@@ -1,7 +1,7 @@
 /**
- * How each known message is recognized: by its error code, its exception, and its wordings in brokers, the Java clients
- * and librdkafka. A keyword follows the rules of `forms/family.ts`. Some begin inside a word, where versions differ in
- * case or an apostrophe comes before.
+ * How each known message is recognized: by its error code, its exception, and its wordings in brokers, the Java clients,
+ * librdkafka, Sarama, kafka-go and kafka-python. A keyword follows the rules of `forms/family.ts`. Some begin inside a
+ * word, where versions differ in case or an apostrophe comes before.
  */
 export const KEYWORDS = {
   NOT_ENOUGH_REPLICAS: [
@@ -11,12 +11,17 @@ export const KEYWORDS = {
     'fewer in-sync replicas than required',
     'Number of insync replicas for partition',
     'Not enough in-sync replicas',
+    'NotEnoughReplicasError',
+    'Not Enough Replicas',
   ],
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
     'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
     'NotEnoughReplicasAfterAppendException',
     'written to the log, but to fewer in-sync replicas than required',
     'written to insufficient number of in-sync replicas',
+    'NotEnoughReplicasAfterAppendError',
+    'Not Enough Replicas After Append',
+    'written to the log, but with fewer in-sync replicas',
   ],
   NOT_LEADER_OR_FOLLOWER: [
     'NOT_LEADER_OR_FOLLOWER',
@@ -26,47 +31,75 @@ export const KEYWORDS = {
     'This server is not the leader for that topic-partition',
     'the broker is not the current leader',
     'Not leader for partition',
+    'NotLeaderForPartitionError',
+    'Not Leader For Partition',
+    'not the leader for some partition',
   ],
   LEADER_NOT_AVAILABLE: [
     'LEADER_NOT_AVAILABLE',
     'LeaderNotAvailableException',
     'There is no leader for this topic-partition',
     'Broker: Leader not available',
+    'LeaderNotAvailableError',
+    'Leader Not Available',
+    'currently no leader for this partition',
   ],
-  REQUEST_TIMED_OUT: ['REQUEST_TIMED_OUT', 'The request timed out.', 'Broker: Request timed out'],
+  LISTENER_NOT_FOUND: [
+    'LISTENER_NOT_FOUND',
+    'ListenerNotFound',
+    'without a matching listener',
+    'no listener on the leader broker',
+    '] Listener Not Found',
+  ],
+  REQUEST_TIMED_OUT: [
+    'REQUEST_TIMED_OUT',
+    'The request timed out.',
+    'Broker: Request timed out',
+    'RequestTimedOutError',
+    '] Request Timed Out',
+    'exceeded the user-specified time limit',
+  ],
   EXPIRING_RECORDS: ['ms has passed since batch creation', 'Local: Message timed out'],
   NETWORK_EXCEPTION: [
     'NETWORK_EXCEPTION',
     'errors.NetworkException',
     'The server disconnected before a response was received',
     'Broker disconnected before response received',
+    'NetworkExceptionError',
   ],
   KAFKA_STORAGE_ERROR: [
     'KAFKA_STORAGE_ERROR',
     'KafkaStorageException',
     'Disk error when trying to access log file',
+    'Kafka Storage Error',
   ],
   OUT_OF_ORDER_SEQUENCE_NUMBER: [
     'OUT_OF_ORDER_SEQUENCE_NUMBER',
     'OutOfOrderSequenceException',
     'Out of order sequence number for producer',
     'received an out of order sequence number',
+    'OutOfOrderSequenceNumberError',
   ],
   UNKNOWN_PRODUCER_ID: [
     'UNKNOWN_PRODUCER_ID',
     'UnknownProducerIdException',
     'Broker: Unknown Producer Id',
+    'could not locate the producer metadata',
   ],
   UNKNOWN_TOPIC_OR_PARTITION: [
     'UNKNOWN_TOPIC_OR_PART',
     'UnknownTopicOrPartitionException',
     'This server does not host this topic-partition',
     'Broker: Unknown topic or partition',
+    'UnknownTopicOrPartitionError',
+    'Unknown Topic Or Partition',
+    'topic or partition that does not exist on this broker',
   ],
   UNKNOWN_TOPIC_ID: [
     'UNKNOWN_TOPIC_ID',
     'UnknownTopicIdException',
     'This server does not host this topic ID',
+    '] Unknown Topic ID',
   ],
   TOPIC_NOT_PRESENT_IN_METADATA: ['not present in metadata after'],
   OFFSET_OUT_OF_RANGE: [
@@ -75,6 +108,8 @@ export const KEYWORDS = {
     'is out of range for partition',
     'not within the range of offsets maintained',
     'Broker: Offset out of range',
+    'OffsetOutOfRangeError',
+    'outside the range of offsets maintained',
   ],
   TRUNCATION_DETECTED: [
     'Truncation detected for partition',
@@ -106,24 +141,35 @@ export const KEYWORDS = {
     'ReplicaNotAvailableException',
     'The replica is not available for the requested',
     'Broker: Replica not available',
+    'ReplicaNotAvailableError',
+    'Replica Not Available',
+    'Replica information not available',
   ],
   COORDINATOR_NOT_AVAILABLE: [
     'COORDINATOR_NOT_AVAILABLE',
     'CoordinatorNotAvailableException',
     'The coordinator is not available',
     'Broker: Coordinator not available',
+    'CoordinatorNotAvailableError',
+    'Coordinator Not Available',
   ],
   NOT_COORDINATOR: [
     'NOT_COORDINATOR',
     'NotCoordinatorException',
     'This is not the correct coordinator',
     'Broker: Not coordinator',
+    'NotCoordinatorError',
+    'Not Coordinator For Group',
+    'not coordinated by this broker',
   ],
   COORDINATOR_LOAD_IN_PROGRESS: [
     'COORDINATOR_LOAD_IN_PROGRESS',
     'CoordinatorLoadInProgressException',
     'The coordinator is loading and hence',
     'Broker: Coordinator load in progress',
+    'LoadInProgressError',
+    'Group Load In Progress',
+    'is still loading offsets',
   ],
   GROUP_COORDINATOR_UNAVAILABLE: [
     'is unavailable or invalid',
@@ -137,6 +183,7 @@ export const KEYWORDS = {
     'Local: Broker transport failure',
     'failed: Connection refused',
     'All broker connections are down',
+    'NoBrokersAvailable',
   ],
   DISCONNECTING_AFTER_TIMEOUT: ['due to request timeout.'],
   REQUEST_CANCELLED: ['Cancelled in-flight ', 'errors.DisconnectException'],
@@ -206,6 +253,11 @@ export const KEYWORDS = {
     'Invalid cluster.id in',
     'match stored clusterId',
   ],
+  NO_META_PROPERTIES: [
+    'No `meta.properties` found',
+    'No meta.properties found',
+    'No readable meta.properties files found',
+  ],
   BROKER_FENCED: ['because its session has timed out'],
   BROKER_UNFENCED: ['to unfence has been granted', 'The broker has been unfenced'],
   CONTROLLED_SHUTDOWN: ['been granted a controlled shutdown', 'to shut down has been granted'],
@@ -247,6 +299,8 @@ export const KEYWORDS = {
     'NotControllerException',
     'This is not the correct controller for this cluster',
     'Not controller for cluster',
+    'NotControllerError',
+    '] Not Controller',
   ],
   ZOOKEEPER_SESSION_EXPIRED: [
     '] Session expired.',
@@ -272,6 +326,10 @@ export const KEYWORDS = {
     'Retrying controlled shutdown',
   ],
   REASSIGNMENT_STILL_IN_PROGRESS: ['is still in progress.', 'Adding Replicas:'],
+  NODE_ASSIGNMENT_TIMED_OUT: [
+    'Timed out waiting for a node assignment',
+    'Timed out waiting to send the call',
+  ],
   INVALID_REPLICATION_FACTOR: [
     'INVALID_REPLICATION_FACTOR',
     'InvalidReplicationFactorException',
@@ -279,12 +337,16 @@ export const KEYWORDS = {
     'Unable to replicate the partition',
     'does not meet the required replication factor',
     'Broker: Invalid replication factor',
+    'InvalidReplicationFactorError',
+    'eplication-factor is invalid',
   ],
   INVALID_REPLICA_ASSIGNMENT: [
     'INVALID_REPLICA_ASSIGNMENT',
     'InvalidReplicaAssignmentException',
     'The manual partition assignment includes',
     'Broker: Invalid replica assignment',
+    'InvalidReplicationAssignmentError',
+    'eplica assignment is invalid',
   ],
   PREFERRED_LEADER_NOT_AVAILABLE: [
     'PREFERRED_LEADER_NOT_AVAILABLE',
@@ -295,6 +357,7 @@ export const KEYWORDS = {
     'ELIGIBLE_LEADERS_NOT_AVAILABLE',
     'EligibleLeadersNotAvailableException',
     'partition leaders are not available',
+    'Eligible Leader Not Available',
   ],
   ELECTION_NOT_NEEDED: [
     'ELECTION_NOT_NEEDED',

@@ -27,7 +27,7 @@ const MOST_SPECIFIC_FIRST = MESSAGE_KEYWORDS.flatMap(({ name, keywords }) =>
 );
 
 const TOPIC = String.raw`([\w.-]{1,249})`;
-const BEFORE_PARTITION = String.raw`[Pp]artition[ =]|records to |record\(s\) for |Truncating |change for |local leader |recovered for |from node \d+ for `;
+const BEFORE_PARTITION = String.raw`[Pp]artition[ =]|records to |record\(s\) for |Truncating |change for |local leader |recovered for |including \[(?=[\w.-]+\])|from node \d+ for `;
 /** Each captures a topic and a partition's number. */
 const PARTITION_FORMS = [
   // Kafka 4 may put the topic's ID in front.

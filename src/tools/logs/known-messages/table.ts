@@ -39,6 +39,16 @@ const LIFECYCLE = `${CORE}server/BrokerLifecycleManager.scala`;
 const CHANGE_BUILDER = `${CONTROLLER}PartitionChangeBuilder.java`;
 const CONTROLLER_METRICS = `${CONTROLLER}metrics/ControllerMetadataMetrics.java`;
 
+/** How a line names each of Kafka's own logs, after the key of the text that says what depends on that log. */
+export const INTERNAL_TOPICS = [
+  [
+    'offsetsTopic',
+    /(?<![\w.-])__consumer_offsets\b|offsets\.topic\.replication|Offset commit failed/,
+  ],
+  ['transactionTopic', /(?<![\w.-])__transaction_state\b|transaction\.state\.log\./],
+  ['metadataLog', /(?<![\w.-])__cluster_metadata\b/],
+] as const;
+
 export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
   NOT_ENOUGH_REPLICAS: {
     group: 'client',
@@ -70,7 +80,14 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
       'WARN [Producer clientId=shop] Error while fetching metadata with correlation id 4 : {orders=LEADER_NOT_AVAILABLE}',
     harmless: 'when',
     path: ERRORS,
-    shownIn: { scenarioId: 'unclean-leader-election', step: 'offline' },
+  },
+  LISTENER_NOT_FOUND: {
+    title: 'Leader brokers without a matching listener',
+    group: 'client',
+    example:
+      'WARN [Consumer clientId=billing-1, groupId=billing] 1 partitions have leader brokers without a matching listener, including [orders-0]',
+    harmless: 'when',
+    path: NETWORK,
   },
   REQUEST_TIMED_OUT: {
     group: 'client',
@@ -463,12 +480,20 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     harmless: 'no',
     path: ERRORS,
   },
+  NO_META_PROPERTIES: {
+    title: 'No meta.properties found',
+    group: 'broker',
+    example:
+      'java.lang.RuntimeException: No `meta.properties` found in /var/lib/kafka/data2 (have you run `kafka-storage.sh` to format the directory?)',
+    harmless: 'no',
+    path: `${CORE}server/KafkaRaftServer.scala`,
+  },
   BROKER_FENCED: {
     title: 'Fencing broker because its session has timed out',
     group: 'kraft',
     example:
       'INFO [QuorumController id=100] Fencing broker 3 at epoch 23 because its session has timed out.',
-    harmless: 'no',
+    harmless: 'when',
     path: REPLICATION,
     shownIn: { scenarioId: 'follower-rejoins-the-isr', step: 'fenced' },
   },
@@ -534,7 +559,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     group: 'kraft',
     example:
       'INFO UNCLEAN partition change for orders-2 with topic ID hdJyYkwmRjaqsbTzd2Q0NA: isr: [] -> [3], leader: -1 -> 3, leaderEpoch: 7 -> 8',
-    harmless: 'no',
+    harmless: 'when',
     path: CHANGE_BUILDER,
     shownIn: { scenarioId: 'unclean-leader-election', step: 'unclean' },
   },
@@ -624,11 +649,19 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     path: 'tools/src/main/java/org/apache/kafka/tools/reassign/ReassignPartitionsCommand.java',
     shownIn: { scenarioId: 'reassignment-target-is-down', step: 'waiting' },
   },
+  NODE_ASSIGNMENT_TIMED_OUT: {
+    title: 'Timed out waiting for a node assignment',
+    group: 'tool',
+    example:
+      'org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: listTopics',
+    harmless: 'no',
+    path: `${CLIENTS}clients/admin/KafkaAdminClient.java`,
+  },
   INVALID_REPLICATION_FACTOR: {
     group: 'tool',
     example:
       'org.apache.kafka.common.errors.InvalidReplicationFactorException: Replication factor: 3 larger than available brokers: 1.',
-    harmless: 'no',
+    harmless: 'when',
     path: ERRORS,
   },
   INVALID_REPLICA_ASSIGNMENT: {
@@ -673,7 +706,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     title: 'UnderMinIsrPartitionCount',
     group: 'alert',
     example: 'kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount 4',
-    harmless: 'no',
+    harmless: 'when',
     path: REPLICA_MANAGER,
     shownIn: { scenarioId: 'acks-and-min-isr', step: 'rejected' },
   },
@@ -689,7 +722,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     title: 'OfflinePartitionsCount',
     group: 'alert',
     example: 'kafka.controller:type=KafkaController,name=OfflinePartitionsCount 5',
-    harmless: 'no',
+    harmless: 'when',
     path: CONTROLLER_METRICS,
     shownIn: { scenarioId: 'unclean-leader-election', step: 'offline' },
   },
@@ -705,7 +738,7 @@ export const KNOWN_MESSAGES: Readonly<Record<MessageName, KnownMessage>> = {
     title: 'OfflineLogDirectoryCount',
     group: 'alert',
     example: 'kafka.log:type=LogManager,name=OfflineLogDirectoryCount 1',
-    harmless: 'no',
+    harmless: 'when',
     path: LOG_MANAGER,
     shownIn: { scenarioId: 'disk-failure', step: 'offline' },
   },

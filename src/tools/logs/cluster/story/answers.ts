@@ -13,6 +13,8 @@ import { STEPS, stepsOf, type Step } from './steps';
 
 /** Someone who gives no more such lines than these, and perhaps an output, asks what they mean. */
 const PASTED = { lines: 12, files: 3 };
+/** Describing the line's partition would not help: the error is about a coordinator's topic, or the metadata log. */
+const ELSEWHERE = /COORDINATOR|Offset commit failed|__cluster_metadata/;
 const ORDER: readonly MessageAnswer['harmless'][] = ['no', 'when', 'yes'];
 
 export interface LineAnswer {
@@ -55,20 +57,17 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
     .filter((lines) => !isMisleading(lines))
     .map((lines): LineAnswer => {
       const { name, first, guesses } = lines;
-      const partitions = [
-        ...new Set([...lines.partitions, ...guesses.filter((each) => states.has(each))]),
-      ];
-      const answer = answerOf(name);
+      const confirmed = guesses.filter((each) => states.has(each));
+      const partitions = [...new Set([...lines.partitions, ...confirmed])];
+      const answer = answerOf(name, [first.text, ...lines.periods.keys(), ...guesses].join(' '));
       const unknown = partitions.find((each) => !states.has(each));
       const ties = partitions.flatMap((each) => {
         const state = states.get(each);
         if (state !== undefined) return stateOf(each, state);
         return layout.oldestOutput === null ? [] : t().notDescribed(each);
       });
-      // A coordinator's error is about its own topic, whichever partition the client was reading.
-      const asks =
-        unknown !== undefined && answer.harmless !== 'yes' && !name.includes('COORDINATOR');
-      const steps = asks ? [STEPS.describeTopic(unknown.replace(/-\d+$/, ''))] : [];
+      const topic = answer.harmless === 'yes' ? undefined : unknown?.replace(/-\d+$/, '');
+      const steps = topic && !ELSEWHERE.test(name + first.text) ? [STEPS.describeTopic(topic)] : [];
       return {
         answer,
         line: first,

@@ -2,15 +2,17 @@ import { messages } from '../../../../i18n/messages';
 
 const START_CANDIDATES =
   'Run kafka-topics.sh --describe --unavailable-partitions. After crashes, copy the partition’s directory on every replica, because the last leader can be elected even if it has lost records. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.';
+const CHECK_DIRECTORY =
+  'Check the directory’s permissions, free space and mount. The first exception about the directory in the broker’s log gives the reason.';
 const REPLACE_DISK =
   'Replace a disk only if its partitions have leaders on other brokers. In KRaft, format the new disk before the restart, or the broker exits: run kafka-storage.sh format --cluster-id ID --config server.properties --ignore-formatted, with the existing cluster’s ID. If the node is also a controller, first check that the other controllers are caught up, and add --no-initial-controllers unless controller.quorum.voters is set.';
 
-/** For each entry of the table: what it means, why or when it is harmless, and what to check first. */
+/** For each entry of the table: what it means, why or when it is harmless, and what to check first. Each text holds for every keyword of its entry, and for any values in the line. */
 export const knownMessages = messages('known-messages', {
   'NOT_ENOUGH_REPLICAS.meaning':
     'The leader rejected an acks=all write because the ISR has fewer members than min.insync.replicas. This attempt appended nothing.',
   'NOT_ENOUGH_REPLICAS.harm':
-    'Every acks=all write to the partition fails until the ISR is large enough. Producers retry until delivery.timeout.ms has passed.',
+    'Every acks=all write to the partition fails until the ISR is large enough. A producer gives up when its retries or delivery.timeout.ms run out.',
   'NOT_ENOUGH_REPLICAS.check':
     'Run kafka-topics.sh --describe --topic with the topic’s name, and bring back each broker that is in Replicas but not in Isr. Before Kafka 3.7, the topic may instead have fewer replicas than the minimum, and waiting will not fix that.',
 
@@ -24,41 +26,41 @@ export const knownMessages = messages('known-messages', {
   'NOT_LEADER_OR_FOLLOWER.meaning':
     'The request reached a broker that does not lead the partition, usually because the leader has just changed. Older versions call this error NOT_LEADER_FOR_PARTITION.',
   'NOT_LEADER_OR_FOLLOWER.harm':
-    'It is harmless for a few seconds around a restart or an election, because the client refreshes its metadata and retries.',
+    'It is harmless for a few seconds around a restart or an election, if the client refreshes its metadata and retries. A write with no retries left fails.',
   'NOT_LEADER_OR_FOLLOWER.check':
     'If the error lasts, check that the partition has a leader, and that each address in advertised.listeners reaches only its own broker.',
 
   'LEADER_NOT_AVAILABLE.meaning':
-    'The broker that the client asked knows no live leader for the partition.',
+    'The broker that the client asked could name no leader. For a whole topic, as in “Error while fetching metadata”, the broker is creating the topic automatically. For one partition, the broker knows no live leader.',
   'LEADER_NOT_AVAILABLE.harm':
-    'It is harmless for a moment while a topic is created or a leader is elected. If the error lasts, the partition is offline.',
-  'LEADER_NOT_AVAILABLE.check': START_CANDIDATES,
+    'It is harmless for a moment while a topic is created or a leader is elected. While the error lasts, the client cannot write there.',
+  'LEADER_NOT_AVAILABLE.check': `If the error lasts for a whole topic, check the topic’s name, and that the controller can reach the addresses in advertised.listeners. The rest applies only to a partition without a leader. ${START_CANDIDATES}`,
 
   'REQUEST_TIMED_OUT.meaning':
     'The request did not complete in time. For an acks=all write or an offset commit, either an ISR member did not fetch the record, or the leader did not respond.',
   'REQUEST_TIMED_OUT.harm':
-    'It costs only time if an idempotent producer’s retry succeeds. The record may be stored despite the error, so other retries can duplicate it.',
+    'The request may have taken effect despite the error. If a write’s retry succeeds, it costs only time with idempotence, and can duplicate the record without.',
   'REQUEST_TIMED_OUT.check':
-    'Look for “Shrinking ISR” in the leader’s log at that time. The line names the follower for which the write waited.',
+    'For a write, look for “Shrinking ISR” in the leader’s log at that time, which names any follower that lagged. Otherwise check that the node which got the request was running and reachable.',
 
   'EXPIRING_RECORDS.meaning':
-    'The producer gave up on records that were not acknowledged within delivery.timeout.ms. This error hides the reason why the attempts failed.',
+    'The producer gave up on records that were not acknowledged within delivery.timeout.ms, which librdkafka also calls message.timeout.ms. This error hides the reason, such as too few in-sync replicas, no leader, or a broker that cannot be reached.',
   'EXPIRING_RECORDS.harm':
     'The producer does not send these records again. A record that was already sent may or may not be stored.',
   'EXPIRING_RECORDS.check':
-    'Read the producer’s earlier warnings for the same partition, such as NOT_ENOUGH_REPLICAS. If there are none, check that the partition has a leader which the producer can reach.',
+    'Describe the topic, and check that each partition has a leader and at least min.insync.replicas replicas in Isr. Then test the addresses in advertised.listeners from the producer’s host. The producer’s earlier warnings, if it logs any, may name the reason.',
 
   'NETWORK_EXCEPTION.meaning':
-    'The connection closed while a request was in flight, so the client cannot tell whether the broker handled the request.',
+    'The connection closed while a request was in flight, so the client cannot tell whether the broker handled the request. Java clients before 3.5 also report a request timeout this way.',
   'NETWORK_EXCEPTION.harm':
     'It is harmless if the retry succeeds and the producer is idempotent. Otherwise the retry can duplicate a record.',
   'NETWORK_EXCEPTION.check':
-    'Check whether that broker stopped at that time. If it did not, check the proxies and firewalls in between.',
+    'Check whether that broker stopped, paused or logged “Shrinking ISR” at that time. If it did not, check the proxies and firewalls in between.',
 
   'KAFKA_STORAGE_ERROR.meaning':
-    'The broker’s replica of the partition is in a log directory that has failed.',
+    'The broker could not use a log directory, because of an I/O error there, now or earlier.',
   'KAFKA_STORAGE_ERROR.harm':
-    'Clients recover once another replica leads, but the failed replica stays offline until its broker restarts.',
+    'Any replica in that directory stays offline until its broker restarts. Clients recover sooner only if another replica can lead.',
   'KAFKA_STORAGE_ERROR.check':
     'Run kafka-log-dirs.sh --describe to find the directory, and read the first IOException in that broker’s log.',
 
@@ -70,7 +72,7 @@ export const knownMessages = messages('known-messages', {
     'Look for an unclean election or a truncation of this partition just before the error.',
 
   'UNKNOWN_PRODUCER_ID.meaning':
-    'The leader has no state for this idempotent producer, so it cannot check the batch’s sequence number.',
+    'The leader has no state for this idempotent producer, so it cannot check the batch’s sequence number. Only brokers before Kafka 2.5 send this error.',
   'UNKNOWN_PRODUCER_ID.harm':
     'It is harmless if retention deleted the producer’s last records. After a leader change, it can mean that those records were lost.',
   'UNKNOWN_PRODUCER_ID.check':
@@ -91,13 +93,13 @@ export const knownMessages = messages('known-messages', {
     'Check whether the topic was just deleted or recreated, and whether both brokers still receive the controller’s updates.',
 
   'TOPIC_NOT_PRESENT_IN_METADATA.meaning':
-    'The producer waited max.block.ms for the topic’s metadata. Either it reached no broker, or the topic or partition does not exist.',
+    'The producer did not get the topic’s metadata within max.block.ms. It reached no broker, the topic or partition does not exist, or that limit is too short for a request.',
   'TOPIC_NOT_PRESENT_IN_METADATA.harm': 'The record was not sent.',
   'TOPIC_NOT_PRESENT_IN_METADATA.check':
     'From the producer’s host and with its security settings, run kafka-topics.sh --describe against its bootstrap.servers.',
 
   'OFFSET_OUT_OF_RANGE.meaning':
-    'The requested offset is before the start of the log or after its end. Either retention deleted the records, or a new leader has a shorter log.',
+    'The requested offset is before the start of the log or after its end. For example, retention deleted the records, a new leader has a shorter log, or the offset never existed.',
   'OFFSET_OUT_OF_RANGE.harm':
     'It is harmless only if the consumer may skip or repeat records, because auto.offset.reset decides where the consumer continues.',
   'OFFSET_OUT_OF_RANGE.check':
@@ -108,7 +110,7 @@ export const knownMessages = messages('known-messages', {
   'TRUNCATION_DETECTED.harm':
     'Committed records were lost, and their offsets are reused for other records.',
   'TRUNCATION_DETECTED.check':
-    'Look for an unclean election in the controller’s log, or for a leader that crashed and was elected again. The two offsets in the line give the range that was lost.',
+    'Look for an unclean election in the controller’s log, or for a leader that crashed and was elected again. If the line has two offsets, at least the records between them were lost.',
 
   'OFFSET_NOT_AVAILABLE.meaning':
     'A new leader does not report the latest offset until its high watermark reaches the start of its leader epoch. Responding sooner could make the offset go backwards.',
@@ -141,16 +143,16 @@ export const knownMessages = messages('known-messages', {
   'COORDINATOR_NOT_AVAILABLE.meaning':
     'The group’s partition of __consumer_offsets has no leader or too few in-sync replicas, or the topic does not exist yet. For a transaction, the topic is __transaction_state.',
   'COORDINATOR_NOT_AVAILABLE.harm':
-    'It is harmless for a few seconds around a restart. While it lasts, the group can neither commit offsets nor rebalance.',
+    'It is harmless for a few seconds around a restart. While it lasts, a consumer group can neither commit offsets nor rebalance, and a transaction cannot begin or end.',
   'COORDINATOR_NOT_AVAILABLE.check':
-    'Describe __consumer_offsets, and check its leaders, ISRs and replication factor. If the topic is missing, compare offsets.topic.replication.factor with the number of brokers.',
+    'Describe that topic, and check its leaders, ISRs and replication factor. If the topic is missing, compare offsets.topic.replication.factor or transaction.state.log.replication.factor with the number of brokers.',
 
   'NOT_COORDINATOR.meaning':
     'The broker does not lead the partition of __consumer_offsets or __transaction_state that holds this client’s state.',
   'NOT_COORDINATOR.harm':
     'It is harmless around a leader change, because the client looks up the new coordinator.',
   'NOT_COORDINATOR.check':
-    'If the error repeats, check whether the leaders of __consumer_offsets keep changing.',
+    'If the error repeats, check whether the leaders of that topic keep changing.',
 
   'COORDINATOR_LOAD_IN_PROGRESS.meaning':
     'A broker has just become the coordinator, and is still reading the state from its partition of __consumer_offsets or __transaction_state.',
@@ -167,25 +169,25 @@ export const knownMessages = messages('known-messages', {
     'Check whether the named broker is up, and whether every partition of __consumer_offsets has a leader.',
 
   'CONNECTION_FAILED.meaning':
-    'A client or a broker could not connect to the named node. A negative node ID is an entry of bootstrap.servers.',
+    'A client or a broker could not connect to a node, or lost its connection. A negative node ID is a bootstrap address.',
   'CONNECTION_FAILED.harm':
-    'It is harmless while that broker restarts, as long as its partitions have other leaders.',
+    'It is harmless while one node restarts, as long as others take over its work. A client that reaches no broker can neither write nor read.',
   'CONNECTION_FAILED.check':
-    'Check that the broker is running. If it is, test the address in the line from the host that logged it, and compare the address with advertised.listeners.',
+    'Check that the node is running. If it is, test its address from the host that logged the line, and compare the address and the security protocol with advertised.listeners.',
 
   'DISCONNECTING_AFTER_TIMEOUT.meaning':
-    'The connection was open, but no response came in time. The other node is frozen or overloaded, or the network drops packets.',
+    'The connection was open, but no response came in time. For example, the other node is frozen or overloaded, a write waits for a follower, or the network drops packets.',
   'DISCONNECTING_AFTER_TIMEOUT.harm':
-    'The request waited for the whole timeout, which is 30 s by default. A follower replicates nothing from that leader meanwhile.',
+    'The request waited for its whole timeout, and its outcome is unknown. If the sender is a follower, that fetcher replicated nothing meanwhile.',
   'DISCONNECTING_AFTER_TIMEOUT.check':
     'Check whether others timed out on the same node. If they did, look for a pause on that node. If they did not, test the network between the two.',
 
   'REQUEST_CANCELLED.meaning':
     'The connection to a node closed before the response to this request arrived.',
   'REQUEST_CANCELLED.harm':
-    'It is harmless when that broker is restarting, because the sender retries.',
+    'It is harmless if that node is restarting and the sender’s retry succeeds.',
   'REQUEST_CANCELLED.check':
-    'Compare the elapsed time with the request timeout. If the time is as long, the node did not respond. If it is shorter, the connection was closed.',
+    'If the line has an elapsed time that reaches the request timeout, look for a pause on that node. Otherwise check whether the node stopped, or an earlier request timed out.',
 
   'FETCH_SESSION_ID_NOT_FOUND.meaning':
     'The broker no longer has the cached list of partitions for this fetcher, or the two disagree on its epoch. The fetcher sends the full list again.',
@@ -197,9 +199,9 @@ export const knownMessages = messages('known-messages', {
   'SHRINKING_ISR.meaning':
     'The leader proposes to remove followers that have not caught up for replica.lag.time.max.ms. The change counts only once the controller accepts it.',
   'SHRINKING_ISR.harm':
-    'No record is lost, but acks=all writes waited for those followers until now. Writes are rejected if fewer than min.insync.replicas members remain.',
+    'The change removes no record, but any acks=all writes waited for those followers until now. Such writes are rejected if fewer than min.insync.replicas members remain.',
   'SHRINKING_ISR.check':
-    'If several leaders remove the same follower, check that follower. If one leader removes all of its followers, check that leader for a pause or a slow disk.',
+    'If several leaders remove the same follower, check that follower. If one leader removes several followers, check that leader for a pause, a slow disk or a network fault. One removal does not show which side is at fault.',
 
   'ISR_UPDATED.meaning':
     'A change of the ISR that this leader proposed has been accepted. The line lists the new members, after a shrink or an expansion.',
@@ -215,11 +217,11 @@ export const knownMessages = messages('known-messages', {
     'If this line alternates with “Shrinking ISR”, check the disk and the network of the follower that keeps leaving.',
 
   'FAILED_TO_ALTER_PARTITION.meaning':
-    'The controller did not accept the leader’s change of the ISR. Often the partition changed first, so the proposal was out of date.',
+    'The leader got an error for its change of the ISR. If the line says “Retrying”, the outcome is unknown, and the leader sends the change again. Otherwise the leader returns to the last confirmed ISR, or waits for new metadata.',
   'FAILED_TO_ALTER_PARTITION.harm':
     'It is harmless once, around a restart or an election. While a shrink keeps failing, acks=all writes wait for the lagging follower.',
   'FAILED_TO_ALTER_PARTITION.check':
-    'Read the reason in the line, and look for “Rejecting AlterPartition” in the controller’s log.',
+    'Read the reason in the line. Check that a controller is active, and look for “Rejecting AlterPartition” in its log.',
 
   'CACHED_ZK_VERSION.meaning':
     'The leader could not write a new ISR to ZooKeeper, because the controller had changed the partition’s state in the meantime.',
@@ -236,7 +238,7 @@ export const knownMessages = messages('known-messages', {
     'If the follower stays out of the ISR, check its connection to the controller.',
 
   'PARTITION_MARKED_AS_FAILED.meaning':
-    'This follower stopped fetching the partition, and resumes when it learns a new leader epoch. Its other partitions continue.',
+    'This follower stopped fetching the partition, and tries again when it learns a new leader epoch. The line concerns only that partition.',
   'PARTITION_MARKED_AS_FAILED.harm':
     'It is normal after a line about an older epoch, in a leader change or a shutdown. After a storage error or an exception, the replica falls out of the ISR.',
   'PARTITION_MARKED_AS_FAILED.check':
@@ -263,9 +265,9 @@ export const knownMessages = messages('known-messages', {
     'Look up the exception on the next line, such as NotEnoughReplicasException or OutOfOrderSequenceException.',
 
   'TRUNCATING_PARTITION.meaning':
-    'A follower removes any records from this offset on, so that its log matches the leader’s. This is how a replica recovers after a leader change.',
+    'A replica removes its records from this offset on, if it has any. A follower does this so that its log matches the leader’s.',
   'TRUNCATING_PARTITION.harm':
-    'After a clean election, only uncommitted records are removed. They can still include records that were acknowledged with acks=1.',
+    'If the leader has every committed record, only uncommitted ones are removed, which can include records that were acknowledged with acks=1. Otherwise acks=all records are lost too.',
   'TRUNCATING_PARTITION.check':
     'Search for “Truncating to offset”, which means that records were removed, while “has no effect” means that none were. If some were, look for an unclean election or a leader that crashed. A missing “below high watermark” warning proves nothing, because a broker that crashed knows only its last checkpoint of the high watermark.',
 
@@ -285,14 +287,14 @@ export const knownMessages = messages('known-messages', {
   'NON_MONOTONIC_HIGH_WATERMARK.meaning':
     'This replica’s high watermark moved back. A new leader starts from the value that it knew as a follower, which can be slightly behind.',
   'NON_MONOTONIC_HIGH_WATERMARK.harm':
-    'It is harmless after a clean election, because no record is removed and the high watermark advances again.',
+    'It is harmless if the new leader has every committed record, because the high watermark then advances again.',
   'NON_MONOTONIC_HIGH_WATERMARK.check':
     'Check that the same partition has no unclean election at that time, and search its replicas’ logs for “Truncating to offset”. A missing “below high watermark” warning proves nothing, because a broker that crashed knows only its last checkpoint of the high watermark.',
 
   'RESET_FETCH_OFFSET.meaning':
     'A follower asked for an offset outside the leader’s log, and continues from an offset that the leader has.',
   'RESET_FETCH_OFFSET.harm':
-    'It is harmless if the follower moves forward, past records that retention deleted. If it moves back, the leader lacks records that the follower had.',
+    'It is harmless if the follower stays at its offset, or moves forward past deleted records. If it moves back, the leader lacks records that the follower had.',
   'RESET_FETCH_OFFSET.check':
     'Compare the two offsets. If the second is lower, look for an unclean election.',
 
@@ -304,10 +306,10 @@ export const knownMessages = messages('known-messages', {
     'Copy this broker’s directory of the partition before you change anything, because it may hold the only copy of those records.',
 
   'LOG_DIRECTORY_FAILED.meaning':
-    'An I/O error made the broker take a whole log directory offline, with every replica in it. The broker’s other directories keep working.',
+    'An I/O error made the broker take a whole log directory offline, with any replicas in it. The error can come from missing permissions, a full disk or a broken one.',
   'LOG_DIRECTORY_FAILED.harm':
-    'Those replicas stay offline until the broker restarts, even after a repair. A broker without a working directory stops.',
-  'LOG_DIRECTORY_FAILED.check': `Read the IOException below the first error, which tells a full disk from a broken one. Repair the directory, and restart the broker. ${REPLACE_DISK}`,
+    'The directory stays offline until the broker restarts, even after a repair. The broker stops if this was its only working directory, or held the metadata log.',
+  'LOG_DIRECTORY_FAILED.check': `${CHECK_DIRECTORY} Repair the directory, and restart the broker. ${REPLACE_DISK}`,
 
   'NO_SPACE_LEFT_ON_DEVICE.meaning':
     'The disk is full. If it holds a log directory, the broker treats that directory as failed, which takes its replicas offline.',
@@ -319,8 +321,8 @@ export const knownMessages = messages('known-messages', {
   'ALL_LOG_DIRECTORIES_FAILED.meaning':
     'The broker halts because it has no working log directory, or has lost one that it cannot run without.',
   'ALL_LOG_DIRECTORIES_FAILED.harm':
-    'There is no controlled shutdown, so the partitions that this broker led are unavailable until the controller notices.',
-  'ALL_LOG_DIRECTORIES_FAILED.check': `Read the first IOException before this line. Check the directory’s free space, mount and permissions. ${REPLACE_DISK}`,
+    'There is no controlled shutdown. Any partition that this broker led is unavailable until another replica is elected, or until the broker returns.',
+  'ALL_LOG_DIRECTORIES_FAILED.check': `${CHECK_DIRECTORY} ${REPLACE_DISK}`,
 
   'REPLICA_IN_OFFLINE_DIRECTORY.meaning':
     'The broker cannot lead or follow this partition, because its replica is in a log directory that failed earlier.',
@@ -330,11 +332,11 @@ export const knownMessages = messages('known-messages', {
     'Search this broker’s log for “Stopping serving replicas”, and read the error before that line.',
 
   'NO_CLEAN_SHUTDOWN_FILE.meaning':
-    'The broker did not close this log directory cleanly, so it checks every segment that may not have been flushed before it starts.',
+    'The log directory has no marker of a clean shutdown, so the broker checks any segments that may not have been flushed. A new, empty directory has no marker either.',
   'NO_CLEAN_SHUTDOWN_FILE.harm':
     'It costs only time if another in-sync replica stayed up. After a power failure, this broker may lack its latest records.',
   'NO_CLEAN_SHUTDOWN_FILE.check':
-    'Find out what ended the process, such as a lack of memory or a shutdown timeout that is too short. Let the recovery finish.',
+    'Unless the directory is new, find out what ended the process, such as a lack of memory or a shutdown timeout that is too short. Let the recovery finish.',
 
   'CORRUPTED_INDEX.meaning':
     'A segment’s index failed its check at startup, so the broker rebuilds the index from the segment.',
@@ -363,11 +365,11 @@ export const knownMessages = messages('known-messages', {
     'Compare cluster.id in meta.properties on all nodes. Before you delete anything, check that the node uses the right volume, and the right controllers or ZooKeeper.',
 
   'BROKER_FENCED.meaning':
-    'The controller got no heartbeat from the broker for broker.session.timeout.ms. It removes the broker from the ISRs, and elects other leaders where it can.',
+    'The controller got no heartbeat from the broker for broker.session.timeout.ms. It removes the broker from the ISRs, and elects other leaders where it can. Kafka 4.4 also logs this line after a clean shutdown, 9 s later by default.',
   'BROKER_FENCED.harm':
-    'Unless the broker had already shut down cleanly, its partitions were unavailable or waited for it until now. They now have one replica fewer.',
+    'It is harmless if the broker had already shut down cleanly. Otherwise any partitions that it led may have been unavailable, and acks=all writes may have waited for it.',
   'BROKER_FENCED.check':
-    'Read that broker’s log. A restart suggests a crash, a gap without a restart means a pause, and heartbeat errors point to the network.',
+    'Read that broker’s log, and first look for a clean shutdown. Without one, a restart suggests a crash, a gap suggests a pause, and heartbeat errors point to the network or the controller.',
 
   'BROKER_UNFENCED.meaning':
     'The broker has caught up with the cluster’s metadata, and may join ISRs and lead again. Its replicas may still be behind.',
@@ -376,7 +378,7 @@ export const knownMessages = messages('known-messages', {
     'Before you stop the next broker, wait until no partition is under-replicated.',
 
   'CONTROLLED_SHUTDOWN.meaning':
-    'The broker was asked to stop. The controller moves its leaderships and removes it from the ISRs first.',
+    'The broker was asked to stop. The controller first moves its leaderships and removes it from the ISRs, where another replica can take over.',
   'CONTROLLED_SHUTDOWN.harm':
     'It is harmless if every partition keeps at least min.insync.replicas other members in its ISR. The controller does not check that.',
   'CONTROLLED_SHUTDOWN.check':
@@ -393,7 +395,7 @@ export const knownMessages = messages('known-messages', {
     'The starting broker could not register with an active controller. It stops after initial.broker.registration.timeout.ms.',
   'UNABLE_TO_REGISTER.harm': 'The broker serves nothing until it has registered.',
   'UNABLE_TO_REGISTER.check':
-    'Check that a majority of the controllers is running, and that the broker has their addresses and the right security settings.',
+    'If the line names an error, look for it in the controller’s log. Otherwise check that a majority of the controllers is running, and that the broker has their addresses and the right security settings.',
 
   'DUPLICATE_BROKER_REGISTRATION.meaning':
     'The controller still has a valid session for another process with this broker ID, usually the one before a quick restart.',
@@ -413,19 +415,20 @@ export const knownMessages = messages('known-messages', {
     'The controller rejected a new ISR, because a member is fenced, is shutting down, or has restarted since the leader saw its fetch.',
   'INELIGIBLE_REPLICA.harm':
     'It is harmless around a restart. The leader keeps the previous ISR, and proposes the follower again later.',
-  'INELIGIBLE_REPLICA.check': 'If the error repeats, find out why the named broker stays fenced.',
+  'INELIGIBLE_REPLICA.check':
+    'If the error repeats, read the reason beside each ineligible replica in the controller’s log, and check that broker.',
 
   'UNCLEAN_LEADER_ELECTION.meaning':
-    'A replica from outside the ISR became the leader. Kafka 3.8 also logs “UNCLEAN partition change”, without any loss, when a reassignment completes and the added replica takes over.',
+    'In an unclean election, a replica that is not known to have every committed record becomes the leader. “UNCLEAN partition change” alone does not prove one. Kafka 4.4 logs it for every change while a partition is RECOVERING, and Kafka 3.8 when an added replica takes over after a reassignment.',
   'UNCLEAN_LEADER_ELECTION.harm':
-    'Any committed records that the new leader lacks are lost. The other replicas truncate them when they return.',
+    'After such an election, any committed records that the new leader lacks are lost, and the other replicas truncate them when they return. A line that changes no leader, or a metric of 0, shows no election.',
   'UNCLEAN_LEADER_ELECTION.check':
-    'Copy the partition’s directory on every replica that is still down before you start its broker. Then check unclean.leader.election.enable, and whether someone forced the election. After crashes, Kafka can elect the last known leader without either.',
+    'After such an election, copy the partition’s directory on every replica that is still down before you start its broker. Then check unclean.leader.election.enable, and whether someone forced the election. After crashes, Kafka can elect the last known leader without either.',
 
   'ELECTED_FROM_ELR.meaning':
     'The ISR had no member left that could lead, so the controller elected an eligible leader replica. Such a replica has every committed record.',
   'ELECTED_FROM_ELR.harm':
-    'No committed record is lost, but acks=1 records may be. The partition was below min.insync.replicas, and may have been offline.',
+    'No committed record is lost, but acks=1 records may be. The ISR was smaller than min.insync.replicas before the election.',
   'ELECTED_FROM_ELR.check':
     'Find out why all ISR members were down at once, such as a rolling restart that did not wait.',
 
@@ -450,7 +453,7 @@ export const knownMessages = messages('known-messages', {
     'Look for a long pause in the broker’s garbage collection log. If several brokers were affected at once, check ZooKeeper and the network.',
 
   'BROKER_FAILURE_CALLBACK.meaning':
-    'The broker’s registration has disappeared from ZooKeeper. The controller elects other leaders, and removes the broker from the ISRs.',
+    'The registration of each listed broker has disappeared from ZooKeeper. Where it can, the controller elects other leaders and removes those brokers from the ISRs.',
   'BROKER_FAILURE_CALLBACK.harm':
     'It is harmless after a controlled shutdown. Otherwise the broker crashed, or its session expired.',
   'BROKER_FAILURE_CALLBACK.check': 'Read the named broker’s log just before this time.',
@@ -460,7 +463,7 @@ export const knownMessages = messages('known-messages', {
   'FAILED_TO_ELECT_LEADER.harm':
     'It is harmless for a preferred election, because the current leader stays. Otherwise the partition is offline, or will be when its leader stops.',
   'FAILED_TO_ELECT_LEADER.check':
-    'Describe the partition, and start the broker that is listed in Isr. An unclean election can lose records.',
+    'Describe the partition. If it has no leader, start the brokers that are listed in Isr. Otherwise bring back those that Isr lacks. An unclean election can lose records.',
 
   'CONTROLLER_MOVED.meaning':
     'A broker acted as the controller after another one had been elected, and its request was rejected.',
@@ -486,29 +489,29 @@ export const knownMessages = messages('known-messages', {
   'CONTROLLED_SHUTDOWN_FAILED.meaning':
     'The stopping broker could not hand over all of its leaderships. Either a partition has no other in-sync replica, or the controller did not respond.',
   'CONTROLLED_SHUTDOWN_FAILED.harm':
-    'After its last attempt, the broker stops anyway, and the partitions that it still leads become unavailable.',
+    'The shutdown is delayed. If the last attempt fails too, the broker stops anyway, and any partitions that it still leads become unavailable.',
   'CONTROLLED_SHUTDOWN_FAILED.check':
     'Run kafka-topics.sh --describe, and look for partitions whose ISR has only this broker.',
 
   'REASSIGNMENT_STILL_IN_PROGRESS.meaning':
-    'The reassignment waits until every added replica is in the ISR. With ZooKeeper, and with KRaft from 3.8 until the fix for KAFKA-19975, it also waits for every replica that stays.',
+    'The reassignment waits until any added replicas are in the ISR. If the replication factor falls, Kafka 4.4 also waits for every replica that stays. ZooKeeper controllers always do that, as does KRaft from 3.8 until the fix for KAFKA-19975.',
   'REASSIGNMENT_STILL_IN_PROGRESS.harm':
     'It is harmless while the new replicas are catching up. A reassignment has no timeout, so a broker that is down blocks it indefinitely.',
   'REASSIGNMENT_STILL_IN_PROGRESS.check':
     'Describe the partition, and find each broker that is in Replicas but in neither Isr nor Removing Replicas. If that broker is up, check the throttle.',
 
   'INVALID_REPLICATION_FACTOR.meaning':
-    'A topic could not be created, usually because it asks for more replicas than there are brokers.',
+    'A topic or partition could not be created. Its replication factor is below 1, or above the number of brokers that are known to be usable.',
   'INVALID_REPLICATION_FACTOR.harm':
-    'The topic does not exist. If the topic is __consumer_offsets, no consumer group can work.',
+    'It is harmless while the cluster is starting, if a later attempt succeeds. Until then, nothing can be written there.',
   'INVALID_REPLICATION_FACTOR.check':
-    'Count the running brokers. On a single broker for development, set offsets.topic.replication.factor to 1.',
+    'If the line counts 0 brokers, or fewer than are running, check advertised.listeners and the connections between the brokers and the controller. Start any broker that is down. Change the factor only if it is below 1 or exceeds the cluster’s intended size. Internal topics take theirs from offsets.topic.replication.factor and transaction.state.log.replication.factor.',
 
   'INVALID_REPLICA_ASSIGNMENT.meaning':
     'The controller rejected a list of replicas, for example because it names an unknown broker, or one broker twice.',
   'INVALID_REPLICA_ASSIGNMENT.harm': 'The requested change was not made for that partition.',
   'INVALID_REPLICA_ASSIGNMENT.check':
-    'Compare the IDs in the assignment with those from kafka-broker-api-versions.sh.',
+    'Read the reason, if the line has one, and compare the assignment with the brokers’ IDs. kafka-broker-api-versions.sh lists only running brokers, so an ID that it omits may still be registered.',
 
   'PREFERRED_LEADER_NOT_AVAILABLE.meaning':
     'A preferred election failed, because the first broker in the list of replicas is down or not in the ISR.',
@@ -533,54 +536,54 @@ export const knownMessages = messages('known-messages', {
   'UNDER_REPLICATED_PARTITIONS.harm':
     'A value above 0 is expected during a restart. Writes continue while the ISR has min.insync.replicas members, but fewer further failures are tolerated.',
   'UNDER_REPLICATED_PARTITIONS.check':
-    'Run kafka-topics.sh --describe --under-replicated-partitions, and find the broker that the ISRs lack.',
+    'If any are counted, run kafka-topics.sh --describe --under-replicated-partitions, and find the broker that the ISRs lack.',
 
   'UNDER_MIN_ISR.meaning':
     'This metric counts the partitions that the broker leads and whose ISR has fewer members than min.insync.replicas. The leader’s log marks them with under-min-isr.',
   'UNDER_MIN_ISR.harm':
-    'Above 0, acks=all writes are rejected. Since Kafka 3.7, consumers also see no new records, even those written with acks=1.',
+    'Only a count of 0 is harmless. Such a partition rejects acks=all writes. Since Kafka 3.7, its consumers also see no new records, even those written with acks=1.',
   'UNDER_MIN_ISR.check':
-    'Run kafka-topics.sh --describe --under-min-isr-partitions, and bring back the missing brokers. Do not stop any other broker.',
+    'Run kafka-topics.sh --describe --under-min-isr-partitions. If it lists a partition, bring back the missing brokers, and do not stop any other. If no broker is missing, the minimum exceeds the replication factor.',
 
   'AT_MIN_ISR.meaning':
     'This metric counts the partitions that the broker leads and whose ISR has exactly min.insync.replicas members.',
   'AT_MIN_ISR.harm':
-    'Writes still succeed, but one more failure blocks them. A topic whose replication factor equals its minimum is always counted.',
+    'Above 0, those partitions still accept acks=all writes, but one more failure blocks them. A healthy topic whose replication factor equals its minimum is always counted.',
   'AT_MIN_ISR.check':
     'Run kafka-topics.sh --describe --at-min-isr-partitions, and do not stop any broker in those ISRs. That filter omits partitions below the minimum, so --under-min-isr-partitions must also list nothing before you stop a broker.',
 
   'OFFLINE_PARTITIONS.meaning':
     'This metric counts the partitions that have no leader, because no replica that is safe to elect is available.',
   'OFFLINE_PARTITIONS.harm':
-    'Above 0, those partitions accept no writes, and consumers cannot read from a leader.',
-  'OFFLINE_PARTITIONS.check': `${START_CANDIDATES} An unclean election can lose records.`,
+    'Only a count of 0 is harmless. A partition without a leader accepts no writes, and its consumers get no new records.',
+  'OFFLINE_PARTITIONS.check': `These steps apply only if a partition has no leader. ${START_CANDIDATES} An unclean election can lose records.`,
 
   'ISR_SHRINK_RATE.meaning':
     'This metric counts the shrinks that the broker proposed as a leader, and IsrExpandsPerSec its expansions. A removal by the controller is not counted.',
   'ISR_SHRINK_RATE.harm':
-    'One shrink and one expansion indicate a brief delay. If both keep rising, the ISR is flapping, and acks=all writes stall each time.',
+    'A rate of 0 is normal. One shrink and one expansion indicate a brief delay. If both keep rising, the ISR is flapping, and acks=all writes stall each time.',
   'ISR_SHRINK_RATE.check':
-    'Find the broker that the “Shrinking ISR” lines have in common, and check its disks, network and garbage collection.',
+    'If the count keeps rising, find the broker that the “Shrinking ISR” lines have in common, and check its disks, network and garbage collection.',
 
   'OFFLINE_LOG_DIRECTORIES.meaning':
     'This metric counts the broker’s log directories that failed with an I/O error. OfflineReplicaCount counts its offline replicas.',
   'OFFLINE_LOG_DIRECTORIES.harm':
-    'Above 0, the broker looks healthy, but the replicas in those directories stay offline until it restarts.',
-  'OFFLINE_LOG_DIRECTORIES.check': `Run kafka-log-dirs.sh --describe to find the directory, repair it, and restart the broker. ${REPLACE_DISK}`,
+    'Only a count of 0 is harmless. A broker with a failed directory can look healthy, but any replicas there stay offline until it restarts.',
+  'OFFLINE_LOG_DIRECTORIES.check': `If the value is above 0, run kafka-log-dirs.sh --describe to find the directory, repair it, and restart the broker. ${REPLACE_DISK}`,
 
   'ACTIVE_CONTROLLER_COUNT.meaning':
     'This metric is 1 on the active controller, and 0 on the other nodes. Its sum over the cluster should be 1.',
   'ACTIVE_CONTROLLER_COUNT.harm':
     'A sum other than 1 is harmless for a moment during a failover. While the sum is 0, no ISR and no leader can change, so any broker failure blocks writes.',
   'ACTIVE_CONTROLLER_COUNT.check':
-    'Check that a majority of the controllers, or of the ZooKeeper servers, is running and connected.',
+    'Add up the values of all nodes. If the sum is not 1, check that a majority of the controllers, or of the ZooKeeper servers, is running and connected.',
 
   'FENCED_BROKER_COUNT.meaning':
     'This metric counts the registered brokers that are down, still starting, or out of contact with the controller.',
   'FENCED_BROKER_COUNT.harm':
     'A value above 0 is expected during a restart. A broker that was removed for good is counted until it is unregistered.',
   'FENCED_BROKER_COUNT.check':
-    'Search the controller’s log for “Fencing broker”, and check the broker that it names.',
+    'If the value stays above 0, check which brokers are not running, and search the controller’s log for “Fencing broker”.',
 
   'PREFERRED_REPLICA_IMBALANCE.meaning':
     'This metric counts the partitions that are not led by the first broker in their list of replicas.',
@@ -595,4 +598,30 @@ export const knownMessages = messages('known-messages', {
     'It is harmless while it falls after a restart or during a reassignment. A value of 0 proves nothing, because a follower that cannot fetch does not update it.',
   'REPLICA_MAX_LAG.check':
     'If the value grows, check this broker’s disks and network, and any replication throttle.',
+
+  'LISTENER_NOT_FOUND.meaning':
+    'The broker that the client asked knows no address of the partition’s leader for the listener that the client uses. Either the leader lacks that listener, or it is down or still starting.',
+  'LISTENER_NOT_FOUND.harm':
+    'It is harmless for a moment while a broker restarts or a listener is added. While it lasts, the client cannot reach that leader.',
+  'LISTENER_NOT_FOUND.check':
+    'Describe the topic, and check that each leader is a running broker that has kept its ID. Then check that every broker has the same listener names in advertised.listeners.',
+
+  'NODE_ASSIGNMENT_TIMED_OUT.meaning':
+    'An admin client, such as one of Kafka’s tools, found no usable node for its request in time. The message is not about the assignment of replicas.',
+  'NODE_ASSIGNMENT_TIMED_OUT.harm':
+    'The call failed, so it shows nothing about the partitions. The cluster may be down, or only unreachable from this client.',
+  'NODE_ASSIGNMENT_TIMED_OUT.check':
+    'Check that the brokers are running. From the client’s host, test the bootstrap address and the addresses in advertised.listeners. If the listener uses TLS or SASL, give the tool those settings with --command-config.',
+
+  'NO_META_PROPERTIES.meaning':
+    'A KRaft node found no readable meta.properties in a log directory. The directory has not been formatted, cannot be read, or is not the one with the node’s data.',
+  'NO_META_PROPERTIES.harm': 'The node does not start.',
+  'NO_META_PROPERTIES.check': `If the directory should have data, do not format it: check its mount, its permissions and log.dirs. A new cluster needs kafka-storage.sh format on every node, with the same cluster ID. ${REPLACE_DISK}`,
+
+  offsetsTopic:
+    'Consumer groups keep their offsets in __consumer_offsets. While a partition of that topic is missing or cannot be written, its groups can neither commit offsets nor rebalance, whichever topics they read.',
+  transactionTopic:
+    'Transactions keep their state in __transaction_state, whose minimum ISR comes from transaction.state.log.min.isr. While a partition of that topic is missing or cannot be written, its transactions cannot begin or end.',
+  metadataLog:
+    '__cluster_metadata is the controllers’ log. It has no ISR and no producers’ records, so check it with kafka-metadata-quorum.sh describe --status instead.',
 });
