@@ -111,9 +111,12 @@ export function makesWritesNeedAll(
   settings: CheckSettings,
   change: Partial<CheckSettings>,
 ): boolean {
-  const needsAll = ({ acks, minIsr, replicas }: CheckSettings) =>
-    acks === 'all' && replicas > 1 && minIsr >= replicas;
-  return needsAll({ ...settings, ...change }) && !needsAll(settings);
+  return needsEveryReplica({ ...settings, ...change }) && !needsEveryReplica(settings);
+}
+
+/** Whether writes stop as soon as one of several replicas is down. */
+export function needsEveryReplica({ acks, minIsr, replicas }: CheckSettings): boolean {
+  return acks === 'all' && replicas > 1 && minIsr >= replicas;
 }
 
 /** Orders releases by their first two numbers. */

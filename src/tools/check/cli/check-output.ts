@@ -90,7 +90,7 @@ export function tableLines(chosen: ChosenSettings, rows: readonly JudgedRow[]): 
     ...settingLines(chosen),
     '',
     ...aligned([
-      ['Failure', 'Acknowledged records', 'Writes', 'Runs', 'Bounds'],
+      ['Failure', 'Acknowledged records', 'Writes, if retried', 'Runs', 'Bounds'],
       ...rows.map((row) => cellsOf(row, chosen.settings)),
     ]),
     '',

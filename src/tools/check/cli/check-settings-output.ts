@@ -2,6 +2,7 @@ import { parameterOf, SETTING_NAMES } from '../link-settings';
 import {
   effective,
   hasTwoVoters,
+  needsEveryReplica,
   rejectsEveryWrite,
   type CheckSettings,
   type SettingName,
@@ -52,6 +53,7 @@ export function caveatsOf(settings: CheckSettings): readonly string[] {
   const noWrite = `No write can succeed: min.insync.replicas is ${minIsr} and the replication factor is ${replicas}, so Kafka ${kafka} rejects every write with acks=all. Add replicas or lower the minimum.`;
   return [
     ...(rejectsEveryWrite(settings) ? [noWrite] : []),
+    ...(needsEveryReplica(settings) ? [settingsText().needsEveryReplica(replicas)] : []),
     ...(hasTwoVoters(settings) ? [settingsText().twoVoters] : []),
   ];
 }

@@ -150,3 +150,35 @@ test('reads several files together, and names the file of each value', async () 
   expect(mixed.code).toBe(2);
   expect(mixed.stderr).toContain('Give either one link or files.');
 });
+
+test.each([
+  ['retries=0', true],
+  ['retries = 3', true],
+  ['message.send.max.retries=0', true],
+  ['spring.kafka.producer.retries=0', true],
+  ['spring:\n  kafka:\n    producer:\n      retries: 0', true],
+  ['KAFKA_PRODUCER_RETRIES=0', true],
+  ['props.put(ProducerConfig.RETRIES_CONFIG, 0);', true],
+  ['props.put("retries", 0);', true],
+  ['p = KafkaProducer(acks="all", retries=0)', true],
+  ['config.Producer.Retry.Max = 0', true],
+  ['retries=2147483647', false],
+  ['controlled.shutdown.max.retries=3', false],
+  ['services:\n  producer:\n    healthcheck:\n      retries: 5', false],
+])('a limit on retries gets a warning: %s', async (text, warns) => {
+  const { stdout, stderr } = await check('- --settings-only', `min.insync.replicas=1\n${text}`);
+  expect(stderr.includes('limit on retries')).toBe(warns);
+  if (text.startsWith('retries')) expect(stdout).toContain('Skipped keys: retries');
+});
+
+test.each([
+  ['--replicas 3 --min-isr 3', '3 replicas and min.insync.replicas=2'],
+  ['--replicas 3 --min-isr 4', '3 replicas and min.insync.replicas=2'],
+  ['--replicas 2 --min-isr 2', '3 replicas and min.insync.replicas=2'],
+  ['--replicas 4 --min-isr 4', '4 replicas and min.insync.replicas=3'],
+  ['--replicas 3 --min-isr 2', undefined],
+  ['--replicas 3 --min-isr 3 --acks 1', undefined],
+])('a minimum that needs every replica gets an alternative: %s', async (options, advice) => {
+  const { stdout } = await check(`${options} --settings-only`);
+  expect(/With (.*), one broker can be down/.exec(stdout)?.[1]).toBe(advice);
+});

@@ -3,6 +3,7 @@
   import { readQuery } from '../link-settings';
   import {
     hasTwoVoters,
+    needsEveryReplica,
     rejectsEveryWrite,
     withChange,
     type Alternatives,
@@ -55,6 +56,7 @@
     alternatives.replicas === undefined
       ? [t().minIsrAboveReplicas]
       : []),
+    ...(needsEveryReplica(settings) ? [settingsText().needsEveryReplica(settings.replicas)] : []),
     ...(hasTwoVoters(settings) && reading?.origins.controllers.kind !== 'uncertain'
       ? [settingsText().twoVoters]
       : []),

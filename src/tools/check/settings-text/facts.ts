@@ -26,6 +26,8 @@ export interface Facts extends Omit<CheckSettings, 'controllers'> {
   readonly ephemeral: boolean;
   /** A managed cluster refers to no configuration. */
   readonly unconfigured: boolean;
+  /** A producer gives up sooner than the simulated one. */
+  readonly fewRetries: boolean;
 }
 export type Fact = keyof Facts;
 
@@ -133,6 +135,7 @@ const PARSERS: { readonly [Name in Fact]: (text: string) => Facts[Name] | undefi
   tiered: flag,
   ephemeral: flag,
   unconfigured: flag,
+  fewRetries: flag,
 };
 
 /** What a value says about a fact. Nothing if it leaves the key unset. */

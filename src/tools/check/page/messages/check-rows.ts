@@ -4,8 +4,8 @@ import { messages, type Value } from '../../../../i18n/messages';
 export const checkRows = messages('check-rows', {
   failureColumn: 'If this happens',
   recordsColumn: 'Acknowledged records',
-  writesColumn: 'Writes',
-  writesLabel: 'Writes:',
+  writesColumn: 'Writes, if retried',
+  writesLabel: 'Writes, if retried:',
   runColumn: 'Run',
   rollingRestart: 'Rolling restart',
   rollingRestartDescription:

@@ -4,8 +4,8 @@ import type { checkRows as english } from './check-rows';
 export const checkRows: Translation<typeof english> = {
   failureColumn: '如果发生',
   recordsColumn: '已确认的记录',
-  writesColumn: '写入',
-  writesLabel: '写入：',
+  writesColumn: '写入（有重试时）',
+  writesLabel: '写入（有重试时）：',
   runColumn: '运行',
   rollingRestart: '滚动重启',
   rollingRestartDescription: '每个 broker 依次正常关闭，回到 ISR 之后才轮到下一个。',

@@ -65,6 +65,10 @@ export const settingsText = messages('settings-text', {
   noElr:
     'ELR is on in clusters created with Kafka 4.1 or later, but off in upgraded ones until it is enabled.',
   noRoles: 'The text does not show whether the controllers are also brokers.',
+  needsEveryReplica: (replicas: number) =>
+    `This minimum leaves no replica to spare, so even a rolling restart blocks acks=all writes. With ${Math.max(3, replicas)} replicas and min.insync.replicas=${Math.max(2, replicas - 1)}, one broker can be down. Check those settings before you use them.`,
+  fewRetries: (place: string) =>
+    `The limit on retries (${place}) is not simulated: the check’s producer retries until its delivery timeout. With few or no retries, writes can fail at any leader change, even where the table says that they continue or pause.`,
   twoVoters:
     'With two replicas, “combined” means a cluster of only two nodes, which cannot fail over. If yours has more nodes, choose dedicated controllers.',
   ephemeral: (place: string) =>

@@ -51,6 +51,10 @@ export const settingsText: Translation<typeof english> = {
   onlyProtocol: (key) => `文本只给出了 ${key}，broker 的版本可能更新。`,
   noElr: '用 Kafka 4.1 或更新版本创建的集群默认启用 ELR，升级而来的集群则需要手动启用。',
   noRoles: '文本没有说明控制器是否同时是 broker。',
+  needsEveryReplica: (replicas) =>
+    `这个最小值没有留出任何富余的副本，所以连滚动重启也会阻塞 acks=all 写入。使用 ${Math.max(3, replicas)} 个副本和 min.insync.replicas=${Math.max(2, replicas - 1)} 时，可以有一个 broker 停止。采用之前请先检查这组配置。`,
+  fewRetries: (place) =>
+    `重试次数的限制（${place}）没有被模拟：检查所用的生产者会一直重试到投递超时。重试很少或不重试时，任何一次 leader 变更都可能让写入失败，即使表中写着写入继续或暂停。`,
   twoVoters:
     '两个副本时，“混合部署”指的是只有两个节点、无法故障转移的集群。如果你的集群有更多节点，请选择独立的 controller。',
   ephemeral: (place) => `${place}的存储不是持久的，所以 pod 或容器被替换时会丢失磁盘。`,

@@ -6,6 +6,11 @@ import type { Unit } from './units';
 /** Short words of one case with separators, which a piece of a key or a token is not. */
 const LISTABLE = /^(?:[a-z]{1,20}(?:[._-][a-z]{1,20})+|[A-Z]{1,20}(?:_[A-Z]{1,20})+)$/;
 const SKIPPED_MAX = 200;
+/** A producer's limit on retries, as the clients spell it. Health checks and tasks have `retries` too, under other paths. */
+const RETRIES =
+  /(?:^|(?:producer|outgoing)\b.*\.|\bkafka\.(?:properties\.)?|\b(?:env|environment)\.(?:#\d+\.)?)(?:(?:message\.send\.max\.|retry\.)?retries(?:\.config)?|retry\.max)$/;
+/** At the usual backoff of 100 ms, these run out before the delivery timeout. */
+const FEW = /^\d{1,3}$/;
 
 /** The names of the keys that nobody read, and the doubt that the similar ones among them raise. */
 export function skippedOf(
@@ -27,12 +32,18 @@ export function skippedOf(
       if (!unread.has(field) || field.isReferenced) continue;
       const { line, word } = field;
       const similar = similarKey(field);
-      const isListable = similar
-        ? /^[A-Za-z._-]{1,100}$/.test(field.key)
-        : LISTABLE.test(field.key) &&
-          !field.isCode &&
-          !/^=*$/.test(field.value ?? '$') &&
-          skipped.size < SKIPPED_MAX;
+      const isRetries =
+        !field.name.includes('healthcheck') &&
+        (RETRIES.test(field.name) || (field.isCode === true && RETRIES.test(word)));
+      if (isRetries && FEW.test(field.value ?? ''))
+        statements.push({ fact: 'fewRetries', key: 'retries', line, value: true });
+      const isListable =
+        similar || isRetries
+          ? /^[A-Za-z._-]{1,100}$/.test(field.key)
+          : LISTABLE.test(field.key) &&
+            !field.isCode &&
+            !/^=*$/.test(field.value ?? '$') &&
+            skipped.size < SKIPPED_MAX;
       if (isListable) skipped.set(field.key, similar !== null);
       if (similar === null || ignored.has(`${similar.fact} ${line}`)) continue;
       const { fact, key } = similar;

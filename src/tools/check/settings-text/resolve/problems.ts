@@ -47,7 +47,7 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
     ];
   }
   const saysSomething = ({ scope, statements, isFile, product }: Finding) =>
-    statements.length > 0 ||
+    statements.some(({ fact }) => fact !== 'fewRetries') ||
     scope === 'producer' ||
     (scope === 'node' && isFile === false) ||
     (scope === 'shared' && product !== undefined);
@@ -55,7 +55,7 @@ export function problemsIn(findings: readonly Finding[]): SettingsProblem[] {
   const all = findings.flatMap((finding) => [
     ...finding.statements.flatMap((statement) => flawProblem(statement, finding.file)),
     ...repetitions(finding),
-    ...(['ephemeral', 'unconfigured'] as const).flatMap((fact) =>
+    ...(['ephemeral', 'unconfigured', 'fewRetries'] as const).flatMap((fact) =>
       statementsOn(finding, fact).map(({ line }): SettingsProblem => ({
         severity: 'warning',
         setting: null,

@@ -96,6 +96,7 @@ export function lineEntries(lines: readonly Line[], outer: readonly string[] = [
           (key, start) =>
             (key === first && start < 9) ||
             RELEVANT.test(key) ||
+            /retries/i.test(key) ||
             key === 'default' ||
             (isHelm && key.includes('.')),
         );
