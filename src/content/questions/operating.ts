@@ -12,7 +12,7 @@ import { replaceABroker } from './replace-a-broker';
 
 const LINKS_OF_STEP: Record<MethodStep, Pick<AnswerSection, 'messages' | 'shown'>> = {
   silent: {
-    messages: ['BROKER_FENCED', 'OFFLINE_PARTITIONS'],
+    messages: ['ACTIVE_CONTROLLER_COUNT', 'BROKER_FENCED', 'OFFLINE_PARTITIONS'],
     shown: [beat('dead-follower', 'fenced')],
   },
   restarted: { messages: ['CONTROLLED_SHUTDOWN', 'FENCED_BROKER_COUNT'], shown: [] },

@@ -26,3 +26,14 @@ test.each(['en', 'zh'] as const)(
     expect(alertMethod().directoryAdvice).toContain('kafka-storage.sh format');
   },
 );
+
+test.each(['en', 'zh'] as const)(
+  'the method allows for causes that no drill has (%s)',
+  async (language) => {
+    choose(await loadLanguage(language));
+    expect(alertMethod().silentAdvice).toMatch(/ActiveControllerCount.*failed.*143/);
+    expect(alertMethod().missingAdvice).toMatch(
+      /unreachable, fenced, throttled|无法连通、已被隔离、被限流/,
+    );
+  },
+);

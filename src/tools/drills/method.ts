@@ -27,7 +27,10 @@ export function answerTo(step: MethodStep, findings: Findings): string {
     brokers.length === 0 ? none : some(brokersNamed(brokers));
   switch (step) {
     case 'silent':
-      return either(findings.silent, t().allReport, t().someSilent);
+      return paragraph([
+        either(findings.silent, t().allReport, t().someSilent),
+        t().controllerActive,
+      ]);
     case 'restarted':
       return either(findings.restarted, t().noneRestarted, t().someRestarted);
     case 'directory':

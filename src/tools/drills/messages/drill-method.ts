@@ -5,6 +5,7 @@ export const drillMethod = messages('drill-method', {
   foundEarlier: 'An earlier question of the method already points to another cause.',
   allReport: 'At the time of the alert, every broker reported metrics.',
   someSilent: (brokers: string) => `At the time of the alert, no metrics came from ${brokers}.`,
+  controllerActive: 'A controller was active, as in every drill.',
   noneRestarted: 'No broker that reported metrics had restarted.',
   someRestarted: (brokers: string) => `Uptime was below one minute on ${brokers}.`,
   noDirectory: 'No broker reported an offline log directory.',

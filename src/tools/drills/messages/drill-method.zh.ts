@@ -5,6 +5,7 @@ export const drillMethod: Translation<typeof english> = {
   foundEarlier: '在这里，方法中更靠前的问题已经有了发现。',
   allReport: '告警时，每个 broker 都在上报指标。',
   someSilent: (brokers) => `告警时，${brokers} 没有上报指标。`,
+  controllerActive: '与所有演练一样，当时有活跃的 controller。',
   noneRestarted: '上报指标的 broker 都没有重启过。',
   someRestarted: (brokers) => `${brokers} 的 Uptime 不足一分钟。`,
   noDirectory: '没有 broker 报告离线的日志目录。',
