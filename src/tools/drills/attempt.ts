@@ -33,10 +33,20 @@ export const inputsSchema = v.pipe(
   v.readonly(),
 );
 
+/**
+ * The terminal of a new attempt. Version 2 added topic patterns, `--all`, changes of a throttle with kafka-configs.sh,
+ * and its removal by any `--cancel`. An attempt keeps its version, because a line that did nothing must not act in a replay.
+ */
+export const TERMINAL_VERSION = 2;
+
+export const terminalSchema = v.optional(v.literal(TERMINAL_VERSION));
+
 export interface Attempt {
   readonly drill: string;
   /** The name that decides the variant. */
   readonly variant: string;
   /** The lines that were typed into the terminal, or that a button typed. */
   readonly inputs: readonly string[];
+  /** Absent for version 1. */
+  readonly terminal?: typeof TERMINAL_VERSION | undefined;
 }

@@ -75,7 +75,7 @@ describe('lines that change nothing', () => {
     ['zookeeper-shell.sh', /kafka-topics\.sh.*kafka-reassign-partitions\.sh.*systemctl.*repair/],
     ['constructor', /no command “constructor”/],
     ['kafka-topics.sh --delete', /no “--delete”.*--describe.*--under-replicated-partitions/],
-    ['kafka-configs.sh --all', /no “--all”.*--alter.*--add-config/],
+    ['kafka-configs.sh --list', /no “--list”.*--alter.*--add-config/],
     ['kafka-log-dirs.sh --all', /no “--all”.*--broker-list/],
     ['kafka-leader-election.sh --all', /no “--all”.*--election-type/],
     ['kafka-reassign-partitions.sh --all', /no “--all”.*--execute.*--throttle/],

@@ -31,7 +31,10 @@ export const drillTerminal = messages('drill-terminal', {
   notACount: (name: string) => `Give ${name} a whole number of at least 1.`,
   notABoolean: (name: string) => `Set ${name} to true or false.`,
   onlyTopicsChange:
-    'A drill changes only the settings of topics. To change a throttle, run kafka-reassign-partitions.sh --execute --additional --throttle BYTES with the same file.',
+    'This attempt can change only the settings of topics. To change a throttle, run kafka-reassign-partitions.sh --execute --additional --throttle BYTES with the same file.',
+  someDefaults: '(Kafka has many more settings. A drill lists those that it can change.)',
+  onlyDeletable: (name: string) =>
+    `A drill can only delete ${name}. To set it, run kafka-reassign-partitions.sh --execute with --throttle.`,
   unknownFile: (name: string) =>
     `There is no file “${name}”. List the files with ls, or write one with echo 'TEXT' > FILE.`,
   malformedFile: (name: string, example: string) =>

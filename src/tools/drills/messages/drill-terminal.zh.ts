@@ -26,7 +26,10 @@ export const drillTerminal: Translation<typeof english> = {
   notACount: (name) => `${name} 必须是不小于 1 的整数。`,
   notABoolean: (name) => `请把 ${name} 设为 true 或 false。`,
   onlyTopicsChange:
-    '演练中只能修改 topic 的配置。要修改限流，请用同一个文件运行 kafka-reassign-partitions.sh --execute --additional --throttle BYTES。',
+    '这次尝试只能修改 topic 的配置。要修改限流，请用同一个文件运行 kafka-reassign-partitions.sh --execute --additional --throttle BYTES。',
+  someDefaults: '（Kafka 还有许多其他配置。演练只列出它能修改的配置。）',
+  onlyDeletable: (name) =>
+    `演练中只能删除 ${name}。要设置它，请运行 kafka-reassign-partitions.sh --execute 并加上 --throttle。`,
   unknownFile: (name) => `没有文件“${name}”。用 ls 列出文件，或用 echo 'TEXT' > FILE 写一个文件。`,
   malformedFile: (name, example) => `文件“${name}”必须是以下格式，且 broker 不能重复：${example}`,
   cancelRejected: 'Controller 拒绝了取消请求，因为原有的副本都不同步。',

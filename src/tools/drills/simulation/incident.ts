@@ -5,7 +5,7 @@ import { linesOfFrame } from '../../../models/kafka/log-lines/frame-lines';
 import type { KafkaConfig } from '../../../models/kafka/config-schema';
 import { SETTLE_MS } from '../../../models/kafka/create';
 import { kafka } from '../../../models/kafka/model';
-import { DRILL_LIMITS } from '../attempt';
+import { DRILL_LIMITS, TERMINAL_VERSION } from '../attempt';
 import type { Drill, Script } from '../drill';
 import { drillTerminal as t } from '../messages/drill-terminal';
 import { FIRST_HOUR_MS, SAMPLE_MS } from '../metrics';
@@ -15,7 +15,8 @@ import { seenIn, type Seen } from './clues';
 import { DrillCluster, type Checkpoint } from './cluster';
 import { Sampler } from './sampler';
 import { configOf, scheduleOf } from './setup';
-import { isBlocked, lostRecordsIn, snapshotOf, type Snapshot } from './snapshot';
+import { isBlocked, lostRecordsIn, snapshotOf, type Overrides, type Snapshot } from './snapshot';
+import { changed, settingsIn } from './terminal/overrides';
 import { TerminalError, type Host } from './terminal/program';
 import { runLine } from './terminal/shell';
 
@@ -52,10 +53,12 @@ export class Incident {
   private readonly logs: LoggedLine[] = [];
   private readonly sampler: Sampler;
   private readonly files: Map<string, string>;
+  private overrides: Overrides = {};
 
   constructor(
     readonly drill: Drill,
     name: string,
+    private readonly terminal: number = TERMINAL_VERSION,
   ) {
     const variant = (this.variant = variantOf(drill.id, name));
     const script = (this.script = drill.script(variant));
@@ -84,11 +87,12 @@ export class Incident {
     // The operator arrives at a sample, so that the charts and the tools agree.
     this.alertAtMs = SAMPLE_MS * Math.ceil((variant.faultAtMs + drill.alertAfterMs) / SAMPLE_MS);
     this.cluster.wait(this.alertAtMs);
+    this.overrides = changed({}, settingsIn(this.snapshot()));
     this.atAlert = seenIn(this.snapshot(), this.series());
   }
 
   snapshot(): Snapshot {
-    return snapshotOf(this.variant, this.cluster.views, this.cluster.given);
+    return snapshotOf(this.variant, this.cluster.views, this.cluster.given, this.overrides);
   }
 
   /** Runs a line in the terminal. */
@@ -138,7 +142,11 @@ export class Incident {
     return {
       version: this.drill.version,
       files,
+      terminal: this.terminal,
       snapshot: () => this.snapshot(),
+      store: (changes) => {
+        this.overrides = changed(this.overrides, changes);
+      },
       act(commands) {
         checkTime();
         action.commands.push(...commands);

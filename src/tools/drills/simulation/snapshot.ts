@@ -31,7 +31,11 @@ export interface BrokerSnapshot {
   readonly isServing: boolean;
 }
 
+/** The dynamic settings by entity, such as `topic orders` or `broker 2`, and then by name. */
+export type Overrides = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
 export interface Snapshot {
+  readonly overrides: Overrides;
   readonly partitions: readonly PartitionSnapshot[];
   readonly brokers: readonly BrokerSnapshot[];
 }
@@ -48,6 +52,7 @@ export function snapshotOf(
   variant: Variant,
   views: readonly ClusterView[],
   given: readonly Timed[],
+  overrides: Overrides = {},
 ): Snapshot {
   const partitions = partitionsOf(variant).flatMap(({ name, topic, partition }, index) => {
     const view = views[index];
@@ -79,7 +84,7 @@ export function snapshotOf(
       isServing: state === 'running' && registered?.fenced === false,
     };
   });
-  return { partitions, brokers };
+  return { overrides, partitions, brokers };
 }
 
 /** Whether it accepts no acks=all writes. */

@@ -1,6 +1,6 @@
 /** Replays attempts at drills. The latest is kept, so that one more line costs only its own time. */
 import { drillById } from '../content/drills';
-import { inputsSchema, nameSchema, type Attempt } from '../attempt';
+import { inputsSchema, nameSchema, terminalSchema, type Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import type { DrillVerdict } from '../report';
 import { Incident } from '../simulation/incident';
@@ -14,15 +14,22 @@ import { wrongInput } from '../../../worker/validation/rejection';
 let open: { readonly key: string; readonly incident: Incident } | null = null;
 let judged: { key: string; incident: Incident; verdict: DrillVerdict } | null = null;
 
-export async function incidentOf({ drill: id, variant, inputs }: Attempt): Promise<Incident> {
+export async function incidentOf({
+  drill: id,
+  variant,
+  inputs,
+  terminal,
+}: Attempt): Promise<Incident> {
   const drill = drillById(id);
   if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
   validate(nameSchema, variant, 'variant');
   validate(inputsSchema, inputs, 'inputs');
-  const key = JSON.stringify([id, variant, chosen().language]);
+  validate(terminalSchema, terminal, 'terminal');
+  const key = JSON.stringify([id, variant, terminal, chosen().language]);
   const goesOn =
     open?.key === key && open.incident.transcript.every(({ input }, at) => input === inputs[at]);
-  const incident = (goesOn ? open?.incident : undefined) ?? new Incident(drill, variant);
+  const incident =
+    (goesOn ? open?.incident : undefined) ?? new Incident(drill, variant, terminal ?? 1);
   // A line that throws may leave the cluster half changed, so only a whole replay is kept.
   open = null;
   for (const input of inputs.slice(incident.transcript.length)) {
@@ -34,10 +41,13 @@ export async function incidentOf({ drill: id, variant, inputs }: Attempt): Promi
   return incident;
 }
 
-export async function judgedAttempt({ drill, variant, inputs }: Attempt, diagnosis: Diagnosis) {
-  const key = JSON.stringify([drill, variant, inputs, diagnosis, chosen().language]);
+export async function judgedAttempt(
+  { drill, variant, inputs, terminal }: Attempt,
+  diagnosis: Diagnosis,
+) {
+  const key = JSON.stringify([drill, variant, inputs, terminal, diagnosis, chosen().language]);
   if (judged?.key !== key) {
-    const incident = await incidentOf({ drill, variant, inputs });
+    const incident = await incidentOf({ drill, variant, inputs, terminal });
     // The verdict lets the clock run on.
     open = null;
     judged = { key, incident, verdict: verdictOf(incident, diagnosis) };

@@ -3,7 +3,8 @@ import type { Command } from '../../../../core/command';
 import { series } from '../../../../i18n/words';
 import { drillTerminal as t } from '../../messages/drill-terminal';
 import { BROKERS } from '../../variant';
-import type { PartitionSnapshot, Snapshot } from '../snapshot';
+import type { Snapshot } from '../snapshot';
+import { applyThrottle, LISTS, MIN_ISR, RATES, UNCLEAN } from './overrides';
 import {
   brokerCalled,
   connect,
@@ -12,15 +13,14 @@ import {
   readFlags,
   TerminalError,
   topicsOf,
+  type Change,
+  type Host,
   type Program,
 } from './program';
 
-const MIN_ISR = 'min.insync.replicas';
-const UNCLEAN = 'unclean.leader.election.enable';
-/** What deleting an override leaves. */
+/** What applies without an override. */
 const DEFAULTS = { [MIN_ISR]: '1', [UNCLEAN]: 'false' };
-
-type Entry = readonly [name: string, value: string | number];
+const TOPIC_DEFAULTS = { ...DEFAULTS, ...Object.fromEntries(LISTS.map((name) => [name, ''])) };
 
 export const kafkaConfigs: Program = (args, host) => {
   const flags = readFlags('kafka-configs.sh', args, {
@@ -32,6 +32,7 @@ export const kafkaConfigs: Program = (args, host) => {
     broker: true,
     'add-config': true,
     'delete-config': true,
+    ...(host.terminal >= 2 && { all: false }),
   });
   const action = oneOf(flags, ['describe', 'alter']);
   const selector = oneOf(flags, ['entity-type', 'topic', 'broker']);
@@ -40,76 +41,77 @@ export const kafkaConfigs: Program = (args, host) => {
   if (type !== 'topics' && type !== 'brokers')
     throw new TerminalError(t().unknownValue('--entity-type', series(['topics', 'brokers'])));
   const snapshot = connect(host);
-  if (action === 'describe')
-    return type === 'topics' ? describeTopics(snapshot, name) : describeBrokers(snapshot, name);
-  if (type === 'brokers') throw new TerminalError(t().onlyTopicsChange);
+  if (type === 'topics') partitionsIn(snapshot, name);
+  if (action === 'describe') {
+    const isAll = 'all' in flags;
+    const lines = (type === 'topics' ? describeTopics : describeBrokers)(snapshot, name, isAll);
+    return isAll ? [...lines, t().someDefaults] : lines;
+  }
+  if (type === 'brokers' && host.terminal < 2) throw new TerminalError(t().onlyTopicsChange);
   if (name === undefined) throw new TerminalError(t().missingFlag('--entity-name'));
-  partitionsIn(snapshot, name);
+  const entity = type === 'topics' ? `topic ${name}` : `broker ${brokerCalled(name)}`;
   const changes = [
-    ...(flags['add-config']?.split(',') ?? []).map((pair) => pair.split('=')),
-    ...(flags['delete-config']?.split(',') ?? []).map((key) => [key, defaultOf(key)]),
+    ...(flags['add-config']?.split(',') ?? []).map((pair): Change => {
+      const [key = '', value = ''] = pair.split('=');
+      return [entity, key.trim(), value.trim().toLowerCase()];
+    }),
+    ...(flags['delete-config']?.split(',') ?? []).map((key): Change => [entity, key, null]),
   ];
   if (changes.length === 0)
     throw new TerminalError(t().needsOneOf(series(['--add-config', '--delete-config'])));
-  host.act(changes.map(([key = '', value = '']) => commandFor(name, key.trim(), value.trim())));
-  return [`Completed updating config for topic ${name}.`];
+  for (const change of changes) check(change, type === 'topics' ? topicSettings(host) : RATES);
+  host.act(changes.flatMap((change) => commandsFor(name, change)));
+  host.store(changes);
+  applyThrottle(host);
+  return [`Completed updating config for ${entity}.`];
 };
 
-function defaultOf(key: string): string {
-  return key === MIN_ISR || key === UNCLEAN ? DEFAULTS[key] : '';
+function topicSettings({ terminal }: Host): string[] {
+  return Object.keys(terminal < 2 ? DEFAULTS : TOPIC_DEFAULTS);
 }
 
-function commandFor(topic: string, name: string, text: string): Command {
-  if (name !== MIN_ISR && name !== UNCLEAN)
-    throw new TerminalError(t().unknownSetting(name, series(Object.keys(DEFAULTS))));
-  const isValid = (name === MIN_ISR ? /^[1-9]\d{0,2}$/ : /^(true|false)$/i).test(text);
-  if (!isValid) throw new TerminalError(t()[name === MIN_ISR ? 'notACount' : 'notABoolean'](name));
-  const value = name === MIN_ISR ? Number(text) : Number(text.toLowerCase() === 'true');
-  return { type: 'alterConfig', topic, name, value };
+function check([, name, value]: Change, known: readonly string[]): void {
+  if (!known.includes(name)) throw new TerminalError(t().unknownSetting(name, series(known)));
+  if (value === null) return;
+  if (LISTS.includes(name)) throw new TerminalError(t().onlyDeletable(name));
+  if (name === UNCLEAN) {
+    if (!/^(true|false)$/.test(value)) throw new TerminalError(t().notABoolean(name));
+  } else if (!(name === MIN_ISR ? /^[1-9]\d{0,2}$/ : /^[1-9]\d{0,18}$/).test(value))
+    throw new TerminalError(t().notACount(name));
 }
 
-/** Those that a topic's partitions share. */
-export function overridesOf({ minIsr, allowsUnclean }: PartitionSnapshot): Entry[] {
-  return [[MIN_ISR, minIsr], ...(allowsUnclean ? [[UNCLEAN, 'true'] as const] : [])];
-}
-
-function describeTopics(snapshot: Snapshot, name: string | undefined): string[] {
-  return (name === undefined ? topicsOf(snapshot) : [name]).flatMap((topic) => {
-    const partitions = partitionsIn(snapshot, topic);
-    const throttled = (side: string, isNew: boolean): Entry[] => {
-      const replicas = partitions.flatMap(({ view, partition, replicas: all, adding = [] }) =>
-        all
-          .filter((id) => view.throttle !== undefined && adding.includes(id) === isNew)
-          .map((id) => `${partition}:${id}`),
-      );
-      return replicas.length === 0
-        ? []
-        : [[`${side}.replication.throttled.replicas`, replicas.join()]];
-    };
-    return block(`topic ${topic}`, 'DYNAMIC_TOPIC_CONFIG', [
-      ...partitions.slice(0, 1).flatMap(overridesOf),
-      ...throttled('leader', false),
-      ...throttled('follower', true),
-    ]);
-  });
-}
-
-export function describeBrokers({ partitions }: Snapshot, name?: string): string[] {
-  return (name === undefined ? BROKERS : [brokerCalled(name)]).flatMap((broker) => {
-    const rate = partitions.find(({ view, replicas }) => view.throttle && replicas.includes(broker))
-      ?.view.throttle?.bytesPerSecond;
-    const entries = ['leader', 'follower'].flatMap((side): Entry[] =>
-      rate === undefined ? [] : [[`${side}.replication.throttled.rate`, rate]],
-    );
-    return block(`broker ${broker}`, 'DYNAMIC_BROKER_CONFIG', entries);
-  });
-}
-
-function block(entity: string, source: string, entries: readonly Entry[]): string[] {
+function commandsFor(topic: string, [, name, override]: Change): Command[] {
+  if (name !== MIN_ISR && name !== UNCLEAN) return [];
+  const text = override ?? DEFAULTS[name];
   return [
-    `Dynamic configs for ${entity} are:`,
-    ...entries.map(
-      ([name, value]) => `  ${name}=${value} sensitive=false synonyms={${source}:${name}=${value}}`,
-    ),
+    { type: 'alterConfig', topic, name, value: Number(name === MIN_ISR ? text : text === 'true') },
+  ];
+}
+
+function describeTopics(snapshot: Snapshot, name?: string, isAll = false): string[] {
+  return (name === undefined ? topicsOf(snapshot) : [name]).flatMap((topic) =>
+    block(snapshot, `topic ${topic}`, 'DYNAMIC_TOPIC_CONFIG', isAll ? TOPIC_DEFAULTS : null),
+  );
+}
+
+export function describeBrokers(snapshot: Snapshot, name?: string, isAll = false): string[] {
+  return (name === undefined ? BROKERS : [brokerCalled(name)]).flatMap((broker) =>
+    block(snapshot, `broker ${broker}`, 'DYNAMIC_BROKER_CONFIG', isAll ? DEFAULTS : null),
+  );
+}
+
+function block(
+  { overrides }: Snapshot,
+  entity: string,
+  source: string,
+  defaults: Readonly<Record<string, string>> | null,
+): string[] {
+  const own = overrides[entity] ?? {};
+  return [
+    `${defaults === null ? 'Dynamic' : 'All'} configs for ${entity} are:`,
+    ...Object.entries({ ...defaults, ...own }).map(([name, value]) => {
+      const synonym = `${name in own ? source : 'DEFAULT_CONFIG'}:${name}=${value}`;
+      return `  ${name}=${value} sensitive=false synonyms={${name in own || name in DEFAULTS ? synonym : ''}}`;
+    }),
   ];
 }

@@ -40,13 +40,20 @@ function compiled(pattern: string, flags: readonly string[]): RE2JS {
   const source = flags.includes('-F')
     ? RE2JS.quote(pattern)
     : translated(pattern, flags.includes('-E'));
+  const expression = expressionOf(source, flags.includes('-i') ? RE2JS.CASE_INSENSITIVE : 0);
+  if (expression === null) throw new TerminalError(t().unknownPattern(pattern));
+  return expression;
+}
+
+/** Null if the pattern is invalid or too large. */
+export function expressionOf(source: string, flags = 0): RE2JS | null {
   try {
-    const expression = RE2JS.compile(source, flags.includes('-i') ? RE2JS.CASE_INSENSITIVE : 0);
+    const expression = RE2JS.compile(source, flags);
     if (expression.programSize() <= PROGRAM_MAX) return expression;
   } catch (error) {
     if (!(error instanceof RE2JSException)) throw error;
   }
-  throw new TerminalError(t().unknownPattern(pattern));
+  return null;
 }
 
 /** In RE2's syntax. A part that the two read differently is rejected. */

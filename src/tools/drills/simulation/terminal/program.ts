@@ -7,11 +7,18 @@ import { drillTerminal as t } from '../../messages/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { PartitionSnapshot, Snapshot } from '../snapshot';
 
+/** A change of a dynamic setting. Null deletes it. */
+export type Change = readonly [entity: string, name: string, value: string | null];
+
 /** The cluster and the folder, as a program may use them. */
 export interface Host {
   readonly version: string;
   readonly files: Map<string, string>;
+  /** See `TERMINAL_VERSION`. */
+  readonly terminal: number;
   snapshot(): Snapshot;
+  /** Changes what the tools describe. The model changes only through `act`. */
+  store(changes: readonly Change[]): void;
   /** Changes the cluster, and returns the events until it has had time to respond. */
   act(commands: readonly Command[]): readonly SimulationEvent[];
   wait(ms: Ms): void;

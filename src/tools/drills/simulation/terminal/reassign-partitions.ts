@@ -3,8 +3,9 @@ import * as v from 'valibot';
 import type { BrokerId } from '../../../../core/ids';
 import { drillTerminal as t } from '../../messages/drill-terminal';
 import { BROKERS } from '../../variant';
-import type { PartitionSnapshot, Snapshot } from '../snapshot';
+import type { Snapshot } from '../snapshot';
 import { jsonFile } from './json-file';
+import { applyThrottle, throttling, unthrottling, type Move } from './overrides';
 import {
   connect,
   oneOf,
@@ -33,11 +34,6 @@ const fileSchema = v.object({
   ),
 });
 const EXAMPLE = '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,3]}]}';
-
-interface Move {
-  readonly from: PartitionSnapshot;
-  readonly replicas: readonly BrokerId[];
-}
 
 export const kafkaReassignPartitions: Program = (args, host) => {
   const flags = readFlags('kafka-reassign-partitions.sh', args, {
@@ -88,6 +84,7 @@ export function listReassignments({ partitions }: Snapshot): string[] {
 function execute(moves: readonly Move[], throttle: number | null, host: Host): string[] {
   const unknown = moves.flatMap(({ replicas }) => replicas).find((id) => !BROKERS.includes(id));
   if (unknown !== undefined) throw new TerminalError(`Error: Unknown broker id ${unknown}`);
+  const settings = throttle === null ? [] : throttling(host.snapshot(), moves, throttle);
   host.act(
     moves.map(({ from: { topic, partition }, replicas }) => ({
       type: 'reassign',
@@ -97,6 +94,8 @@ function execute(moves: readonly Move[], throttle: number | null, host: Host): s
       ...(throttle !== null && { throttle }),
     })),
   );
+  host.store(settings);
+  if (throttle === null) applyThrottle(host);
   const partitions = moves.map(({ from: { topic, partition, replicas } }) => ({
     topic,
     partition,
@@ -132,13 +131,14 @@ function verify(moves: readonly Move[], snapshot: Snapshot, host: Host): string[
   return [
     'Status of partition reassignment:',
     ...status,
-    ...(isOver ? ['', ...clearing(moves, snapshot)] : []),
+    ...(isOver ? ['', ...clearThrottles(moves, snapshot, host)] : []),
   ];
 }
 
 function cancel(moves: readonly Move[], snapshot: Snapshot, host: Host): string[] {
   const active = moves.filter(({ from }) => from.isReassigning);
-  if (active.length === 0) return ['None of the specified partition reassignments are active.'];
+  const noneActive = 'None of the specified partition reassignments are active.';
+  if (active.length === 0 && host.terminal < 2) return [noneActive];
   const isRejected = host
     .act(
       active.map(({ from: { topic, partition } }) => ({
@@ -150,14 +150,18 @@ function cancel(moves: readonly Move[], snapshot: Snapshot, host: Host): string[
     .some((event) => event.type === 'ReassignmentAnswered' && event.error !== null);
   if (isRejected) throw new TerminalError(t().cancelRejected);
   return [
-    `Successfully cancelled partition reassignment${plural(active)} for: ${namesOf(active)}`,
+    active.length === 0
+      ? noneActive
+      : `Successfully cancelled partition reassignment${plural(active)} for: ${namesOf(active)}`,
     'None of the specified partition moves are active.',
-    ...clearing(moves, snapshot),
+    ...clearThrottles(moves, snapshot, host),
   ];
 }
 
-function clearing(moves: readonly Move[], snapshot: Snapshot): string[] {
+function clearThrottles(moves: readonly Move[], snapshot: Snapshot, host: Host): string[] {
   const topics = topicsOf({ ...snapshot, partitions: moves.map(({ from }) => from) });
+  host.store(unthrottling(topics));
+  applyThrottle(host);
   return [
     `Clearing broker-level throttles on brokers ${BROKERS.join()}`,
     `Clearing topic-level throttles on topic${plural(topics)} ${topics.join()}`,

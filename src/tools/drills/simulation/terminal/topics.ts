@@ -1,7 +1,7 @@
 /** kafka-topics.sh, after Kafka's TopicCommand. */
 import { topicIdOf } from '../../../../models/kafka/log-lines/line';
 import type { PartitionSnapshot, Snapshot } from '../snapshot';
-import { overridesOf } from './configs';
+import { expressionOf } from './grep';
 import { connect, oneOf, partitionsIn, readFlags, topicsOf, type Program } from './program';
 
 const FILTERS = {
@@ -27,32 +27,46 @@ export const kafkaTopics: Program = (args, host) => {
   });
   const action = oneOf(flags, ['describe', 'list']);
   const snapshot = connect(host);
-  const partitions = partitionsIn(snapshot, flags.topic);
+  const partitions = (host.terminal < 2 ? partitionsIn : matching)(snapshot, flags.topic);
   if (action === 'list') return topicsOf({ ...snapshot, partitions }).sort();
   const filters = Object.entries(FILTERS).filter(([name]) => name in flags);
   if (filters.length > 0)
     return partitions.filter((each) => filters.some(([, holds]) => holds(each))).map(rowOf);
   const lines = describe({ ...snapshot, partitions });
-  return 'topics-with-overrides' in flags ? lines.filter((line) => !line.startsWith('\t')) : lines;
+  return 'topics-with-overrides' in flags
+    ? lines.filter((line) => /\tConfigs: ./.test(line))
+    : lines;
 };
+
+/** A pattern must match a whole name, and a comma separates alternatives. One that matches nothing is an unknown topic. */
+function matching(snapshot: Snapshot, pattern = '.*'): PartitionSnapshot[] {
+  const expression = expressionOf(pattern.replaceAll(',', '|').replaceAll(' ', ''));
+  const found = snapshot.partitions.filter(({ topic }) => expression?.matcher(topic).matches());
+  return found.length > 0 ? found : partitionsIn(snapshot, pattern);
+}
 
 export function describe(snapshot: Snapshot): string[] {
   return topicsOf(snapshot).flatMap((topic) => {
     const partitions = partitionsIn(snapshot, topic);
-    return [...partitions.slice(0, 1).map(headerOf(partitions.length)), ...partitions.map(rowOf)];
+    return [
+      ...partitions.slice(0, 1).map(headerOf(snapshot, partitions.length)),
+      ...partitions.map(rowOf),
+    ];
   });
 }
 
-const headerOf = (count: number) => (first: PartitionSnapshot) =>
-  [
-    `Topic: ${first.topic}`,
-    `TopicId: ${topicIdOf(first.topic)}`,
-    `PartitionCount: ${count}`,
-    `ReplicationFactor: ${first.replicas.length - (first.adding?.length ?? 0)}`,
-    `Configs: ${overridesOf(first)
-      .map((entry) => entry.join('='))
-      .join()}`,
-  ].join('\t');
+const headerOf =
+  ({ overrides }: Snapshot, count: number) =>
+  (first: PartitionSnapshot) =>
+    [
+      `Topic: ${first.topic}`,
+      `TopicId: ${topicIdOf(first.topic)}`,
+      `PartitionCount: ${count}`,
+      `ReplicationFactor: ${first.replicas.length - (first.adding?.length ?? 0)}`,
+      `Configs: ${Object.entries(overrides[`topic ${first.topic}`] ?? {})
+        .map((entry) => entry.join('='))
+        .join()}`,
+    ].join('\t');
 
 export function rowOf(partition: PartitionSnapshot): string {
   const { leader, replicas, isr, adding = [], removing = [], lastKnownLeader } = partition;
