@@ -63,7 +63,7 @@ test('an episode opens its typical partition at its lines, and a what-if opens a
   await click(button('Plan a rolling restart'));
   await expectText('restart-plan', /in 3 batches.*Brokers 1 and 4.*audit-0 and 1 other/);
   expect(await savedFile(button('Save report'))).toMatch(
-    /^# 1 partition rejected[^]*data:image\/svg/,
+    /^# At least 1 partition was below[^]*data:image\/svg/,
   );
 });
 

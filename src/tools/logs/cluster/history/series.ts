@@ -49,8 +49,7 @@ export class SeriesBuilder {
     for (const [index, change] of history.changes.entries()) {
       const { time, heldUntil, source, joined, state } = change;
       if (time === null) continue;
-      const level =
-        levelAfter(change) & (this.level | ~this.unprovenIn(change, history.changes[index + 1]));
+      const level = levelAfter(change) & ~this.unprovenIn(change, history.changes[index + 1]);
       // Where no line shows a rejoin, the count falls when the broker is back.
       const isBack = source === 'inferred' && joined.length > 0 && time.earliest > this.time;
       const at = isBack || time.latest === Infinity ? time.earliest : time.latest;
@@ -71,7 +70,7 @@ export class SeriesBuilder {
     }
   }
 
-  /** The proven counts that the change cannot raise. */
+  /** The proven counts that must leave the partition out after this change. */
   private unprovenIn(
     { source, mayBeLate, time, state, after }: Change,
     next: Change | undefined,
@@ -81,7 +80,7 @@ export class SeriesBuilder {
       source === 'log' &&
       mayBeLate &&
       (next?.time?.latest ?? NaN) - (time?.latest ?? NaN) < MOMENT_MS;
-    if (isOffline(after)) return isReplayed ? PROVEN_OFFLINE : 0;
+    if (isOffline(after)) return isReplayed ? PROVEN_OFFLINE & ~this.level : 0;
     // With ZooKeeper, a leader can take a stopping broker back into the ISR, which only that leader logs.
     const isRelayed =
       state.lines.every(({ form }) => form === 'cachedLeaderInfo') && !next?.isDirect;
@@ -97,12 +96,11 @@ export class SeriesBuilder {
   ): void {
     const { level } = this;
     if (level === 0 || heldUntil >= next) return;
-    // The lines of a state without a leader share its leader epoch, so no election came between them. The last may be replayed.
-    if (level & OFFLINE)
+    // The lines of a state without a leader share its leader epoch, so no election came between them. An output has no epoch.
+    if (level & OFFLINE && !lines.slice(0, 1).some(isSnapshotLine))
       heldUntil = Math.max(
         heldUntil,
-        lines.findLast((line) => !isSnapshotLine(line) && (line.time ?? 0) < next - MOMENT_MS)
-          ?.time ?? heldUntil,
+        lines.findLast((line) => !isSnapshotLine(line))?.time ?? heldUntil,
       );
     for (const { time } of lines.filter(isSnapshotLine)) {
       if (time === null || time >= next) continue;

@@ -59,7 +59,7 @@ export function answersIn(cluster: Cluster, { episodes }: ClusterHistory): LineA
       const { name, first, guesses } = lines;
       const confirmed = guesses.filter((each) => states.has(each));
       const partitions = [...new Set([...lines.partitions, ...confirmed])];
-      const answer = answerOf(name, [first.text, ...lines.periods.keys(), ...guesses].join(' '));
+      const answer = answerOf(name, [first.text, ...lines.lastTimes.keys(), ...guesses].join(' '));
       const unknown = partitions.find((each) => !states.has(each));
       const ties = partitions.flatMap((each) => {
         const state = states.get(each);

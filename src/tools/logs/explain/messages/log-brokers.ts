@@ -32,7 +32,8 @@ export const logBrokers = messages('log-brokers', {
   listedOffline: (broker: number) => `The replica on broker ${broker} is listed as offline.`,
   logDirFailed: (broker: number) => `A log directory of broker ${broker} fails.`,
   hadLogDirFailure: (broker: number) => `A log directory of broker ${broker} failed.`,
-  logDirRule: 'An I/O error, such as a full disk, takes every replica in that directory offline.',
+  logDirRule:
+    'An I/O error, such as missing permissions or a full disk, takes every replica in that directory offline.',
   stoppedByDisk: (broker: number) => `Broker ${broker} shuts down after its log directory failed.`,
   inferredRemoval: (broker: number) =>
     `Broker ${broker} is out of the ISR now, which is inferred from its outage.`,

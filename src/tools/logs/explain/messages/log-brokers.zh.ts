@@ -30,7 +30,7 @@ export const logBrokers: Translation<typeof english> = {
   listedOffline: (broker) => `Broker ${broker} 上的副本被列为离线。`,
   logDirFailed: (broker) => `Broker ${broker} 的一个日志目录发生故障。`,
   hadLogDirFailure: (broker) => `Broker ${broker} 的一个日志目录曾发生故障。`,
-  logDirRule: 'I/O 错误（例如磁盘已满）会使该目录中的所有副本离线。',
+  logDirRule: 'I/O 错误（例如权限不足或磁盘已满）会使该目录中的所有副本离线。',
   stoppedByDisk: (broker) => `Broker ${broker} 在日志目录故障后关闭。`,
   inferredRemoval: (broker) => `根据这次故障推断，broker ${broker} 此时已离开 ISR。`,
   inferredOffline: (broker) =>

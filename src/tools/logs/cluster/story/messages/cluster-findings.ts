@@ -74,7 +74,7 @@ export const clusterFindings = messages('cluster-findings', {
   oneZone: (partitions: string) => `One zone holds the whole ISR of ${partitions}.`,
   zoneName: (zone: string) => `Zone ${zone}`,
   waitsForOthers: (added: string, awaited: string) =>
-    `The new replicas on ${added} are in sync already, so the move probably waits for ${awaited}. A ZooKeeper controller waits for every target replica, as KRaft does from Kafka 3.8 until the fix for KAFKA-19975.`,
+    `The new replicas on ${added} are in sync already, so the move probably waits for ${awaited}. A ZooKeeper controller waits for every target replica, as KRaft does from Kafka 3.8 until the fix for KAFKA-19975. Kafka 4.4 still does if the replication factor falls.`,
   watchReassignment: 'Check that the reassignment is making progress.',
   findPresent:
     'Logs do not show the present state. Add describe output before you change anything.',

@@ -58,7 +58,7 @@ export const clusterFindings: Translation<typeof english> = {
   mayHaveTooFewReplicas: (partitions) =>
     `没有任何一行显示 ${partitions} 的副本。可能缺少一个 follower。在 Kafka 3.7 之前，也可能是主题的副本太少，例如只有一个，这种情况等待无济于事。`,
   waitsForOthers: (added, awaited) =>
-    `${added} 上的新副本已经同步，所以这次迁移很可能在等待 ${awaited}。ZooKeeper 控制器会等待每个目标副本，KRaft 从 Kafka 3.8 起到 KAFKA-19975 修复之前也是如此。`,
+    `${added} 上的新副本已经同步，所以这次迁移很可能在等待 ${awaited}。ZooKeeper 控制器会等待每个目标副本，KRaft 从 Kafka 3.8 起到 KAFKA-19975 修复之前也是如此。副本因子降低时，Kafka 4.4 仍然会等待。`,
   watchReassignment: '请确认重分配仍在推进。',
   findPresent: '日志不能显示当前状态。请先添加 describe 输出，再做任何更改。',
   nothingToRepair: '复制目前不需要修复。',
