@@ -6,7 +6,7 @@ import { Incident } from '../simulation/incident';
 import { variantOf } from '../variant';
 import { codeOf } from '../homework/homework-format';
 import { openTrack } from '../../../models/load';
-import { gradeClass } from '../worker/grade';
+import { gradeClass, readClass } from '../worker/grade';
 import { Scenarios } from '../../../worker/scenarios/scenarios';
 import { cpuMs } from '../../../bench/cpu-time';
 
@@ -51,11 +51,9 @@ async function gradingMs(students: number): Promise<number> {
         diagnosis: { fault: faultOf(drill), brokers },
       };
       const work = [{ kind: 'drill', id: drill.id, attempts: 1, hints: 0, ...solution }] as const;
-      return {
-        name,
-        code: await codeOf({ format: 'isrscope-submission/1', title: '', name, work }),
-      };
+      return `#/submission/${await codeOf({ format: 'isrscope-submission/1', title: '', name, work })}`;
     }),
   );
-  return cpuMs(() => gradeClass(new Scenarios(scenarioLoaders), links));
+  const sources = [{ file: '', text: links.join('\n') }];
+  return cpuMs(async () => gradeClass(new Scenarios(scenarioLoaders), await readClass(sources)));
 }

@@ -1,11 +1,15 @@
 import { createReadStream } from 'node:fs';
 import { scenarioLoaders } from '../../../content/scenario-loaders';
-import { csvOf, submissionsIn, type Collected } from '../homework/class-list';
-import { decodeText } from '../../../files/decode';
+import { decodeClassList } from '../homework/class-list';
+import { countsOf, filesOf, notesOf, placeOf } from '../homework/class-report';
+import { csvByStudent, csvByTask } from '../homework/grades';
+import { classReport } from '../homework/messages/class-report';
+import { nameOf, type Roster } from '../homework/roster';
+import type { Source } from '../worker/protocol';
 import { FileError } from '../../../files/file-error';
 import { HOMEWORK_LIMITS } from '../homework/homework-format';
 import { oneLine } from '../../../i18n/user-text';
-import { gradeClass } from '../worker/grade';
+import { gradeClass, readClass } from '../worker/grade';
 import { Scenarios } from '../../../worker/scenarios/scenarios';
 import { failureOf, Rejection } from '../../../worker/validation/rejection';
 import { showingProgress } from '../../../cli/progress';
@@ -28,25 +32,37 @@ export const subcommand: Subcommand = {
 
   name,task,solved,attempts,hints
 
-solved is yes, no, damaged or wrong-name. A file is any text with links in it. If it is a table with a
-column "name", a link that carries another name is wrong-name. Attempts and hints are self-reported,
-and a determined student can read the answers out of the page's code.
+solved is yes, no, damaged, missing for a row without a link, or wrong-name for another person's link.
+If a student handed in several links, each task's best result counts.
+
+  --by-student   Print one row for each student: the list's name, the link's name, each task with a
+                 drill's diagnosis and repair, a total, and notes. A differing name is noted and
+                 still graded.
+
+A file is any text with links in it. If it is a table with a column such as "Name" or "Student", or
+with "First name" and "Last name", each link's name is compared with its row's. Word order, initials,
+accents, spacing and punctuation do not matter.
+
+Standard error first gives the number of links and students, the name column, and the line of each
+row or link that cannot be used. Grading cannot read mail in base64, attachments, Outlook's .msg
+files, or links that a mail filter has replaced with its own.
+
+Attempts and hints are self-reported, and a determined student can read the answers out of the
+page's code.
 
 Exits with 0 even if some links are damaged. Exits with 2 if no file has a link, or if one cannot be
 read. The other files are still graded.`,
 
   async run(args, context) {
-    const { positionals } = parseOptions(args, {});
+    const { positionals, values } = parseOptions(args, { 'by-student': { type: 'boolean' } });
+    const isByStudent = values['by-student'] === true;
     if (positionals.length === 0) throw new UsageError('Name a file with the students’ links.');
-    const collected: Collected[] = [];
+    const sources: Source[] = [];
     let unread = 0;
     for (const name of positionals) {
       try {
-        const found = submissionsIn(
-          await textOf(name === '-' ? context.stdin : createReadStream(name)),
-        );
-        if (found.length === 0) context.warn(`isrscope: ${oneLine(name)} has no submission link.`);
-        collected.push(...found.slice(0, HOMEWORK_LIMITS.submissions + 1));
+        const text = await textOf(name === '-' ? context.stdin : createReadStream(name));
+        sources.push({ file: name === '-' ? '' : name, text });
       } catch (error) {
         context.warn(`isrscope: ${whyUnread(name, error)}`);
         unread += 1;
@@ -54,16 +70,35 @@ read. The other files are still graded.`,
     }
     if (unread === positionals.length) return EXIT.badInput;
     try {
-      const grades = await showingProgress(context, () =>
-        gradeClass(new Scenarios(scenarioLoaders), collected),
+      const roster = await readClass(sources);
+      for (const line of reportOf(roster)) context.warn(line);
+      // The CSV by task has no use for the results of another person's link.
+      const results = await showingProgress(context, () =>
+        gradeClass(
+          new Scenarios(scenarioLoaders),
+          roster,
+          ({ name }) => isByStudent || name !== 'different',
+        ),
       );
-      await context.print(csvOf(grades).trimEnd());
+      await context.print((isByStudent ? csvByStudent : csvByTask)(roster, results).trimEnd());
     } catch (error) {
       throw error instanceof Rejection ? new CliError(`${failureOf(error).reason}.`) : error;
     }
     return unread > 0 ? EXIT.badInput : EXIT.ok;
   },
 };
+
+function reportOf(roster: Roster): string[] {
+  return [
+    countsOf(roster),
+    ...filesOf(roster),
+    ...roster.unused.map((one) => `${placeOf(one, one.who)}: ${classReport()[one.problem]}`),
+    ...roster.students.flatMap((student) => {
+      const notes = student.links.length > 0 ? notesOf(student, roster) : [];
+      return notes.length > 0 ? `${placeOf(student, nameOf(student))}: ${notes.join(' ')}` : [];
+    }),
+  ];
+}
 
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   const parts: Uint8Array[] = [];
@@ -73,7 +108,7 @@ async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
     if (length > HOMEWORK_LIMITS.classCharacters) throw new Error('It is larger than 20 MB.');
     parts.push(chunk);
   }
-  return decodeText(Buffer.concat(parts));
+  return decodeClassList(Buffer.concat(parts));
 }
 
 function whyUnread(name: string, error: unknown): string {

@@ -10,7 +10,7 @@ export const drills: CliTool = {
       load: () => import('./drill'),
     },
     grade: {
-      usage: 'FILE...',
+      usage: 'FILE... [--by-student]',
       summary: 'Replay a class’s homework links and print a CSV',
       load: () => import('./grade'),
     },

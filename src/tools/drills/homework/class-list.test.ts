@@ -1,12 +1,16 @@
-import { csvParse } from 'd3';
 import { describe, expect, test } from 'vitest';
-import { csvOf, submissionsIn } from './class-list';
+import { readClassList } from './class-list';
 
 const A = `z1.${'Ab-9_'.repeat(12)}.0123abcd`;
 const B = 'z1.qrs-_T.89abcdef';
 const SITE = 'https://school.example/isrscope/';
 const [a, b] = [`${SITE}#/submission/${A}`, `${SITE}#/submission/${B}`];
-const codesIn = (text: string) => submissionsIn(text).map(({ code }) => code);
+const entriesIn = (text: string) => readClassList(text).entries;
+const codesIn = (text: string) => entriesIn(text).map(({ code }) => code ?? null);
+const linesIn = (text: string) =>
+  entriesIn(text).map(({ line, code, problem }) => [line, code ?? problem]);
+const submissionsIn = (text: string) =>
+  entriesIn(text).map(({ name = null, code = null }) => ({ name, code }));
 
 describe('a text with links', () => {
   test.each([
@@ -26,18 +30,21 @@ describe('a text with links', () => {
     ['a saved mail', `${a}\n${b}`.replaceAll(/.{40}/g, '$&=\r\n')],
     [
       'a quotation and a signature',
-      `${a}\n\n> Do this:\n> ${SITE}#/homework/${B}\n${SITE}#me\n${b}`,
+      `From: Ada\n${a}\n\n> Do this:\n> ${SITE}#/homework/${B}\n${SITE}#me\n${b}`,
     ],
   ])('can have %s', (_, text) => {
     expect(codesIn(text)).toEqual([A, B]);
   });
 
-  test.each(['\n', '\r\n> > ', ' \n', '\r'])('can be wrapped with %j at any width', (wrap) => {
-    for (let width = 20; width < a.length; width += 1) {
-      const link = a.replaceAll(new RegExp(`.{${width}}`, 'g'), `$&${wrap}`);
-      expect(codesIn(`Hello,\n${link}\nAda\n${b}`), `width ${width}`).toEqual([A, B]);
-    }
-  });
+  test.each(['\n', '\r\n> > ', ' \n', '\r', '=\n'])(
+    'can be wrapped with %j at any width',
+    (wrap) => {
+      for (let width = 20; width < a.length; width += 1) {
+        const link = a.replaceAll(new RegExp(`.{${width}}`, 'g'), `$&${wrap}`);
+        expect(codesIn(`Hello,\n${link}\nAda\n${b}`), `width ${width}`).toEqual([A, B]);
+      }
+    },
+  );
 
   test('keeps the place of a link that ends early, wherever it does', () => {
     for (let length = SITE.length; length < a.length; length += 1)
@@ -51,7 +58,24 @@ describe('a text with links', () => {
 
   test('has none in other texts', () => {
     for (const text of ['', 'Hello', `${SITE}#/homework/${A}`, 'Name,Link\n'])
-      expect(codesIn(text)).toEqual([]);
+      expect(codesIn(text).filter(Boolean)).toEqual([]);
+  });
+
+  test('gives the lines of a table without a name column that have no link', () => {
+    const text = `Wer,Abgabe\nAda,${a}\n\nBo,\nCy,https://short.example/x`;
+    expect(readClassList(text)).toMatchObject({ nameColumns: [], ignoredLines: [1, 4] });
+    expect(linesIn(text)).toEqual([
+      [2, A],
+      [5, 'otherUrl'],
+    ]);
+  });
+
+  test('takes both "From" lines of a mailbox for one mail', () => {
+    const mail = (body: string) => `From a@b.example Sat Jan  2 2027\nFrom: Ada\n\n${body}\n`;
+    expect(linesIn(mail(a) + mail('It is attached.'))).toEqual([
+      [4, A],
+      [5, 'mailWithoutLink'],
+    ]);
   });
 });
 
@@ -88,47 +112,28 @@ describe('a table with names', () => {
       { name: null, code: B },
     ]);
   });
-});
-
-describe('the CSV', () => {
-  const cellOf = (name: string) =>
-    csvParse(csvOf([{ name, task: 't', solved: 'no', attempts: 0, hints: 0 }]))[0]?.name;
-
-  test('has five columns, and no counts for a damaged link', () => {
-    expect(
-      csvOf([
-        { name: 'Ada', task: 'paged-again', solved: 'yes', attempts: 2, hints: 0 },
-        { name: '', task: '', solved: 'damaged', attempts: null, hints: null },
-      ]),
-    ).toBe('name,task,solved,attempts,hints\nAda,paged-again,yes,2,0\n,,damaged,,\n');
-  });
 
   test.each([
-    '=1+1',
-    ' +A1',
-    '-2',
-    '@A1',
-    '＝A1',
-    '007',
-    '1e5',
-    '1,5',
-    '50%',
-    'May 5',
-    'TRUE',
-    '#N/A',
-  ])('marks %j as text', (name) => {
-    expect(cellOf(name)).toBe(`'${name}`);
+    ['Surname,Name', 'Byron,Ada'],
+    ['Name,Last name', 'Ada Byron,Byron'],
+    ['Name,Vorname', 'Byron,Ada'],
+    ['Student,Name', '1024,Ada Byron'],
+    ['File name,1. Your name (as registered)', 'a.txt,Ada Byron'],
+  ])('finds the name under %s', (titles, cells) => {
+    expect(submissionsIn(`${titles},Link\n${cells},${a}`)).toEqual([
+      { name: 'Ada Byron', code: A },
+    ]);
   });
 
-  test.each(['O’Neil, "Bo"', 'Anne-Marie', 'May', 'Jane 2', 's1024', '李雷 2'])(
-    'keeps %j',
-    (name) => {
-      expect(cellOf(name)).toBe(name);
-    },
-  );
+  test('does not claim to have read names from an empty column', () => {
+    expect(readClassList(`Name,Link\n,${a}`).nameColumns).toEqual([]);
+  });
 
-  test('lets no name begin another cell or row', () => {
-    expect(cellOf('Ada;=A1\n=A2')).toBe("Ada;'=A1 =A2");
-    expect(cellOf('\t=A1')).toBe("' =A1");
+  test('loses no row to a stray quote or a final equals sign', () => {
+    expect(linesIn(`Name,Link\nAda,"${a}\nBo,x=\n"Cy",${b}`)).toEqual([
+      [2, A],
+      [3, 'rowWithoutLink'],
+      [4, B],
+    ]);
   });
 });

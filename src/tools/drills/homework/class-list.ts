@@ -1,127 +1,258 @@
 /**
- * Finds the submissions in what a teacher has collected, and writes their grades as CSV.
+ * Finds the submissions in what a teacher has collected, and says where it found none.
  *
- * Any text works, such as mails one below the other. In a table with a column "name", such as a form's export, each
- * row's links are expected to carry that name, and a name without a link counts as damaged. So does any other URL in a
- * text that has nothing but URLs. In mails, other URLs are signatures or the teacher's own link, and are ignored.
+ * A table with a name column gives an entry for each row. Any other text is searched for links. Mails are not parsed:
+ * their "From" lines only divide the text, so that a mail without a link is reported and a signature's URL is not.
  */
-import { csvFormatRows, dsvFormat } from 'd3';
+import { firstIndex } from '../../../core/first-index';
+import { decodeText } from '../../../files/decode';
+import { FileError } from '../../../files/file-error';
+import { classReport as t } from './messages/class-report';
 
-export interface Collected {
-  /** Null where a link should be, but none can be read. */
-  readonly code: string | null;
+export type Problem =
+  | 'cutShort'
+  | 'altered'
+  | 'newer'
+  | 'assignment'
+  | 'otherUrl'
+  | 'base64'
+  | 'mailWithoutLink'
+  | 'rowWithoutLink';
+
+type Found = { readonly line: number } & (
+  | { readonly code: string; readonly problem?: never }
+  | { readonly code?: never; readonly problem: Problem }
+);
+
+export type Entry = Found & {
   /** From the table. */
-  readonly name: string | null;
+  readonly name?: string;
+  /** A student number or an address, which tells namesakes apart. */
+  readonly id?: string;
+  /** From the nearest "From" line above. It helps the teacher to find the mail, and decides nothing. */
+  readonly sender?: string;
+};
+
+export interface ClassList {
+  readonly nameColumns: readonly string[];
+  readonly entries: readonly Entry[];
+  /** Lines that have text, and belong to no entry, header or mail. */
+  readonly ignoredLines: readonly number[];
+  /** Every word is a URL, so each is somebody's submission. */
+  readonly hasOnlyUrls?: boolean;
 }
 
-export type Solved = 'yes' | 'no' | 'damaged' | 'wrong-name';
-
-export interface Grade {
-  readonly name: string;
-  readonly task: string;
-  readonly solved: Solved;
-  readonly attempts: number | null;
-  readonly hints: number | null;
-}
-
-export const GRADE_COLUMNS = ['name', 'task', 'solved', 'attempts', 'hints'] as const;
-
-const NAME_COLUMN =
-  /^(?:what is |what['’]s )?(?:(?:student(?:['’]s)?|your)[ _]?)?(?:full[ _]?)?name[ :?*]*$|^(?:学生|你的|您的)?(?:姓名|名字)[ ：*]*$/i;
+/** These match a title's letters, in lower case and without a remark in brackets. */
+const titled = (words: string): RegExp =>
+  new RegExp(
+    `^(?:whatis|whats|(?:please)?enter|请输入|请填写)?(?:students?|your|学生|你的|您的)?(?:${words})$`,
+  );
+const FULL_NAME = titled(
+  '(?:full|display|sortable|participant|learner|firstandlast|lastnamefirst)?names?|nameofstudent|姓名|名字',
+);
+/** Beside a name column, such a column may hold numbers. */
+const PERSON = titled('students?|participant|learner|学生');
+const FIRST_NAME = titled('first|(?:first|given|fore|vor)names?|prénom|nombre|名');
+const LAST_NAME = titled('last|(?:last|family|sur|nach)name|nom|apellidos?|姓氏?');
+/** The first that a table has is used. A plain "ID" is last, because some forms number their responses with it. */
+const ID_COLUMNS = [
+  'student(?:id|number|no)|学号',
+  'email(?:address)?|username|邮箱',
+  'id|identifier',
+].map(titled);
 /** A title or a few notes can come before a table's header. */
 const HEADER_LINES_MAX = 10;
 
 /** Where a mail program has wrapped a line, and perhaps quoted the next. It can do so after any character. */
-const WRAP = String.raw`(?: ?\n[> \t]{0,40})`;
+const WRAP = String.raw`(?:[ =]?\n[> \t]{0,40})`;
 const wrapped = (parts: readonly string[]): string => parts.join(`${WRAP}?`);
+/** A mail filter that redirects a link encodes it, and several may have done so. Some write `*` for `#`. */
+const encoded = (digit: string): string =>
+  wrapped(['%', `(?:${wrapped(['2', '5', ''])}){0,3}2`, digit]);
+const SLASH = `(?:/|${encoded('[Ff]')})`;
+const route = (page: string): string =>
+  wrapped([`(?:[#*]|${encoded('3')})`, SLASH, ...page.split('')]);
 const DATA = String.raw`[\w-]+(?:${WRAP}[\w-]+){0,5000}`;
 const DIGEST = Array.from({ length: 8 }, () => String.raw`[\da-f]`);
-/** A code ends with its digest, so it is found whatever surrounds it. An incomplete link matches without the group. */
+const CODE = wrapped(['z', String.raw`\d`, '[.]', DATA, '[.]', ...DIGEST]);
+/** A code ends with its digest, so it is found whatever surrounds it. An incomplete link matches without the code. */
 const LINK = new RegExp(
-  wrapped('#/submission'.split('')) +
-    `(?:${wrapped(['', '/', '(z', String.raw`\d`, '[.]', DATA, '[.]', ...DIGEST])})(?![\\da-z]))?`,
+  `(?:${route('submission')}|(?<assignment>${route('homework')}))` +
+    `(?:${wrapped(['', SLASH, `(?<code>${CODE})`])}(?![\\da-z]))?`,
   'g',
 );
-/** What is between a link and its own text in Outlook, Markdown, Slack and HTML. */
-const LINK_TEXT = /^(?:\s*<|\]\(|\||"[^<>]*>)\S*$/;
-const URL_ALONE = /^https?:\/\/\S+$/i;
+const URL_START = /https?:\/\//gi;
+/** What is between the start of a URL and its route: no space, and no further URL except a redirect's target. */
+const BEFORE_ROUTE = new RegExp(
+  String.raw`^(?:(?!=\n)[^\s,"<>]|${WRAP}(?![> \t]|[^\s=]*https?://))*$`,
+);
+const URL_LENGTH_MAX = 2_000;
+const SENDER = /^(?:(?:From|Von|De|发件人) ?[:：]|From (?=\S+@\S+(?: \w{3} .*)?$))(.*)/;
+const BASE64 = /^content-transfer-encoding:\s*base64/i;
+const HAS_TEXT = /[\p{L}\p{N}]/u;
 
-export function submissionsIn(given: string): Collected[] {
-  const text = given
-    .replaceAll(/\r\n?/g, '\n')
-    // A saved mail ends a wrapped line with `=`, and chat programs add invisible places to break one.
-    .replaceAll(/=\n|[\u00ad\u200b\u2060\ufeff]/g, '');
-  return (
-    rowsIn(text) ?? (listedCodesIn(text) ?? codesIn(text)).map((code) => ({ code, name: null }))
-  );
+/** How a ZIP archive, such as .xlsx, and Office's older files, such as .xls and .msg, begin. */
+const CONTAINERS = new Set(['80,75,3,4', '208,207,17,224']);
+
+/** Throws FileError. */
+export function decodeClassList(bytes: Uint8Array): string {
+  if (CONTAINERS.has(bytes.subarray(0, 4).join(','))) throw new FileError('file', t().officeFile);
+  return decodeText(bytes);
 }
 
-/** Null unless the text is a table with names. */
-function rowsIn(text: string): Collected[] | null {
-  const lines = text.split('\n');
-  for (const [at, line] of lines.slice(0, HEADER_LINES_MAX).entries()) {
-    if (codesIn(line).length > 0) break;
-    for (const format of ['\t', ',', ';'].map(dsvFormat)) {
-      const [titles = []] = format.parseRows(line);
-      // A form can have a name from the account, which may be empty, beside one that it asks for.
-      const columns = titles.flatMap((title, column) =>
-        NAME_COLUMN.test(title.trim()) ? column : [],
+export function readClassList(given: string): ClassList {
+  // Chat programs add invisible places to break a line.
+  const lines = given.replaceAll(/[\u00ad\u200b\u2060\ufeff]/g, '').split(/\r\n?|\n/);
+  return readTable(lines) ?? readText(lines);
+}
+
+function readTable(lines: readonly string[]): ClassList | null {
+  for (const [at, header] of lines.slice(0, HEADER_LINES_MAX).entries()) {
+    if (SENDER.test(header) || linksIn(header).found.some(isSubmission)) break;
+    for (const separator of '\t,;|') {
+      const titles = rowsOf(header, separator, 1)[0]?.cells ?? [];
+      const { names, id } = columnsOf(titles);
+      if (names.length === 0 || titles.length < 2) continue;
+      const rows = rowsOf(lines.slice(at + 1).join('\n'), separator, at + 2).filter(
+        ({ cells }) => HAS_TEXT.test(cells.join('')) && cells.join('\n') !== titles.join('\n'),
       );
-      if (columns.length === 0 || titles.length < 2) continue;
-      return format.parseRows(lines.slice(at + 1).join('\n')).flatMap((row) => {
-        const codes = [...new Set(row.flatMap(codesIn))];
-        const name = columns.map((column) => row[column]?.trim()).find(Boolean) ?? null;
-        return (codes.length > 0 || name === null ? codes : [null]).map((code) => ({ code, name }));
+      const entries = rows.flatMap(({ cells, line }) => {
+        const name = names
+          .map((parts) => joined(parts.map((column) => cells[column] ?? '')))
+          .find((one) => /[^\s:-]/.test(one) && linksIn(one).found.length === 0);
+        const who = name === undefined ? {} : { name, id: cells[id]?.toLowerCase() ?? '' };
+        return linksOfRow(cells).map((link) => ({ ...link, ...who, line }));
       });
+      const filled = names
+        .flat()
+        .filter((column) => rows.some(({ cells }) => Boolean(cells[column])));
+      const nameColumns = filled.map((column) => titles[column] ?? '');
+      return { nameColumns, entries, ignoredLines: linesWithText(lines.slice(0, at)) };
     }
   }
   return null;
 }
 
-/** Null unless every line is a URL, and one of them is that of a submission. */
-function listedCodesIn(text: string): (string | null)[] | null {
-  const words = text.trim().split(/\s+/);
-  if (!words.every((word) => URL_ALONE.test(word))) return null;
-  const codes = words.map(codesIn);
-  return codes.flat().length === 0 ? null : codes.flatMap((own) => (own.length > 0 ? own : null));
+/** Each of `names` lists the columns of one name. A form can have an account's name, which may be empty, beside one that it asks for. */
+function columnsOf(titles: readonly string[]) {
+  const keys = titles.map((title) => title.toLowerCase().replaceAll(/[(（].*|\P{L}/gu, ''));
+  const all = (pattern: RegExp) => keys.flatMap((key, at) => (pattern.test(key) ? at : []));
+  const full = [FULL_NAME, PERSON].flatMap(all);
+  // Beside only "Surname" or only "First name", a plain "Name" is the other part.
+  const parts = [FIRST_NAME, LAST_NAME].map((part) => all(part)[0] ?? keys.indexOf('name'));
+  const split = [...new Set(parts)].filter((column) => column >= 0);
+  const isSplit = split.length > Math.min(1, full.length);
+  return {
+    names: isSplit ? [split] : full.map((column) => [column]),
+    id: ID_COLUMNS.flatMap(all)[0] ?? -1,
+  };
 }
 
-function codesIn(given: string): (string | null)[] {
-  // A scanner that redirects a link encodes it, and several may have done so.
-  const text = given.replaceAll(/%(?:25){0,3}23/g, '#').replaceAll(/%(?:25){0,3}2F/gi, '/');
-  const codes: (string | null)[] = [];
-  let end = 0;
-  for (const { 0: link, 1: found, index } of text.matchAll(LINK)) {
-    const code = found?.replaceAll(/[\s>]/g, '') ?? null;
-    const isRepeated =
-      code === codes.at(-1) && LINK_TEXT.test(text.slice(end, index).slice(0, 2_000));
-    if (!isRepeated) codes.push(code);
-    end = index + link.length;
+/** A plain "Name" may already include the other part. */
+function joined([first = '', last = '']: readonly string[]): string {
+  if (first.endsWith(` ${last}`)) return first;
+  return last.startsWith(`${first} `) ? last : `${first} ${last}`.trim();
+}
+
+/** Unlike d3's parser, this one knows each row's line, and lets no stray quote swallow the rows after it. */
+function rowsOf(text: string, separator: string, firstLine: number) {
+  const cell = new RegExp(
+    `(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\n]*))([${separator}\n])`,
+    'gy',
+  );
+  const rows = [];
+  let line = firstLine;
+  let row = { line, cells: [] as string[] };
+  for (const [whole, quoted, plain = '', end] of `${text}\n`.matchAll(cell)) {
+    row.cells.push((quoted?.replaceAll('""', '"') ?? plain).trim());
+    line += whole.split('\n').length - 1;
+    if (end !== '\n') continue;
+    rows.push(row);
+    row = { line, cells: [] };
   }
-  return codes;
+  return rows;
 }
 
-export function csvOf(grades: readonly Grade[]): string {
-  const rows = grades.map(({ name, task, solved, attempts, hints }) => [
-    asText(name),
-    asText(task),
-    solved,
-    String(attempts ?? ''),
-    String(hints ?? ''),
-  ]);
-  return `${csvFormatRows([[...GRADE_COLUMNS], ...rows])}\n`;
+function linksOfRow(cells: readonly string[]): Found[] {
+  const { found } = linksIn(cells.join('\t'));
+  if (found.some(isSubmission)) return found.filter(isSubmission);
+  const assignment = found.find(({ problem }) => problem === 'assignment');
+  return [assignment ?? found[0] ?? { line: 1, problem: 'rowWithoutLink' }];
 }
 
-const FORMULA = /^\s*[=+\-@＝＋－＠]/;
-/** As in 007, 1,5, 50%, $5, 1e5, 3 PM and May 5. */
-const NUMBER_OR_DATE =
-  /^(?=.*\d)(?:\P{L}|(?<=\d)e|[ap]m|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)+$/iu;
-const CONSTANT = /^\s*(?:true|false|#\S+)\s*$/i;
+function readText(lines: readonly string[]): ClassList {
+  const mails: { at: number; sender: string }[] = [];
+  let isInHeader = false;
+  for (const [at, line] of lines.entries()) {
+    const sender = SENDER.exec(line)?.[1]?.trim();
+    // In a mailbox file, a mail has both a "From " line and a "From:" header.
+    if (sender !== undefined)
+      mails.push({ at: (isInHeader ? mails.pop()?.at : null) ?? at, sender });
+    if (sender !== undefined || line === '') isInHeader = line.startsWith('From ');
+  }
+  const beforeMails = lines.slice(0, mails[0]?.at);
+  const { found, usedLines } = linksIn(beforeMails.join('\n'));
+  const inMails = mails.flatMap(({ at, sender }, index) =>
+    linksOfMail(lines.slice(at, mails[index + 1]?.at)).map((link) => ({
+      ...link,
+      line: at + link.line,
+      sender,
+    })),
+  );
+  return {
+    nameColumns: [],
+    entries: [...found, ...inMails],
+    ignoredLines: linesWithText(beforeMails).filter((line) => !usedLines.has(line)),
+    hasOnlyUrls:
+      found.some(isSubmission) && !lines.some((line) => /(?<!\S)(?!https?:)\S/i.test(line)),
+  };
+}
 
-/** A spreadsheet would take some names for a formula, a number or a date, unless an apostrophe comes first. */
-function asText(text: string): string {
-  const line = text.replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ');
-  // Some spreadsheets also begin a cell after a semicolon.
-  const safe = line.replaceAll(/;(?=\s*["=+\-@])/g, ";'");
-  return [FORMULA, NUMBER_OR_DATE, CONSTANT].some((form) => form.test(safe)) ? `'${safe}` : safe;
+function linksOfMail(lines: readonly string[]): Found[] {
+  const { found } = linksIn(lines.join('\n'));
+  if (found.length === 0) return [{ line: 1, problem: 'mailWithoutLink' }];
+  if (!found.some(isSubmission)) return found;
+  // Beside a submission, these are a signature and the teacher's own mail.
+  return found.filter(
+    ({ problem, line }) =>
+      problem !== 'otherUrl' && !(problem === 'assignment' && lines[line - 1]?.startsWith('>')),
+  );
+}
+
+function isSubmission({ problem }: Found): boolean {
+  return problem === undefined || problem === 'cutShort';
+}
+
+function linesWithText(lines: readonly string[]): number[] {
+  return lines.flatMap((line, at) => (HAS_TEXT.test(line) ? at + 1 : []));
+}
+
+function linksIn(text: string): { found: Found[]; usedLines: Set<number> } {
+  const breaks = Array.from(text.matchAll(/\n/g), ({ index }) => index);
+  const lineAt = (offset: number): number =>
+    1 + firstIndex(0, breaks.length, (at) => (breaks[at] ?? 0) >= offset);
+  const usedLines = new Set<number>();
+  const use = (from: number, to: number): void => {
+    for (let line = lineAt(from); line <= lineAt(to); line += 1) usedLines.add(line);
+  };
+  const links = [...text.matchAll(LINK)];
+  const found = links.map(({ 0: link, groups: { code, assignment } = {}, index }): Found => {
+    const line = lineAt(index);
+    use(index, index + link.length);
+    if (assignment !== undefined) return { line, problem: 'assignment' };
+    if (code === undefined) return { line, problem: 'cutShort' };
+    return { line, code: code.replaceAll(/[\s>=]/g, '') };
+  });
+  for (const { index } of text.matchAll(URL_START)) {
+    const next = links[firstIndex(0, links.length, (at) => (links[at]?.index ?? 0) > index)];
+    const end = next?.index ?? Infinity;
+    const hasRoute = end - index < URL_LENGTH_MAX && BEFORE_ROUTE.test(text.slice(index, end));
+    use(index, hasRoute ? end : index);
+    if (!hasRoute) found.push({ line: lineAt(index), problem: 'otherUrl' });
+  }
+  for (const [at, line] of text.split('\n').entries())
+    if (BASE64.test(line)) found.push({ line: at + 1, problem: 'base64' });
+  // HTML, Markdown and Outlook repeat a link as its own text.
+  const distinct = new Map(found.map((one) => [`${one.line} ${one.code ?? one.problem}`, one]));
+  return { found: [...distinct.values()].sort((one, other) => one.line - other.line), usedLines };
 }

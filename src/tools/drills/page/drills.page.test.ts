@@ -120,7 +120,7 @@ test('homework goes from a teacher to a student and back', async () => {
   const url = `https://example.org/${handedIn}`;
   await fill(field('Your students’ links'), `${url.slice(0, -20)}\n\n${url}`);
   await click(button('Grade'));
-  expect((await savedFile(button('Download the CSV file'))).trim().split('\n')).toEqual([
+  expect((await savedFile(button('Download the CSV by task'))).trim().split('\n')).toEqual([
     'name,task,solved,attempts,hints',
     ',,damaged,,',
     "'=Ana,paged-again,yes,1,0",

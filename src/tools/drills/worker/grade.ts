@@ -3,9 +3,10 @@ import { drillById } from '../content/drills';
 import { drillTexts } from '../content/messages/drill-texts';
 import type { Command } from '../../../core/command';
 import { normalizedName } from '../variant';
-import type { Collected, Grade } from '../homework/class-list';
+import { readClassList } from '../homework/class-list';
+import type { Result, Results } from '../homework/grades';
+import { rosterOf, type Link, type Roster } from '../homework/roster';
 import { HOMEWORK_LIMITS, readSubmission, type Work } from '../homework/homework-format';
-import { LinkError } from '../../../files/share-code';
 import { stepOfLabel } from '../../../lessons/check';
 import type { Scenario } from '../../../lessons/scenario';
 import { isUserLessonId } from '../../../lessons/user-lesson';
@@ -20,7 +21,7 @@ import { scenarioRun } from '../../../worker/storage/run';
 import { isPauseDue, pause, withoutPauses } from '../../../worker/tasks/long-task';
 import { checkCommand } from '../../../worker/validation/check-input';
 import { notFound, wrongInput } from '../../../worker/validation/rejection';
-import type { GradedSubmission, GradedWork } from './protocol';
+import type { GradedSubmission, GradedWork, Source } from './protocol';
 import { judgedAttempt } from './replay-attempt';
 
 type Of<Kind> = Extract<Work, { kind: Kind }>;
@@ -39,36 +40,44 @@ export async function gradeSubmission(
   return { title, name, tasks };
 }
 
-/** A row for each task of each link, and one for each link that cannot be read. */
+/** How many places without a submission are listed, for each submission that may be graded. */
+const PROBLEMS_PER_SUBMISSION = 10;
+
+export async function readClass(sources: readonly Source[]): Promise<Roster> {
+  const { submissions, classCharacters } = HOMEWORK_LIMITS;
+  const tooMany = () => wrongInput('links', () => t().tooManyLinks(submissions));
+  if (sources.some(({ text }) => text.length > classCharacters)) throw tooMany();
+  const lists = sources.map(({ file, text }) => ({ file, ...readClassList(text) }));
+  const entries = lists.flatMap((list) => list.entries);
+  const codes = new Set(entries.flatMap(({ code }) => code ?? []));
+  if (codes.size > submissions || entries.length > PROBLEMS_PER_SUBMISSION * submissions)
+    throw tooMany();
+  const roster = await rosterOf(lists);
+  if (roster.students.length > submissions) throw tooMany();
+  return roster;
+}
+
+/** Replays each link once, under its own name. */
 export async function gradeClass(
   scenarios: Scenarios,
-  all: readonly Collected[],
-): Promise<Grade[]> {
-  const { submissions } = HOMEWORK_LIMITS;
-  if (all.length > submissions) throw wrongInput('links', () => t().tooManyLinks(submissions));
-  if (all.length === 0) throw wrongInput('links', () => t().noLinks);
-  const grades: Grade[] = [];
-  for (const [index, { code, name: listed }] of all.entries()) {
-    const submission = await readSubmission(code ?? '').catch((error: unknown) => {
-      if (error instanceof LinkError) return null;
-      throw error;
-    });
-    const name = listed ?? submission?.name ?? '';
-    if (submission === null) {
-      grades.push({ name, task: '', solved: 'damaged', attempts: null, hints: null });
-      continue;
-    }
-    const isOwn = normalizedName(name) === normalizedName(submission.name);
-    const activity = t().grading(index + 1, all.length);
+  { students }: Roster,
+  isWanted: (link: Link) => boolean = () => true,
+): Promise<Results> {
+  if (students.length === 0) throw wrongInput('links', () => t().noLinks);
+  const wanted = students.flatMap(({ links }) => links.filter(isWanted));
+  const all = new Map(wanted.map(({ code, submission }) => [code, submission]));
+  const results = new Map<string, Result[]>();
+  for (const [code, submission] of all) {
+    const { name } = submission;
+    const activity = t().grading(results.size + 1, all.size);
+    const tasks: Result[] = [];
     for (const [at, work] of submission.work.entries()) {
-      const share = (index + at / submission.work.length) / all.length;
-      const solved = isOwn
-        ? (await gradeWork(scenarios, { work, name }, { activity, share })).solved
-        : 'wrong-name';
-      grades.push({ name, task: work.id, solved, attempts: work.attempts, hints: work.hints });
+      const share = (results.size + at / submission.work.length) / all.size;
+      tasks.push(await gradeWork(scenarios, { work, name }, { activity, share }));
     }
+    results.set(code, tasks);
   }
-  return grades;
+  return results;
 }
 
 /** A task that cannot be replayed is damaged. A lesson that cannot be loaded is no fault of the student's, and rejects. */

@@ -5,18 +5,20 @@ import type { OfRun, Opened, Tagged } from '../../../worker/protocol';
 import type { Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import type { DrillScreen, DrillVerdict } from '../report';
-import type { Grade, Solved } from '../homework/class-list';
-import type { Work } from '../homework/homework-format';
+import type { Result, Results } from '../homework/grades';
+import type { Roster } from '../homework/roster';
+
+/** What a teacher has collected. `file` is empty for a pasted text. */
+export interface Source {
+  readonly file: string;
+  readonly text: string;
+}
 
 /** One task of a submission, as its replay judges it. */
-export interface GradedWork {
-  readonly work: Work;
+export interface GradedWork extends Result {
   readonly title: string;
   /** What a challenge asks for, or what a drill's operator has heard. */
   readonly task: string;
-  readonly solved: Solved;
-  /** Of a drill that has a diagnosis. */
-  readonly shortfalls: DrillVerdict['shortfalls'];
   /** The terminal's lines, or the challenge's commands in words. */
   readonly moves: readonly string[];
 }
@@ -47,9 +49,12 @@ export interface DrillRequests {
   challengeMoves: Call<OfRun, Tagged<'challengeMoves', { moves: readonly Command[] }>>;
   openChallengeRun: Call<{ id: string; moves: readonly unknown[] }, Opened>;
 
-  /** Grades the code of one submission, or every link in a text. */
+  /** Grades the code of one submission. */
   submission: Call<{ code: string }, Tagged<'submission', { submission: GradedSubmission }>>;
-  grades: Call<{ text: string }, Tagged<'grades', { grades: readonly Grade[] }>>;
+
+  /** Finds a class's students and links, and then replays the links whose results are not known. */
+  roster: Call<{ sources: readonly Source[] }, Tagged<'roster', { roster: Roster }>>;
+  grades: Call<{ roster: Roster; known?: Results }, Tagged<'grades', { results: Results }>>;
 }
 
 declare module '../../../worker/protocol/requests' {

@@ -16,5 +16,6 @@ export const drills: Handlers<keyof DrillRequests> = {
     (await requests()).openChallengeRun(context, params),
   ),
   submission: lazy(async () => (await requests()).submission),
+  roster: lazy(async () => (await requests()).roster),
   grades: lazy(async () => (await requests()).grades),
 };

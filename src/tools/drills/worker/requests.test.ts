@@ -4,6 +4,7 @@ import { HOMEWORK_LIMITS, type Work } from '../homework/homework-format';
 import { Scenarios } from '../../../worker/scenarios/scenarios';
 import { Cancelled, runAsTask } from '../../../worker/tasks/long-task';
 import { openTab } from '../../../worker/testing/worlds';
+import { csvByTask } from '../homework/grades';
 import { gradeClass } from './grade';
 import {
   challengeWork,
@@ -17,6 +18,9 @@ import {
 const tab = openTab({ loaders: scenarioLoaders });
 const solvedDrill = drillWork('Ada');
 const solvedChallenge = challengeWork(SOLUTION);
+
+const reading = (text: string) => ({ type: 'roster', sources: [{ file: '', text }] }) as const;
+const rosterIn = async (text: string) => (await tab.ask<'roster'>(reading(text))).roster;
 
 async function graded(name: string, ...work: Work[]) {
   const code = await submissionCode(name, ...work);
@@ -118,7 +122,9 @@ describe('a challenge', () => {
   test('is not called damaged if its lesson cannot be loaded', async () => {
     const offline = openTab({ loaders: new Map([[LESSON, () => Promise.reject(new Error())]]) });
     const text = await submissionLink('Ada', solvedChallenge);
-    expect(await offline.fail({ type: 'grades', text })).toMatchObject({ kind: 'not-found' });
+    expect(await offline.fail({ type: 'grades', roster: await rosterIn(text) })).toMatchObject({
+      kind: 'not-found',
+    });
   });
 });
 
@@ -127,17 +133,24 @@ describe('a class', () => {
     const link = await submissionLink('Ada', solvedChallenge);
     const rows = [`Cy,${link.slice(0, -20)}`, `Di,${link.replace('z1.', 'z1.A')}`, `Bo,${link}`];
     const text = ['name,link', ...rows, `ada,${link}`].join('\n');
-    const { grades } = await tab.ask<'grades'>({ type: 'grades', text });
-    expect(grades).toEqual([
-      { name: 'Cy', task: '', solved: 'damaged', attempts: null, hints: null },
-      { name: 'Di', task: '', solved: 'damaged', attempts: null, hints: null },
-      { name: 'Bo', task: LESSON, solved: 'wrong-name', attempts: 1, hints: 0 },
-      { name: 'ada', task: LESSON, solved: 'yes', attempts: 1, hints: 0 },
+    const roster = await rosterIn(text);
+    const { results } = await tab.ask<'grades'>({ type: 'grades', roster });
+    expect(csvByTask(roster, results).trim().split('\n').slice(1)).toEqual([
+      'Cy,,damaged,,',
+      'Di,,damaged,,',
+      `Bo,${LESSON},wrong-name,1,0`,
+      `ada,${LESSON},yes,1,0`,
     ]);
   });
 
+  test('does not replay a link whose results are known', async () => {
+    const code = await submissionCode('Ada', solvedChallenge);
+    const [roster, known] = [await rosterIn(`#/submission/${code}`), new Map([[code, []]])];
+    expect((await tab.ask<'grades'>({ type: 'grades', roster, known })).results).toEqual(known);
+  });
+
   test('shows its progress, and can be cancelled, between the tasks of one link', async () => {
-    const code = await submissionCode('Ada', solvedChallenge, solvedChallenge);
+    const roster = await rosterIn(await submissionLink('Ada', solvedChallenge, solvedChallenge));
     const controller = new AbortController();
     const shares: (number | null)[] = [];
     const progress = ({ share }: { share: number | null }) => {
@@ -146,7 +159,7 @@ describe('a class', () => {
     };
     const grading = runAsTask(
       { caller: { signal: controller.signal, progress }, intervalMs: 0 },
-      () => gradeClass(new Scenarios(scenarioLoaders), [{ code, name: null }]),
+      () => gradeClass(new Scenarios(scenarioLoaders), roster),
     );
     await expect(grading).rejects.toBeInstanceOf(Cancelled);
     expect(shares).toEqual([0, 0.5]);
@@ -154,8 +167,10 @@ describe('a class', () => {
 
   test('is rejected without links or with too many', async () => {
     const tooMany = '#/submission/z1\n'.repeat(HOMEWORK_LIMITS.submissions + 1);
-    expect((await tab.fail({ type: 'grades', text: 'Hello' })).reason).toContain('no submission');
-    expect((await tab.fail({ type: 'grades', text: tooMany })).reason).toContain('at most');
+    expect((await tab.fail({ type: 'grades', roster: await rosterIn('Hello') })).reason).toContain(
+      'no submission',
+    );
+    expect((await tab.fail(reading(tooMany))).reason).toContain('at most');
     expect(await tab.fail({ type: 'submission', code: 'z1.abc' })).toMatchObject({ field: 'link' });
   });
 });

@@ -7,9 +7,10 @@ import type { Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import { commandsOf } from '../simulation/cluster';
 import type { TrackHandle } from '../../../engine/track-handle';
-import { submissionsIn } from '../homework/class-list';
+import type { Results } from '../homework/grades';
+import type { Roster } from '../homework/roster';
 import { HOMEWORK_LIMITS } from '../homework/homework-format';
-import { drillWork as t } from './messages/drill-work';
+import type { Source } from './protocol';
 import { LinkError } from '../../../files/share-code';
 import { unstoredRun } from '../../../worker/links/write-link';
 import type { OfRun } from '../../../worker/protocol';
@@ -19,8 +20,8 @@ import { replay } from '../../../worker/runs/replay';
 import type { RunContext } from '../../../worker/runs/run-context';
 import { progressOf } from '../../../worker/scenarios/conclusion';
 import type { Run } from '../../../worker/storage/run';
-import { Rejection, wrongInput } from '../../../worker/validation/rejection';
-import { gradeClass, gradeSubmission, replayChallenge, startOfChallenge } from './grade';
+import { Rejection } from '../../../worker/validation/rejection';
+import { gradeClass, gradeSubmission, readClass, replayChallenge, startOfChallenge } from './grade';
 import { incidentOf, judgedAttempt } from './replay-attempt';
 
 type Diagnosed = Attempt & { readonly diagnosis: Diagnosis };
@@ -87,10 +88,17 @@ export async function submission({ scenarios }: RunContext, { code }: { code: st
   }
 }
 
-export async function grades({ scenarios }: RunContext, { text }: { text: string }) {
-  if (text.length > HOMEWORK_LIMITS.classCharacters)
-    throw wrongInput('links', () => t().tooManyLinks(HOMEWORK_LIMITS.submissions));
-  return { type: 'grades', grades: await gradeClass(scenarios, submissionsIn(text)) } as const;
+export async function roster(_context: RunContext, { sources }: { sources: readonly Source[] }) {
+  return { type: 'roster', roster: await readClass(sources) } as const;
+}
+
+export async function grades(
+  { scenarios }: RunContext,
+  request: { roster: Roster; known?: Results },
+) {
+  const known: Results = request.known ?? new Map();
+  const added = await gradeClass(scenarios, request.roster, ({ code }) => !known.has(code));
+  return { type: 'grades', results: new Map([...known, ...added]) } as const;
 }
 
 function opened(context: RunContext, run: Run, track: TrackHandle, playhead: FrameIndex) {

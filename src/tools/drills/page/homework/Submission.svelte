@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { drillById } from '../../content/drills';
+  import { partsOf } from '../../homework/grades';
   import { paragraph } from '../../../../i18n/words';
   import { getRunContext } from '../../../../app/run/context';
   import { contentTitle } from '../../../../app/ui/routes/content-pages';
@@ -11,7 +12,9 @@
   import Replay from '../Replay.svelte';
   import Reveal from '../Reveal.svelte';
   import { graded } from './graded.svelte';
+  import { gradePage } from './messages/grade-page';
   import { homework as t } from './messages/homework';
+  import ResultMarks from './ResultMarks.svelte';
   import TextPage from './TextPage.svelte';
 
   /** What one student handed in. `number` is the task whose replay is open, from 1. Another code needs a new instance. */
@@ -61,10 +64,12 @@
           <p>
             <b>{solved === 'no' && work.attempts === 0 ? t().notBegun : t()[solved]}</b> ·
             {paragraph([
+              ...(solved === 'no' && partsOf(task)?.diagnosis ? [gradePage().onlyDiagnosis] : []),
               ...shortfalls.map((one) => drillReveal()[one]),
               drillReveal().counts(work.attempts, work.hints),
             ])}
           </p>
+          {#if partsOf(task) !== null}<ResultMarks result={task} />{/if}
           {#if work.kind === 'drill'}
             <p>
               {work.diagnosis === null ? t().noAnswer : t().answer(diagnosisText(work.diagnosis))}
