@@ -16,7 +16,7 @@ export interface Place {
   readonly line: number;
 }
 
-export interface Unused extends Place {
+interface Unused extends Place {
   readonly problem: Problem;
   /** The row's name or the mail's sender, if there is one. */
   readonly who: string;
