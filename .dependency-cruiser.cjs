@@ -220,7 +220,7 @@ const TABLE = [
   {
     name: 'ui',
     path: src('app/ui'),
-    may: [...BASE, ...SVELTE, VIRTUAL],
+    may: [...BASE, ...SVELTE, VIRTUAL, npm('idb-keyval')],
     types: [PROTOCOL],
   },
   { name: 'run', path: src('app/run'), may: [...PAGE, src('app/ui'), PROTOCOL, VIRTUAL] },

@@ -1,4 +1,5 @@
 import { startBrowserProcess } from './browser-process';
+import { doHomework, homeworkHash } from './homework';
 import { branchWith, expect, test } from './simulator-page';
 
 // A trace cannot be written by a browser that is killed.
@@ -18,4 +19,26 @@ test('killing the browser keeps the run', async ({ browserName, baseURL, launchO
   await expect(again.title).toHaveText(title);
   expect(await again.frame()).toBe(frame);
   await second.kill();
+});
+
+test('killing the browser right after “Solved” keeps the homework @rest', async ({
+  browserName,
+  baseURL,
+  launchOptions,
+}, info) => {
+  test.skip(browserName !== 'chromium', 'starts Chromium itself, to be able to kill it');
+  const url = `${baseURL ?? ''}${await homeworkHash()}`;
+  for (const isFirstVisit of [true, false]) {
+    const browser = await startBrowserProcess(info.outputPath('profile'), launchOptions);
+    try {
+      const { page } = await browser.open(url);
+      if (isFirstVisit) {
+        await doHomework(page);
+        // A locator would poll more slowly, and give the browser time to write.
+        await page.waitForFunction(() => document.body.innerText.includes('✓ Solved'));
+      } else await expect(page.getByRole('main')).toContainText(/Working as Ana.*✓ Solved/s);
+    } finally {
+      await browser.kill();
+    }
+  }
 });

@@ -15,6 +15,7 @@ import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { record } from './recorder';
 import { savedFile } from './saved-file';
 import { expect, test, type SimulatorPage } from './simulator-page';
+import { storedWork } from './stored-work';
 
 // See compatibility/README.md. The methods of `tour` are checked in record-live.spec.ts.
 
@@ -88,8 +89,8 @@ for (const release of RELEASES_SINCE_0_2) {
     await simulator.open('#/library');
     const cards = page.getByTestId('course');
     await expect(cards.getByRole('img', { name: /^Finished/ })).toHaveCount(course.finished.length);
-    const solved = await page.evaluate(() => localStorage.getItem('isrscope.challenges/1'));
-    expect(solved?.split(' ')).toEqual(course.solved);
+    const solved = await storedWork(page, 'isrscope.challenges/1');
+    expect(solved.split(' ')).toEqual(course.solved);
 
     await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
     await expect(simulator.title).toContainText(lesson.title);

@@ -2,13 +2,14 @@ import type { Page } from '@playwright/test';
 import { currentFrame, openEmbed } from './embedded-page';
 import { expectAtRest, watchScheduling } from './scheduling';
 import { expect, test } from './simulator-page';
+import { storedWork } from './stored-work';
 
 /** Everything that the browser stores for the page's origin. */
 function storedData(page: Page) {
   return page.evaluate(async () => ({
     localStorage: Object.keys(localStorage),
     sessionStorage: Object.keys(sessionStorage),
-    databases: (await indexedDB.databases()).map(({ name }) => name),
+    databases: (await indexedDB.databases()).map(({ name = '' }) => name).sort(),
     caches: await caches.keys(),
     workers: (await navigator.serviceWorker.getRegistrations()).length,
     locks: ((await navigator.locks.query()).held ?? []).map(({ name }) => name),
@@ -44,7 +45,8 @@ test.describe('the storage of an embed', () => {
     await page.keyboard.press('ArrowRight');
     await expect
       .poll(() => storedData(page))
-      .toMatchObject({ localStorage: ['isrscope.progress/1'], databases: ['isrscope'] });
+      .toMatchObject({ localStorage: [], databases: ['isrscope', 'isrscope-work'] });
+    await expect.poll(() => storedWork(page, 'isrscope.progress/1')).toContain('begun');
     const kept = await storedData(page);
     expect(kept.locks).toHaveLength(1);
     expect(kept.workers).toBe(0);

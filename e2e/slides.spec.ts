@@ -137,13 +137,17 @@ test('a playlist that fits neither the storage nor a link is saved as a file', a
   const { page } = simulator;
   await editFirstSlide(simulator);
   await page.evaluate(() => {
-    localStorage.setItem('other', 'x'.repeat(4_500_000));
+    IDBObjectStore.prototype.put = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
   });
   const picture = padded(limits.SLIDE_PICTURE_BYTES_MAX);
   await choose(page, picture);
   await page.getByRole('button', { name: 'Summary slide' }).scrollIntoViewIfNeeded();
   await expect(page.getByText('This change could not be saved')).toBeInViewport();
-  await page.evaluate(() => dispatchEvent(new StorageEvent('storage')));
+  await page.evaluate(() => {
+    new BroadcastChannel('isrscope-work').postMessage(null);
+  });
   const mayLeave = () =>
     page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
   expect(await mayLeave()).toBe(false);

@@ -6,6 +6,7 @@ import { failWantedFigures } from './app/features/article/figure-state';
 import App from './app/shell/App.svelte';
 import { PAGE_TOOLS } from './app/tools';
 import { pageLanguage } from './app/ui/language.svelte';
+import { savedWork } from './app/ui/saved-work/store.svelte';
 
 registerPageTools(PAGE_TOOLS);
 
@@ -29,6 +30,7 @@ if (target === null) {
     },
   );
 } else {
+  savedWork.open();
   // The language loads first, so that nothing is drawn in the wrong one.
   void pageLanguage.start().then(() => mount(App, { target }));
 }

@@ -53,5 +53,5 @@ function schemaOf(item: unknown) {
   return keys.some((key) => /^(slide|heading)$/i.test(key)) ? slide : step;
 }
 
-/** The items of a playlist, in a file, in a link and in localStorage. */
+/** The items of a playlist, in a file, in a link and in the browser's storage. */
 export const playlistItems = list(v.lazy(schemaOf), PLAYLIST_ITEMS_MAX);

@@ -22,6 +22,7 @@ import {
   upload,
   valueOf,
 } from '../testing/user';
+import { savedWork } from '../ui/saved-work/store.svelte';
 
 const APPEND = 'The leader appends “one”';
 const SHRINK = 'Broker 2 leaves the ISR';
@@ -111,7 +112,7 @@ test('a link opens a playlist in another browser; a damaged link says what is wr
   await expectText('playlist-title', TITLE);
   await expect.poll(stepNames).toEqual(ORDER);
   await expectText('playlist-items', NOTE);
-  expect(Object.keys(localStorage).join()).not.toContain('playlist');
+  expect(savedWork.settledKeys('').join()).not.toContain('playlist');
   await click(button('Save in this browser'));
   expect(await field('Title')).toHaveValue(TITLE);
   await load(address.slice(0, -10));

@@ -26,6 +26,7 @@ import {
   textOf,
   valueOf,
 } from '../testing/user';
+import { savedWork } from '../ui/saved-work/store.svelte';
 
 const LESSON = '#/kafka/follower-leaves-the-isr';
 const slider = () => field('Broker 3 is disconnected for');
@@ -63,7 +64,7 @@ test('of many quick moves the last one wins, and the lesson does not count as se
   for (const value of [20, 1, 25, 6]) fireEvent.input(input, { target: { value } });
   await idle();
   await expectText('caption', 'The producer waits 7 s');
-  expect(localStorage.getItem('isrscope.progress/1')).toBeNull();
+  expect(savedWork.read('isrscope.progress/1')).toBeNull();
 });
 
 test('it comes between the last step and the takeaway, in both directions', async () => {

@@ -7,6 +7,9 @@ export class ActiveExercise {
   /** Empty or null when there is none. */
   id = $state(readSaved(KEY));
 
+  /** How many solutions a tool is still storing. The caption waits for them before it says “Solved”. */
+  unstoredSolutions = $state(0);
+
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 

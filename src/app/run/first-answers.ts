@@ -2,7 +2,8 @@ import * as v from 'valibot';
 import type { StepNumber } from '../../core/ids';
 import type { ProbeValue } from '../../lessons/scenario';
 import type { QuestionInfo } from '../../worker/protocol';
-import { readSaved, writeSaved } from '../ui/local-storage';
+import { fieldsOf } from '../ui/saved-work/parse';
+import { savedWork } from '../ui/saved-work/store.svelte';
 
 const KEY = 'isrscope.answers/1';
 
@@ -16,12 +17,10 @@ const firstAnswer = v.object({
 
 export type FirstAnswer = v.InferOutput<typeof firstAnswer>;
 
-/** The first answer to each prediction. It is saved in localStorage if the browser allows that. */
+/** The first answer to each prediction. */
 export class FirstAnswers {
-  private answers = readAnswers();
-
   of(scenarioId: string, step: StepNumber): FirstAnswer | null {
-    return this.answers.get(keyOf(scenarioId, step)) ?? null;
+    return answerIn(savedWork.readSettled(KEY), keyOf(scenarioId, step));
   }
 
   /** Does nothing if the question was answered before, because a second answer is no prediction. */
@@ -30,15 +29,15 @@ export class FirstAnswers {
     { step, choices, right, askedAt }: QuestionInfo,
     answer: ProbeValue,
   ): void {
-    // Another tab may have saved answers in the meantime.
-    this.answers = new Map([...this.answers, ...readAnswers()]);
-    if (this.of(scenarioId, step) !== null) return;
-    this.answers.set(keyOf(scenarioId, step), {
+    const key = keyOf(scenarioId, step);
+    const first = {
       given: JSON.stringify(answer),
       right: JSON.stringify(choices[right]?.answer),
       frame: askedAt,
-    });
-    writeSaved(KEY, JSON.stringify(Object.fromEntries(this.answers)));
+    };
+    savedWork.update(KEY, (text) =>
+      answerIn(text, key) === null ? JSON.stringify({ ...fieldsOf(text), [key]: first }) : text,
+    );
   }
 }
 
@@ -47,15 +46,7 @@ function keyOf(scenarioId: string, step: StepNumber): string {
 }
 
 /** A damaged entry is left out, and the others are kept. */
-function readAnswers(): Map<string, FirstAnswer> {
-  try {
-    const stored = v.parse(v.record(v.string(), v.unknown()), JSON.parse(readSaved(KEY) ?? '{}'));
-    return new Map(
-      Object.entries(stored).flatMap(([key, answer]) =>
-        v.is(firstAnswer, answer) ? [[key, answer] as const] : [],
-      ),
-    );
-  } catch {
-    return new Map();
-  }
+function answerIn(text: string | null, key: string): FirstAnswer | null {
+  const answer = fieldsOf(text)[key];
+  return v.is(firstAnswer, answer) ? answer : null;
 }

@@ -24,6 +24,7 @@
   import ToastMessage from './ToastMessage.svelte';
   import TopBar from './TopBar.svelte';
   import { requestPersistentStorage } from '../ui/persistent-storage';
+  import { savedWork } from '../ui/saved-work/store.svelte';
   import { Updates } from './updates.svelte';
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -47,6 +48,7 @@
   );
   const idle = $derived(
     !session.isBusy &&
+      !savedWork.isBusy &&
       (!player.moving || player.isLive) &&
       (router.content === null
         ? session.moment !== null
@@ -138,7 +140,6 @@
 <svelte:window
   onkeydown={keydown}
   onclickcapture={beforeLink}
-  onstorage={progress.refresh}
   onhashchange={({ newURL }: HashChangeEvent) => addressBar.follow(new URL(newURL).hash)}
 />
 
@@ -164,7 +165,7 @@
     <TopBar {router} {presentation} ontour={tour.start} />
     <Banners {updates} />
     {#each pageTools() as { Banner }, index (index)}<Banner {exercise} />{/each}
-    <MainLayout {inspector} {tour} {exercise} />
+    <MainLayout {inspector} {tour} {exercise} {progress} />
   {/if}
   {#if dialogs.current !== null}
     <ChunkOutlet chunk={dialogHost}>

@@ -6,6 +6,7 @@
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';
   import { getUiContext } from '../ui/context';
+  import { savedWork } from '../ui/saved-work/store.svelte';
   import type { Updates } from './updates.svelte';
 
   const { updates }: { updates: Updates } = $props();
@@ -101,6 +102,10 @@
     >
       {t().saveRun}
     </button>
+  </div>
+{:else if savedWork.isFailing}
+  <div class="banner inline" role="status" data-testid="unsaved-work">
+    <p>{t().workNotSaved}</p>
   </div>
 {/if}
 {#if offer !== 'none'}

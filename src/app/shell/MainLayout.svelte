@@ -8,6 +8,7 @@
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
+  import type { LessonProgress } from '../features/library/progress.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
   import { isLiveSandbox } from '../features/sandbox/new-sandbox';
@@ -31,8 +32,9 @@
     readonly inspector: Inspector;
     readonly tour: TourState;
     readonly exercise: ActiveExercise;
+    readonly progress: LessonProgress;
   }
-  const { inspector, tour, exercise }: Props = $props();
+  const { inspector, tour, exercise, progress }: Props = $props();
   const context = getRunContext();
   const { dialogs } = getUiContext();
   const { session, view, detail, opening, prompts, debriefing, commands } = context;
@@ -76,6 +78,9 @@
   const ending = new LessonEnding(context, exercise, (exerciseId) => {
     dialogs.open({ kind: 'exercise', exerciseId });
   });
+  const isSolutionStored = $derived(
+    progress.hasSolvedChallenge(run?.scenarioId ?? '') && exercise.unstoredSolutions === 0,
+  );
   const isPredicting = $derived(prompts.current !== null && prompts.current !== 'problem');
   const hasPrompt = $derived(isPredicting || task !== null || ending.part !== null);
   const isLive = $derived(run !== null && isLiveSandbox(run));
@@ -163,7 +168,7 @@
     {#if isPredicting}
       <Prediction {run} />
     {:else if ending.part !== null}
-      <LessonConclusion {ending} />
+      <LessonConclusion {ending} {isSolutionStored} />
     {:else if task !== null}
       <ExerciseTask exercise={task} {context} onstop={exercise.stop} />
     {/if}

@@ -5,11 +5,11 @@ import { mount, tick, unmount } from 'svelte';
 import { waitUntil } from '../../testing/wait-until';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
-import { playlistStore } from '../../present/playlists/store.svelte';
 import { registerPageTools } from '../run/page-tool';
 import App from '../shell/App.svelte';
 import Embed from '../shell/embed/Embed.svelte';
 import { PAGE_TOOLS } from '../tools';
+import { savedWork } from '../ui/saved-work/store.svelte';
 import { InlineWorker } from './inline-worker';
 import { clearTimers, trackTimers } from './timers';
 
@@ -27,8 +27,8 @@ export async function load(url: string): Promise<void> {
   // The new page must not hear the events of the old one.
   await nextTask();
   trackTimers();
-  playlistStore.read();
   const { search, hash } = location;
+  if (!search.includes('embed=1') || parseEmbedUrl(search, hash).stores) savedWork.open();
   const target = document.body.appendChild(document.createElement('div'));
   mounted = search.includes('embed=1')
     ? mount(Embed, { target, props: { given: parseEmbedUrl(search, hash) } })
@@ -75,6 +75,7 @@ async function close(): Promise<void> {
   mounted = null;
   for (const worker of InlineWorker.running) worker.terminate();
   clearTimers();
+  await savedWork.close();
   for (const forget of onClose) forget();
   document.body.replaceChildren();
 }

@@ -1,7 +1,4 @@
-/**
- * Small things that the browser keeps for this page (localStorage): theme, progress, playlists. A browser may
- * refuse; nothing depends on it.
- */
+/** Preferences in localStorage. A browser may block or lose them, so the user's work belongs in `saved-work`. */
 
 let isDisabled = false;
 

@@ -39,6 +39,7 @@
   } = $props();
   const { session, notify } = getRunContext();
   const { run } = $derived(session);
+  const status = $derived(playlistStore.statusOf(id));
   /** Deleting asks once more, in its own place. */
   let deleting = $state(false);
   /** The link, where the browser did not let it be copied. */
@@ -94,7 +95,7 @@
     }}
   />
 </label>
-{#if playlistStore.find(id)?.isUnsaved}
+{#if status === 'unsaved'}
   <p class="callout error" role="alert">
     {t().saveFailed}
   </p>
@@ -135,7 +136,7 @@
 {#if link !== null}
   <p class="field"><input aria-label={t().linkLabel} readonly value={link} /></p>
 {/if}
-<p class="fine">{lengthText(catalogue, playlist)}</p>
+<p class="fine"><span>{lengthText(catalogue, playlist)}</span> · <span>{t()[status]}</span></p>
 <div bind:this={list}>
   {#key id}<PlaylistItems {onpresent} {catalogue} {playlist} onchange={change} />{/key}
 </div>

@@ -12,6 +12,7 @@
   import { readyMadeTalks } from '../../content/talks/talks';
   import type { PlaylistPosition } from '../../lessons/playlist';
   import { getRunContext } from '../../app/run/context';
+  import { savedWork } from '../../app/ui/saved-work/store.svelte';
   import { toolSlides } from './talk-endings';
 
   /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */
@@ -46,10 +47,8 @@
   }
 </script>
 
-<svelte:window onstorage={playlistStore.onStorage} />
-
 <div class="stack loose">
-  {#if catalogue === null}
+  {#if catalogue === null || savedWork.isLoading}
     <p role="status">{t().loading}</p>
   {:else if talk !== undefined}
     <ReadyMadeTalk {talk} {catalogue} {onpresent} oncopied={goTo} />
@@ -78,7 +77,9 @@
           {#if kept.playlist !== null}
             <a href={`#/playlists/${kept.id}`}>{nameOf(kept)}</a>
             <span class="muted">{lengthText(catalogue, kept.playlist)}</span>
-            {#if kept.isUnsaved}<span class="error">{t().unsaved}</span>{/if}
+            {#if playlistStore.statusOf(kept.id) === 'unsaved'}<span class="error">
+                {t().unsaved}
+              </span>{/if}
           {:else if kept.problem !== null}
             <span class="error">{t().unreadable(nameOf(kept), problemText(kept.problem))}</span>
             <button
@@ -106,8 +107,9 @@
     <p class="inline loose">
       <button
         type="button"
-        onclick={() => {
-          goTo(playlistStore.add({ title: freeTitle(), items: [] }));
+        onclick={({ detail: clicks }) => {
+          // The button stays while the talk is stored, so it also gets the second half of a double click.
+          if (clicks < 2) void playlistStore.add({ title: freeTitle(), items: [] }).then(goTo);
         }}
       >
         {t().newPlaylist}

@@ -29,8 +29,12 @@
   <PresentPlaylist {id} onpresent={present} {catalogue} {playlist} />
   <button
     type="button"
-    onclick={() => {
-      oncopied(playlistStore.add({ ...playlist, title: t().copyTitle(playlist.title) }));
+    onclick={({ detail: clicks }) => {
+      // The button stays while the copy is stored, so it also gets the second half of a double click.
+      if (clicks < 2)
+        void playlistStore
+          .add({ ...playlist, title: t().copyTitle(playlist.title) })
+          .then(oncopied);
     }}
   >
     {t().copyAndEdit}

@@ -23,9 +23,10 @@
   } = $props();
   const { session } = getRunContext();
 
-  async function save(): Promise<void> {
+  async function save({ detail: clicks }: MouseEvent): Promise<void> {
+    if (clicks > 1) return;
     const { playlist } = await linkedPlaylist(session, code, { keep: true });
-    if (playlist !== null) onkept(playlistStore.add(playlist));
+    if (playlist !== null) onkept(await playlistStore.add(playlist));
   }
 </script>
 

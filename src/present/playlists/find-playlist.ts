@@ -2,6 +2,7 @@ import { readyMadeTalks } from '../../content/talks/talks';
 import { isLinkCode } from '../../files/link-code';
 import type { Playlist } from '../../lessons/playlist';
 import type { Session } from '../../app/run/session.svelte';
+import { savedWork } from '../../app/ui/saved-work/store.svelte';
 import { playlistProblem, problemText } from './labels';
 import { linkedPlaylist } from './linked-playlist';
 import { playlist as t } from './messages/playlist';
@@ -10,8 +11,8 @@ import { toolSlides } from './talk-endings';
 
 /** The talk, the saved playlist or the link's playlist that a URL names; or a sentence on why it cannot be shown. */
 export async function playlistToShow(session: Session, id: string): Promise<Playlist | string> {
-  // Leaves the caller's effect, which would otherwise run again whenever the catalogue is refreshed.
-  await Promise.resolve();
+  // This also leaves the caller's effect, which would otherwise run again whenever the catalogue is refreshed.
+  await savedWork.settled();
   const found = isLinkCode(id)
     ? await linkedPlaylist(session, id, { keep: false })
     : (readyMadeTalks(toolSlides).find((talk) => talk.id === id) ?? playlistStore.find(id));

@@ -17,7 +17,7 @@ const playlistFile = v.strictObject({
   items: playlistItems,
 });
 
-/** Reads a playlist that this page wrote, from localStorage or a link. Throws InputError naming the field (`items[3].beat`) and the reason. */
+/** Reads a playlist that this page wrote, from storage or a link. Throws InputError naming the field (`items[3].beat`) and the reason. */
 export function readPlaylist(text: string): Playlist {
   if (text.length > PLAYLIST_BYTES_MAX) {
     throw new InputError('file', t().largerThan(PLAYLIST_BYTES_MAX));

@@ -1,9 +1,10 @@
+import { SvelteMap } from 'svelte/reactivity';
 import type { Playlist } from '../../lessons/playlist';
 import { readPlaylist } from './playlist-file';
 import { writePlaylist } from '../../files/write-playlist';
 import { PLAYLIST_BYTES_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
-import { removeSaved, writeSaved, readSaved, savedNames } from '../../app/ui/local-storage';
+import { savedWork } from '../../app/ui/saved-work/store.svelte';
 import { requestPersistentStorage } from '../../app/ui/persistent-storage';
 import { randomId } from '../../app/ui/random-id';
 
@@ -16,81 +17,81 @@ export interface SavedPlaylist {
   readonly problem: { readonly field: string; readonly reason: string } | null;
   /** The text as it is kept. */
   readonly text: string;
-  /** The browser did not store the newest change, which then lasts only as long as this page. */
-  readonly isUnsaved?: boolean;
 }
 
 /** The playlists of this browser. Each is kept by itself, so that a damaged one costs no other. */
-class Shelf {
+class PlaylistStore {
+  /** What was last put or parsed. A playlist stays the same object for as long as its text stays the same. */
+  private readonly parsed: Record<string, SavedPlaylist | undefined> = {};
+  /** A text past the limit could not be read again, so it stays in memory. */
+  private readonly oversized = new SvelteMap<string, string>();
+  /** The ids of changed playlists that have not been saved as a file since. */
+  private changed: readonly string[] = [];
+
   /** By title. */
-  kept = $state.raw<readonly SavedPlaylist[]>([]);
-  /** The ids of playlists whose newest change is neither stored nor in a file. */
-  private atRisk: readonly string[] = [];
-
-  constructor() {
-    this.read();
+  get kept(): readonly SavedPlaylist[] {
+    const stored = savedWork.settledKeys(START).map((key) => key.slice(START.length));
+    return [...stored.filter((id) => !this.oversized.has(id)), ...this.oversized.keys()]
+      .flatMap((id) => this.find(id) ?? [])
+      .sort(byTitle);
   }
-
-  /** Reads what is stored. The playlists in `unsaved` take the place of their stored versions. */
-  read(unsaved: readonly SavedPlaylist[] = []): void {
-    const stored = savedNames(START)
-      .map((name) => name.slice(START.length))
-      .filter((id) => !unsaved.some((one) => one.id === id))
-      .map((id) => savedPlaylist(id, readSaved(START + id) ?? ''));
-    this.kept = [...stored, ...unsaved].sort(byTitle);
-  }
-
-  /** Follows a change in another tab, without losing what only this page has. */
-  readonly onStorage = ({ key }: StorageEvent): void => {
-    if (key?.startsWith(START) ?? true) this.read(this.kept.filter(({ isUnsaved }) => isUnsaved));
-  };
 
   find(id: string): SavedPlaylist | null {
-    return this.kept.find((one) => one.id === id) ?? null;
+    const key = START + id;
+    // A deleted playlist is found until the deletion has been committed.
+    const text = this.oversized.get(id) ?? savedWork.read(key) ?? savedWork.readSettled(key);
+    if (text === null) return null;
+    if (this.parsed[key]?.text !== text) this.parsed[key] = savedPlaylist(id, text);
+    return this.parsed[key];
   }
 
-  /** Keeps a playlist under a new id and answers it. */
-  add(playlist: Playlist): string {
+  statusOf(id: string): 'saved' | 'saving' | 'unsaved' {
+    return this.oversized.has(id) ? 'unsaved' : savedWork.statusOf(START + id);
+  }
+
+  /** Stores a playlist, and then resolves with its new id. */
+  async add(playlist: Playlist): Promise<string> {
     const id = `p-${randomId()}`;
     this.put(id, playlist);
     requestPersistentStorage();
+    await savedWork.settled();
     return id;
   }
 
   put(id: string, playlist: Playlist): void {
     const text = writePlaylist(playlist);
-    // A text past the limit could not be read again.
-    const isUnsaved = text.length > PLAYLIST_BYTES_MAX || !writeSaved(START + id, text);
-    this.setAtRisk(id, isUnsaved);
-    const others = this.kept.filter((one) => one.id !== id);
-    this.kept = [...others, { id, playlist, problem: null, text, isUnsaved }].sort(byTitle);
+    this.parsed[START + id] = { id, playlist, problem: null, text };
+    this.oversized.delete(id);
+    if (text.length > PLAYLIST_BYTES_MAX) this.oversized.set(id, text);
+    else savedWork.update(START + id, () => text);
+    if (!this.changed.includes(id)) this.changed = [...this.changed, id];
+    // The listener exists only while it is needed, because it can keep a page out of the back/forward cache.
+    addEventListener('beforeunload', this.askBeforeLeaving);
+    void savedWork.settled().then(() => {
+      if (!this.isAtRisk) removeEventListener('beforeunload', this.askBeforeLeaving);
+    });
   }
 
   remove(id: string): void {
-    removeSaved(START + id);
-    this.kept = this.kept.filter((one) => one.id !== id);
-    this.setAtRisk(id, false);
+    this.oversized.delete(id);
+    savedWork.update(START + id, () => null);
+    this.changed = this.changed.filter((other) => other !== id);
   }
 
   markDownloaded(id: string): void {
-    this.setAtRisk(id, false);
+    this.changed = this.changed.filter((other) => other !== id);
   }
 
-  /** The listener exists only while it is needed, because it can keep a page out of the back/forward cache. */
-  private setAtRisk(id: string, isAtRisk: boolean): void {
-    if (isAtRisk === this.atRisk.includes(id)) return;
-    this.atRisk = isAtRisk ? [...this.atRisk, id] : this.atRisk.filter((other) => other !== id);
-    if (this.atRisk.length > 0) addEventListener('beforeunload', askBeforeLeaving);
-    else removeEventListener('beforeunload', askBeforeLeaving);
+  private get isAtRisk(): boolean {
+    return this.changed.some((id) => this.statusOf(id) !== 'saved');
   }
+
+  private readonly askBeforeLeaving = (event: Event): void => {
+    if (this.isAtRisk) event.preventDefault();
+  };
 }
 
-function askBeforeLeaving(event: Event): void {
-  event.preventDefault();
-}
-
-/** The one shelf of this page: what a browser refuses to keep lasts as long as the page. */
-export const playlistStore = new Shelf();
+export const playlistStore = new PlaylistStore();
 
 /** Reads a playlist's text; what is wrong comes as field and reason. */
 function savedPlaylist(id: string, text: string): SavedPlaylist {

@@ -4,6 +4,8 @@ import { Superseded, type Change, type KeyValue } from './key-value';
 
 const DATABASE = 'isrscope';
 const STORE = 'keyval';
+/** The worker handles no request before its store is open, so it must not wait for ever. */
+const OPEN_TIMEOUT_MS = 10_000;
 
 /** The errors of a transaction whose connection was closed before it started or while it ran. */
 const CONNECTION_ERRORS = ['InvalidStateError', 'UnknownError', 'AbortError'];
@@ -21,9 +23,19 @@ export class IndexedDbKeyValue implements KeyValue {
     this.connection = connection;
   }
 
-  /** Opens the database. Rejects when the browser denies storage. */
+  /** Opens the database. Rejects when the browser denies storage or does not respond. */
   static async open(): Promise<IndexedDbKeyValue> {
-    return new IndexedDbKeyValue(await openDatabase());
+    const connection = await new Promise<IDBDatabase>((resolve, reject) => {
+      const timer = setTimeout(() => {
+        reject(new DOMException('', 'TimeoutError'));
+      }, OPEN_TIMEOUT_MS);
+      void openDatabase()
+        .then(resolve, reject)
+        .finally(() => {
+          clearTimeout(timer);
+        });
+    });
+    return new IndexedDbKeyValue(connection);
   }
 
   keys(): Promise<readonly string[]> {

@@ -7,7 +7,11 @@
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
   /** A lesson's takeaway or challenge, shown in the caption. */
-  const { ending }: { ending: LessonEnding } = $props();
+  interface Props {
+    readonly ending: LessonEnding;
+    readonly isSolutionStored: boolean;
+  }
+  const { ending, isSolutionStored }: Props = $props();
   const { session, commands } = getRunContext();
   const { conclusion, part, isSolved } = $derived(ending);
   const parts = $derived(conclusion?.parts ?? []);
@@ -32,7 +36,7 @@
       <h2>
         {#if part === 'takeaway'}
           <span class="lead">{t().takeawayLead}</span> {conclusion.takeaway}
-        {:else if isSolved}
+        {:else if isSolved && isSolutionStored}
           <span class="solved">{t().solvedLead}</span> {conclusion.success}
         {:else}
           <span class="lead">{t().challengeLead}</span> {conclusion.task}

@@ -1,26 +1,24 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RunInfo } from '../../../worker/protocol';
+import { profileWith } from '../../ui/saved-work/testing/tabs';
 import { LessonProgress } from './progress.svelte';
-
-const saved = new Map<string, string>();
-vi.stubGlobal('localStorage', {
-  getItem: (key: string) => saved.get(key),
-  setItem: saved.set.bind(saved),
-});
 
 const lesson = (scenarioId: string) =>
   ({ scenarioId, isOwn: false, frames: 10, conclusion: { solvedAt: 9 } }) as RunInfo;
 
-test('two tabs keep each other’s progress', () => {
-  const [one, other] = [new LessonProgress(), new LessonProgress()];
+test('two tabs keep each other’s progress, which shows once it is stored', async () => {
+  const { openTab } = profileWith();
+  const [one, other] = [new LessonProgress(await openTab()), new LessonProgress(await openTab())];
   one.saw(lesson('a'), 9);
   other.saw(lesson('a'), 0);
   other.saw(lesson('b'), 9);
-  one.refresh();
-  for (const tab of [one, new LessonProgress()]) {
-    expect(['a', 'b'].map((id) => [tab.progressOf(id), tab.hasSolvedChallenge(id)])).toEqual([
-      ['finished', true],
-      ['finished', true],
-    ]);
+  expect([one.progressOf('a'), one.hasSolvedChallenge('a')]).toEqual(['new', false]);
+  for (const tab of [one, other, new LessonProgress(await openTab())]) {
+    await expect
+      .poll(() => ['a', 'b'].map((id) => [tab.progressOf(id), tab.hasSolvedChallenge(id)]))
+      .toEqual([
+        ['finished', true],
+        ['finished', true],
+      ]);
   }
 });

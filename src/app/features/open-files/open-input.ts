@@ -21,7 +21,7 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
     const content = readAs('playlist', source);
     return session.attempt(async () => {
       const playlist = await adoptPlaylist(session, content, { keep: true });
-      location.hash = `#/playlists/${playlistStore.add(playlist)}`;
+      location.hash = `#/playlists/${await playlistStore.add(playlist)}`;
     });
   },
   lesson: ({ text, name }, { session, runs }) =>

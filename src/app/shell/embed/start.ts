@@ -4,13 +4,15 @@ import { disableStorage } from '../../ui/local-storage';
 import { pageLanguage } from '../../ui/language.svelte';
 import { parseEmbedUrl } from '../../features/embed/url';
 import { readRoute } from '../../ui/routes/route';
+import { savedWork } from '../../ui/saved-work/store.svelte';
 import Embed from './Embed.svelte';
 
 /** Mounts the embed. It stores nothing unless its URL allows that. */
 export async function start(target: HTMLElement): Promise<void> {
   const { search, hash } = location;
   // This comes first, because even the language saved by the full application must not apply.
-  if (!parseEmbedUrl(search, hash).stores) disableStorage();
+  if (parseEmbedUrl(search, hash).stores) savedWork.open();
+  else disableStorage();
   await pageLanguage.start();
   const { route } = readRoute(hash);
   if (route.kind === 'learn') {

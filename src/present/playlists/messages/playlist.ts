@@ -68,6 +68,8 @@ export const playlist = messages('playlist', {
   tooLargeForLink: (size: Value) =>
     `This talk is too large for a link, which can carry ${size} MiB.`,
   sendFile: 'Save it as a file, and send that instead.',
+  saved: 'Saved in this browser',
+  saving: 'Saving…',
   unsaved: 'Not saved in this browser',
   splitPlaylist: 'Split this talk into two.',
   longLinkWarning: 'Some apps truncate links this long, so a file is safer.',

@@ -62,6 +62,8 @@ export const playlist: Translation<typeof english> = {
     `讲座文件最多只能携带 ${count} 节你自己的课程，且不超过 ${size} MiB。`,
   tooLargeForLink: (size) => `这个讲座太大，链接最多只能携带 ${size} MiB。`,
   sendFile: '请把它保存为文件，然后发送该文件。',
+  saved: '已保存在此浏览器中',
+  saving: '正在保存…',
   unsaved: '未保存在此浏览器中',
   splitPlaylist: '请把该讲座拆成两个。',
   longLinkWarning: '有些应用会截断这么长的链接，用文件更稳妥。',

@@ -4,7 +4,7 @@
   import { FAULT_NAMES, FAULTS, type Fault } from '../drill';
   import type { Findings } from '../report';
   import { BROKERS, zoneOf, type Variant } from '../variant';
-  import type { DrillRecord } from './drill-record.svelte';
+  import type { DrillRecord } from './drill-record';
   import Hints from './Hints.svelte';
   import { drills as t } from './messages/drills';
 

@@ -3,10 +3,12 @@
   import type { KnownDrill } from './known-drill';
   import type { Diagnosis } from '../drill';
   import type { DrillVerdict } from '../report';
+  import { savedWork } from '../../../app/ui/saved-work/store.svelte';
   import { defaultMetrics } from './default-metrics';
-  import type { DrillRecord } from './drill-record.svelte';
+  import type { DrillRecord } from './drill-record';
   import Investigation from './Investigation.svelte';
   import { drillReveal as t } from './messages/drill-reveal';
+  import { drills } from './messages/drills';
   import Reveal from './Reveal.svelte';
 
   /** One variant of a drill, from the alert to the reveal. Another variant needs a new instance. */
@@ -26,13 +28,14 @@
     if (record.diagnosis !== null) onanswer?.(record.diagnosis);
   }
 
-  function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): void {
+  async function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): Promise<void> {
     const { diagnosis, saved } = record;
     if (diagnosis === null) return;
     const isSolved = shortfalls.length === 0;
     record.update({ wrongRequests });
-    if (isSolved && saved.solution === null)
+    if (isSolved)
       record.update({ solution: { inputs: saved.inputs, diagnosis, ...record.counts } });
+    await savedWork.settled();
     onverdict?.(isSolved);
   }
 
@@ -42,9 +45,9 @@
   }
 </script>
 
-<svelte:window onstorage={record.follow} />
-
-{#if record.diagnosis === null}
+{#if savedWork.isLoading}
+  <p role="status">{drills().loading}</p>
+{:else if record.diagnosis === null}
   <Investigation {drill} {record} {metrics} onanswer={answer} />
 {:else}
   <Reveal

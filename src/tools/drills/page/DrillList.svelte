@@ -4,7 +4,7 @@
   import { METHOD_QUESTION } from '../../../core/method-question';
   import { questionPath } from '../../../input/article-path';
   import { drillHash, randomDrillHash } from './drill-links';
-  import { practiceOf } from './drill-record.svelte';
+  import { practiceOf } from './drill-record';
   import { drills as t } from './messages/drills';
 
   /** `unknown` is an id in the URL that no drill has. */

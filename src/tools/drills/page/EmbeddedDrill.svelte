@@ -5,7 +5,7 @@
   import type { Diagnosis } from '../drill';
   import Drill from './Drill.svelte';
   import { FIRST_VARIANT } from './drill-links';
-  import { DrillRecord } from './drill-record.svelte';
+  import { DrillRecord } from './drill-record';
   import DrillFrame from './DrillFrame.svelte';
   import { drills as t } from './messages/drills';
   import { urlReason } from '../../../app/features/embed/error-reasons';
@@ -16,6 +16,7 @@
   import { createUiContext, setUiContext } from '../../../app/ui/context';
   import { pageLanguage } from '../../../app/ui/language.svelte';
   import type { ContentRoute } from '../../../app/ui/routes/content-route';
+  import { savedWork } from '../../../app/ui/saved-work/store.svelte';
   import ProgressHost from '../../../app/shell/ProgressHost.svelte';
 
   /** The root of an embed that shows one drill, and reports its answers and verdicts. */
@@ -62,7 +63,7 @@
 
 <main
   data-testid="embed"
-  data-idle={session.isBusy ? undefined : 'true'}
+  data-idle={session.isBusy || savedWork.isBusy ? undefined : 'true'}
   bind:offsetHeight={height}
   {@attach reportHeight}
 >

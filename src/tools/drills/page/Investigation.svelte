@@ -12,7 +12,7 @@
   import AnswerForm from './AnswerForm.svelte';
   import Charts from './Charts.svelte';
   import Console from './Console.svelte';
-  import type { DrillRecord } from './drill-record.svelte';
+  import type { DrillRecord } from './drill-record';
   import { drills as t } from './messages/drills';
   import { WAIT } from './ready-commands';
 
@@ -28,15 +28,17 @@
   const variant = $derived(variantOf(drill.id, record.variant));
   let answer = $state<{ focus(): void }>();
   const inputs = $derived(record.saved.inputs);
+  /** As a text, it stays the same when only a hint or a chart changes. */
+  const attempt = $derived(JSON.stringify(record.attempt));
   let screen = $state.raw<DrillScreen | null>(null);
 
   function load(): void {
-    const [wanted, language] = [inputs, pageLanguage.current];
+    const [wanted, language] = [attempt, pageLanguage.current];
     void untrack(() =>
       session.attempt(async () => {
         await session.request({ type: 'language', language });
         const response = await session.request({ type: 'drillScreen', ...record.attempt });
-        if (wanted !== record.saved.inputs) return;
+        if (wanted !== JSON.stringify(record.attempt)) return;
         ({ screen } = response);
         record.update({ wrongRequests: screen.wrongRequests });
       }),

@@ -3,7 +3,7 @@
   import { drillTexts } from '../content/messages/drill-texts';
   import Drill from './Drill.svelte';
   import { drillHash, randomDrillHash } from './drill-links';
-  import { DrillRecord } from './drill-record.svelte';
+  import { DrillRecord } from './drill-record';
   import DrillFrame from './DrillFrame.svelte';
   import type { KnownDrill } from './known-drill';
   import { drillReveal } from './messages/drill-reveal';

@@ -18,7 +18,8 @@
     readonly attempt: Attempt & { readonly diagnosis: Diagnosis };
     /** The charts that were open. */
     readonly metrics: readonly MetricName[];
-    readonly onverdict?: (verdict: DrillVerdict) => void;
+    /** The verdict is shown once this has resolved. */
+    readonly onverdict?: (verdict: DrillVerdict) => Promise<void>;
     /** Where to go on. */
     readonly children?: Snippet;
   }
@@ -31,7 +32,7 @@
   ]);
   const judged = requestLocalized(session, async () => {
     const { verdict } = await session.request({ type: 'drillVerdict', ...attempt });
-    onverdict?.(verdict);
+    await onverdict?.(verdict);
     return verdict;
   });
 </script>

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { codeOf, readSubmission } from '../homework/homework-format';
 import {
   act,
@@ -23,6 +23,33 @@ import {
 async function enter(line: string): Promise<void> {
   await fill(field('Command'), line);
   await click(button('Run'));
+}
+
+/** Collects the solutions that were shown before their transaction had committed. */
+function watchEarlyVerdicts(): readonly string[] {
+  const early: string[] = [];
+  const put = Reflect.get(IDBObjectStore.prototype, 'put');
+  const solved = new Set<unknown>();
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(function (
+    this: IDBObjectStore,
+    text: string,
+    key,
+  ) {
+    const isSolution =
+      key === 'isrscope.challenges/1' || /"solution":\{|"isSolved":true/.test(text);
+    if (isSolution && !solved.has(key))
+      this.transaction.addEventListener('complete', () => {
+        solved.add(key);
+        if (
+          [...all('drill-verdict'), ...all('conclusion')].some((part) =>
+            textOf(part).includes('Solved'),
+          )
+        )
+          early.push(text);
+      });
+    return put.call(this, text, key);
+  });
+  return early;
 }
 
 const hashIn = async (label: string) => new URL(await valueOf(field(label))).hash;
@@ -64,6 +91,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
 });
 
 test('homework goes from a teacher to a student and back', async () => {
+  const shownEarly = watchEarlyVerdicts();
   await open('#/homework');
   await click(byRole('checkbox', /Paged again/));
   await reload();
@@ -107,6 +135,8 @@ test('homework goes from a teacher to a student and back', async () => {
 
   await press('End');
   await expectText('homework-banner', 'Solved.');
+  await expectText('conclusion', 'Solved');
+  expect(shownEarly).toEqual([]);
   await open(homework);
   const handedIn = await hashIn('The link to hand in');
 
@@ -132,12 +162,9 @@ test('homework goes from a teacher to a student and back', async () => {
 test('work that the browser does not save is still handed in, with a warning', async () => {
   const tasks = [{ kind: 'drill', id: 'paged-again' }] as const;
   await open(`#/homework/${await codeOf({ format: 'isrscope-homework/1', title: '', tasks })}`);
-  const storage = localStorage;
-  const setItem = () => {
-    throw new Error('The storage is full.');
-  };
-  vi.stubGlobal('localStorage', { getItem: () => null, setItem, clear: () => undefined });
-  onTestFinished(() => void vi.stubGlobal('localStorage', storage));
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
   await fill(field(/^Your name/), 'Bo');
   await click(button('Begin'));
   await expectText(byRole('alert'), 'not saving your work');

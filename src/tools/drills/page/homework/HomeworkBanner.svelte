@@ -3,6 +3,7 @@
   import { HOMEWORK_LIMITS } from '../../homework/homework-format';
   import { getRunContext } from '../../../../app/run/context';
   import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
+  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
 
@@ -16,42 +17,45 @@
   const { exercise, id, codes }: Props = $props();
   const { session } = getRunContext();
   const { run } = $derived(session);
-  let status = $state<'challengeCounts' | 'challengeSolved' | 'tooManyMoves'>('challengeCounts');
-
-  const students = (): Student[] => codes.map((code) => new Student(code));
-  const unsolved = (all: readonly Student[], lessonId: string): Student[] =>
-    all.filter((student) => !student.challenge(lessonId).isSolved);
+  const students = $derived(codes.map((code) => new Student(code)));
+  const isDone = $derived(students.every((student) => student.hasSolved(id)));
+  let isTooLong = $state(false);
+  const status = $derived(
+    isDone ? 'challengeSolved' : isTooLong ? 'tooManyMoves' : 'challengeCounts',
+  );
 
   function countHints(): () => void {
     exercise.onhint = () => {
-      for (const student of unsolved(students(), id))
+      for (const student of students)
         student.updateChallenge(id, ({ hints }) => ({ hints: hints + 1 }));
     };
     return () => (exercise.onhint = null);
   }
 
   function saveAttempt(): void {
-    const [lessonId, all] = [id, students()];
-    status = unsolved(all, lessonId).length === 0 ? 'challengeSolved' : 'challengeCounts';
+    const [lessonId, all] = [id, students];
+    isTooLong = false;
     if (run?.isOwn !== true || run.conclusion === null) return;
     const { runId, conclusion } = run;
     const isSolved = conclusion.solvedAt !== null;
-    void untrack(() =>
-      session.attempt(async () => {
+    void untrack(async () => {
+      const solutions = Number(isSolved && !isDone);
+      exercise.unstoredSolutions += solutions;
+      await session.attempt(async () => {
         const { moves } = await session.request({ type: 'challengeMoves' });
         if (moves.length === 0) return;
         // Back, or another tab, may have left another challenge active.
         if (session.run?.runId === runId) exercise.start(lessonId);
-        const isTooLong = moves.length >= HOMEWORK_LIMITS.moves;
-        for (const student of isTooLong ? [] : unsolved(all, lessonId))
+        isTooLong = moves.length >= HOMEWORK_LIMITS.moves;
+        for (const student of isTooLong ? [] : all)
           student.updateChallenge(lessonId, (last) => {
             const attempts = last.attempts + Number(last.runId !== runId);
             return { moves: [...moves], attempts, runId, isSolved };
           });
-        if (unsolved(all, lessonId).length === 0) status = 'challengeSolved';
-        else if (isTooLong) status = 'tooManyMoves';
-      }),
-    );
+      });
+      await savedWork.settled();
+      exercise.unstoredSolutions -= solutions;
+    });
   }
 </script>
 

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import * as v from 'valibot';
   import { COURSE } from '../../../../content/course/order';
   import { DRILLS } from '../../content/drills';
   import { drillTexts } from '../../content/messages/drill-texts';
   import { TITLE_LENGTH_MAX } from '../../../../core/limits';
-  import { codeOf } from '../../homework/homework-format';
+  import { codeOf, type Task } from '../../homework/homework-format';
   import { getRunContext } from '../../../../app/run/context';
-  import { readWork, writeWork } from '../saved-work.svelte';
+  import { parseSaved } from '../../../../app/ui/saved-work/parse';
+  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
   import { libraryEntries } from '../../../../app/features/library/entries.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
@@ -16,13 +16,11 @@
   const lessons = libraryEntries(getRunContext().session, COURSE);
   const DRAFT = 'isrscope.homework-draft/1';
   const ids = v.array(v.string());
-  const chosen = $state(
-    readWork(DRAFT, v.object({ title: v.string(), drill: ids, challenge: ids })) ?? {
-      title: '',
-      drill: [],
-      challenge: [],
-    },
-  );
+  const draftSchema = v.object({ title: v.string(), drill: ids, challenge: ids });
+  type Draft = v.InferOutput<typeof draftSchema>;
+  const draftOf = (text: string | null): Draft =>
+    parseSaved(text, draftSchema) ?? { title: '', drill: [], challenge: [] };
+  const chosen = $derived(draftOf(savedWork.read(DRAFT)));
   const groups = $derived([
     {
       kind: 'drill',
@@ -38,11 +36,13 @@
   );
   let code = $state('');
 
-  function saveDraft(): void {
-    const draft = $state.snapshot(chosen);
-    untrack(() => {
-      writeWork(DRAFT, draft);
-    });
+  function edit(change: Partial<Draft>): void {
+    savedWork.update(DRAFT, (text) => JSON.stringify({ ...draftOf(text), ...change }));
+  }
+
+  function toggle(kind: Task['kind'], id: string): void {
+    const others = chosen[kind].filter((other) => other !== id);
+    edit({ [kind]: chosen[kind].includes(id) ? others : [...others, id] });
   }
 
   function writeCode(): () => void {
@@ -59,19 +59,32 @@
 <TextPage title={t().setHeading}>
   <p>{t().setText}</p>
   <label class="field">
-    {t().title}<input maxlength={TITLE_LENGTH_MAX} bind:value={chosen.title} />
+    {t().title}<input
+      maxlength={TITLE_LENGTH_MAX}
+      value={chosen.title}
+      oninput={({ currentTarget }) => {
+        edit({ title: currentTarget.value });
+      }}
+    />
   </label>
   <LinkField
     label={t().classLink}
     hash={tasks.length === 0 || lessons.value === null ? null : `#/homework/${code}`}
   />
-  <div class="cards" {@attach lessons.load} {@attach saveDraft} {@attach writeCode}>
+  <div class="cards" {@attach lessons.load} {@attach writeCode}>
     {#each groups as { kind, legend, all } (kind)}
       <fieldset class="card">
         <legend><b>{legend}</b></legend>
         {#each all as task, at (task.id)}
           <label class="option">
-            <input type="checkbox" value={task.id} bind:group={chosen[kind]} />
+            <input
+              type="checkbox"
+              value={task.id}
+              checked={chosen[kind].includes(task.id)}
+              onchange={() => {
+                toggle(kind, task.id);
+              }}
+            />
             {at + 1}. {task.title}
           </label>
         {/each}

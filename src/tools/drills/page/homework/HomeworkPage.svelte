@@ -9,6 +9,8 @@
   import { getRunContext } from '../../../../app/run/context';
   import { contentTitle } from '../../../../app/ui/routes/content-pages';
   import type { ToolPageProps } from '../../../../app/run/page-tool';
+  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+  import { homework as t } from './messages/homework';
   import SitePage from '../../../../app/shell/SitePage.svelte';
 
   const { route, router, exercise }: ToolPageProps = $props();
@@ -33,7 +35,9 @@
 </script>
 
 <SitePage {page} layout="full">
-  {#if page === 'homework' && code === null}
+  {#if page === 'homework' && savedWork.isLoading}
+    <TextPage title={contentTitle('homework')}><p role="status">{t().loading}</p></TextPage>
+  {:else if page === 'homework' && code === null}
     <HomeworkEditor />
   {:else if page === 'grade' || code === null}
     <Grading />

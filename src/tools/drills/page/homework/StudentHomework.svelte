@@ -8,7 +8,7 @@
   import Drill from '../Drill.svelte';
   import DrillFrame from '../DrillFrame.svelte';
   import { drills } from '../messages/drills';
-  import { hasUnsavedWork } from '../saved-work.svelte';
+  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
   import { assign } from './assignments';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
@@ -25,18 +25,17 @@
   }
   const { code, homework, number, onchallenge }: Props = $props();
   const student = untrack(() => new Student(code));
-  let name = $state(student.readName());
+  let isRenaming = $state(false);
+  const name = $derived(isRenaming ? '' : student.readName());
   let typed = $state(student.readName());
-  /** Counts the changes that other tabs have made. */
-  let revision = $state(0);
   const hash = $derived(`#/homework/${code}`);
   const task = $derived(homework.tasks[(number ?? 0) - 1]);
   const drill = $derived(task?.kind === 'drill' ? drillById(task.id) : undefined);
 
   function begin(event: SubmitEvent): void {
     event.preventDefault();
-    name = typed.trim();
-    student.saveName(name);
+    student.saveName(typed.trim());
+    isRenaming = false;
   }
 
   function assignChallenges(): void {
@@ -45,17 +44,11 @@
       for (const { kind, id } of homework.tasks) if (kind === 'challenge') assign(id, code);
     });
   }
-
-  function follow({ key }: StorageEvent): void {
-    if (key === null || !student.owns(key)) return;
-    name = student.readName();
-    revision += 1;
-  }
 </script>
 
-<svelte:window onstorage={follow} {@attach assignChallenges} />
+<svelte:window {@attach assignChallenges} />
 
-{#if hasUnsavedWork()}<p class="callout" role="alert">{t().unsaved}</p>{/if}
+{#if savedWork.isFailing}<p class="callout" role="alert">{t().unsaved}</p>{/if}
 
 {#if drill !== undefined && name !== ''}
   {#key drill}
@@ -88,9 +81,10 @@
       {:else}
         <p>
           {t().workingAs(name)}
-          <button type="button" onclick={() => (name = '')}>{t().changeName}</button>
+          <button type="button" onclick={() => (isRenaming = true)}>{t().changeName}</button>
         </p>
-        {#key revision}<TaskList {homework} {student} {name} {hash} {onchallenge} />{/key}
+        {@const submission = student.submission(homework, name)}
+        {#key JSON.stringify(submission)}<TaskList {submission} {hash} {onchallenge} />{/key}
       {/if}
     </TextPage>
   {/key}

@@ -1,23 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Homework } from '../../homework/homework-format';
+  import { codeOf, type Submission } from '../../homework/homework-format';
   import { getRunContext } from '../../../../app/run/context';
   import type { GradedWork } from '../../worker/protocol';
   import { graded } from './graded.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
-  import type { Student } from './student';
+  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
 
   /** A student's tasks, judged as the teacher's page will judge them, and the link to hand in. */
   interface Props {
-    readonly homework: Homework;
-    readonly student: Student;
-    readonly name: string;
+    readonly submission: Submission;
     readonly hash: string;
     readonly onchallenge: (id: string) => void;
   }
-  const { homework, student, name, hash, onchallenge }: Props = $props();
-  const code = untrack(() => student.submissionCode(homework, name));
+  const { submission: given, hash, onchallenge }: Props = $props();
+  const code = untrack(() => codeOf(given)).finally(() => savedWork.settled());
   const submission = graded(getRunContext().session, () => code);
 
   function statusOf({ work, solved }: GradedWork): string {

@@ -1,13 +1,13 @@
-import { readWorkText, writeWorkText } from '../saved-work.svelte';
+import { joinWords } from '../../../../app/ui/saved-work/parse';
+import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
 
 const KEY = 'isrscope.exercise-homework';
 
 /** The codes of all homework that a lesson's challenge counts for, however it is reached. The last opened comes first. */
 export function homeworkOf(lessonId: string): readonly string[] {
-  return readWorkText(`${KEY} ${lessonId}`)?.split(' ') ?? [];
+  return savedWork.read(`${KEY} ${lessonId}`)?.split(' ') ?? [];
 }
 
 export function assign(lessonId: string, code: string): void {
-  const others = homeworkOf(lessonId).filter((one) => one !== code);
-  writeWorkText(`${KEY} ${lessonId}`, [code, ...others].join(' '));
+  savedWork.update(`${KEY} ${lessonId}`, (others) => joinWords(code, others));
 }

@@ -2,9 +2,10 @@
 import * as v from 'valibot';
 import { countSchema, nameSchema } from '../../attempt';
 import { normalizedName } from '../../variant';
-import { codeOf, type Homework, type Task, type Work } from '../../homework/homework-format';
-import { DrillRecord } from '../drill-record.svelte';
-import { readWork, writeWork } from '../saved-work.svelte';
+import type { Homework, Submission, Task, Work } from '../../homework/homework-format';
+import { DrillRecord } from '../drill-record';
+import { parseSaved } from '../../../../app/ui/saved-work/parse';
+import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
 
 const FORMAT = 'isrscope.homework/1';
 
@@ -20,6 +21,11 @@ const challengeSchema = v.object({
 
 type ChallengeRecord = v.InferOutput<typeof challengeSchema>;
 
+function parseChallenge(text: string | null): ChallengeRecord {
+  const fresh = { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
+  return parseSaved(text, challengeSchema) ?? fresh;
+}
+
 export class Student {
   private readonly scope: string;
 
@@ -30,40 +36,38 @@ export class Student {
 
   /** Empty until one is entered. */
   readName(): string {
-    return readWork(`${FORMAT} ${this.scope}`, nameSchema) ?? '';
+    return parseSaved(savedWork.read(`${FORMAT} ${this.scope}`), nameSchema) ?? '';
   }
 
   saveName(name: string): void {
-    writeWork(`${FORMAT} ${this.scope}`, name);
-  }
-
-  /** Whether a key of the browser's storage belongs to this homework. */
-  owns(key: string): boolean {
-    return key.split(' ')[1] === this.scope;
+    savedWork.update(`${FORMAT} ${this.scope}`, () => JSON.stringify(name));
   }
 
   drill(id: string, name: string): DrillRecord {
     return new DrillRecord(id, name, this.scope);
   }
 
-  challenge(id: string): ChallengeRecord {
-    const fresh = { moves: [], attempts: 0, hints: 0, runId: '', isSolved: false };
-    return readWork(this.keyOf(id), challengeSchema) ?? fresh;
+  /** Whether a solution of the challenge is stored. */
+  hasSolved(id: string): boolean {
+    return parseChallenge(savedWork.readSettled(this.keyOf(id))).isSolved;
   }
 
+  /** Does nothing once the challenge is solved. */
   updateChallenge(id: string, change: (record: ChallengeRecord) => Partial<ChallengeRecord>): void {
-    const record = this.challenge(id);
-    writeWork(this.keyOf(id), { ...record, ...change(record) });
+    savedWork.update(this.keyOf(id), (text) => {
+      const record = parseChallenge(text);
+      return record.isSolved ? text : JSON.stringify({ ...record, ...change(record) });
+    });
   }
 
-  submissionCode({ title, tasks }: Homework, name: string): Promise<string> {
+  submission({ title, tasks }: Homework, name: string): Submission {
     const work = tasks.map((task) => this.workOn(task, name));
-    return codeOf({ format: 'isrscope-submission/1', title, name, work });
+    return { format: 'isrscope-submission/1', title, name, work };
   }
 
   private workOn({ kind, id }: Task, name: string): Work {
     if (kind === 'drill') return this.drill(id, name).work;
-    const { moves, attempts, hints } = this.challenge(id);
+    const { moves, attempts, hints } = parseChallenge(savedWork.read(this.keyOf(id)));
     return { kind, id, moves, attempts, hints };
   }
 

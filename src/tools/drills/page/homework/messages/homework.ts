@@ -19,6 +19,7 @@ export const homework = messages('homework', {
   notCopied: 'The browser did not allow copying. Select the link, and copy it yourself.',
   gradeLink: 'Grade the links that were handed in',
 
+  loading: 'Loading your work…',
   nameLabel: 'Your name, as your teacher knows it',
   nameText: 'Your name determines which variants you get. Work is saved separately for each name.',
   begin: 'Begin',

@@ -19,6 +19,7 @@ export const homework: Translation<typeof english> = {
   notCopied: '浏览器不允许复制。请选中链接后自行复制。',
   gradeLink: '批改提交的链接',
 
+  loading: '正在读取你的作业…',
   nameLabel: '你的姓名（与老师名单一致）',
   nameText:
     '它决定你的演练变体。作业按姓名分别保存：换一个姓名就要从头开始，换回原来的姓名即可找回。',

@@ -4,8 +4,8 @@ import type { Diagnosis } from '../drill';
 import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
 import type { Work } from '../homework/homework-format';
-import { savedNames } from '../../../app/ui/local-storage';
-import { readWork, writeWork } from './saved-work.svelte';
+import { parseSaved } from '../../../app/ui/saved-work/parse';
+import { savedWork } from '../../../app/ui/saved-work/store.svelte';
 
 const FORMAT = 'isrscope.drill/1';
 
@@ -35,13 +35,12 @@ type Saved = v.InferOutput<typeof schema>;
 
 const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
 
-function read(key: string): Saved {
-  return readWork(key, schema) ?? { ...FRESH, solution: null, hints: 0, earlierAttempts: 0 };
+function parse(text: string | null): Saved {
+  return parseSaved(text, schema) ?? { ...FRESH, solution: null, hints: 0, earlierAttempts: 0 };
 }
 
 /** What someone has done in one variant of a drill. It survives a reload. */
 export class DrillRecord {
-  saved: Saved;
   private readonly key: string;
 
   /** `scope` keeps a homework's attempts apart from practice. */
@@ -51,7 +50,10 @@ export class DrillRecord {
     scope = 'practice',
   ) {
     this.key = [FORMAT, scope, drill, normalizedName(variant)].join(' ');
-    this.saved = $state.raw(read(this.key));
+  }
+
+  get saved(): Saved {
+    return parse(savedWork.read(this.key));
   }
 
   get attempt(): Attempt {
@@ -85,14 +87,12 @@ export class DrillRecord {
   }
 
   update(change: Partial<Saved>): void {
-    this.saved = { ...this.saved, ...change };
-    writeWork(this.key, this.saved);
+    savedWork.update(this.key, (text) => {
+      const last = parse(text);
+      const next = { ...last, ...change, solution: last.solution ?? change.solution ?? null };
+      return JSON.stringify(next) === JSON.stringify(last) ? text : JSON.stringify(next);
+    });
   }
-
-  /** Takes over what another tab has done. */
-  readonly follow = ({ key }: StorageEvent): void => {
-    if (key === this.key) this.saved = read(key);
-  };
 
   readonly tryAgain = (): void => {
     this.update({ ...FRESH, earlierAttempts: this.counts.attempts });
@@ -101,7 +101,9 @@ export class DrillRecord {
 
 /** How far practice has come in any variant of a drill. */
 export function practiceOf(drill: string): 'solved' | 'begun' | null {
-  const records = savedNames(`${FORMAT} practice ${drill} `).map(read);
+  const records = savedWork
+    .settledKeys(`${FORMAT} practice ${drill} `)
+    .map((key) => parse(savedWork.readSettled(key)));
   if (records.some(({ solution }) => solution !== null)) return 'solved';
   return records.some(({ inputs, isAnswered }) => isAnswered || inputs.length > 0) ? 'begun' : null;
 }

@@ -1,0 +1,64 @@
+import { entries, promisifyRequest } from 'idb-keyval';
+
+/** The runs have a database of their own, which the worker owns. */
+const DATABASE = 'isrscope-work';
+const STORE = 'keyval';
+
+export type Texts = Map<string, string>;
+
+/**
+ * Reads all texts and stores what `edit` does to them, in one transaction. Resolves with the texts once they are on
+ * the disk. Each call has its own connection, because Safari closes idle ones without notice.
+ */
+export async function transact(edit?: (texts: Texts) => void): Promise<Texts> {
+  const opening = indexedDB.open(DATABASE);
+  opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
+  const database = await promisifyRequest(opening);
+  // idb-keyval's createStore has no durability option.
+  const transaction = database.transaction(STORE, edit ? 'readwrite' : 'readonly', {
+    durability: 'strict',
+  });
+  const store = transaction.objectStore(STORE);
+  const committed = promisifyRequest(transaction);
+  const ended = committed.catch(() => undefined);
+  const abort = (): void => {
+    try {
+      transaction.abort();
+    } catch {
+      // The transaction is already ending.
+    }
+  };
+  // WebKit would freeze the transaction in the back/forward cache, and other tabs would wait for it.
+  const onhide = ({ persisted }: PageTransitionEvent): void => {
+    if (persisted) abort();
+  };
+  addEventListener('pagehide', onhide);
+  try {
+    const before = new Map(await entries<string, string>(async (_, read) => await read(store)));
+    const after = new Map(before);
+    edit?.(after);
+    for (const key of changedKeys(before, after)) {
+      if (after.has(key)) store.put(after.get(key), key);
+      else store.delete(key);
+    }
+    await committed;
+    return after;
+  } catch (error) {
+    abort();
+    throw error;
+  } finally {
+    await ended;
+    removeEventListener('pagehide', onhide);
+    database.close();
+  }
+}
+
+export function changedKeys(before: Texts, after: Texts): readonly string[] {
+  const keys = new Set([...before.keys(), ...after.keys()]);
+  return [...keys].filter((key) => before.get(key) !== after.get(key));
+}
+
+export function setText(texts: Texts, key: string, text: string | null): void {
+  if (text === null) texts.delete(key);
+  else texts.set(key, text);
+}

@@ -1,0 +1,188 @@
+import { untrack } from 'svelte';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+import { removeSaved } from '../local-storage';
+import { changedKeys, setText, transact, type Texts } from './database';
+import { isWorkKey, migrate, migrateAll, noteCopiedPlaylists } from './migration';
+
+/** After this long, the page stops waiting for a transaction and says that work is not saved. */
+export const STORAGE_TIMEOUT_MS = 5_000;
+
+/** It must be pure, because it is applied again to whatever the transaction finds. Null stands for no text. */
+type Change = (text: string | null) => string | null;
+
+/**
+ * Progress, playlists, drills and homework, as texts in IndexedDB. Reading is synchronous and reactive, and follows
+ * other tabs. Without `open`, as in embeds and articles, everything stays in memory.
+ */
+export class SavedWork {
+  /** Whether what is stored is not known yet. */
+  isLoading = $state(false);
+  /** Whether the page is waiting for a transaction. */
+  isBusy = $state(false);
+  private isOverdue = $state(false);
+  private isUnreadable = $state(false);
+  private readonly stored = new SvelteMap<string, string>();
+  private readonly uncommitted = new SvelteMap<string, readonly Change[]>();
+  private readonly failed = new SvelteSet<string>();
+  private channel: BroadcastChannel | null = null;
+  private queue = Promise.resolve();
+  private waiting: (() => void)[] = [];
+
+  open(): void {
+    this.channel = new BroadcastChannel('isrscope-work');
+    this.channel.onmessage = this.refresh;
+    addEventListener('storage', this.onStorage);
+    addEventListener('pageshow', this.onPageShow);
+    this.isLoading = true;
+    this.refresh();
+  }
+
+  /** Forgets everything that is in memory. */
+  async close(): Promise<void> {
+    removeEventListener('storage', this.onStorage);
+    removeEventListener('pageshow', this.onPageShow);
+    this.channel?.close();
+    this.channel = null;
+    await this.queue;
+    for (const each of [this.stored, this.uncommitted, this.failed]) each.clear();
+    this.isUnreadable = false;
+  }
+
+  get isFailing(): boolean {
+    return this.isOverdue || this.isUnreadable || this.failed.size > 0;
+  }
+
+  statusOf(key: string): 'saved' | 'saving' | 'unsaved' {
+    if (!this.uncommitted.has(key)) return 'saved';
+    return this.isOverdue || this.failed.has(key) ? 'unsaved' : 'saving';
+  }
+
+  /** The text with every change, for work in progress. */
+  read(key: string): string | null {
+    return applied(this.uncommitted.get(key) ?? [], this.stored.get(key));
+  }
+
+  /** The text without the changes that are being saved, for whatever is shown as done. */
+  readSettled(key: string): string | null {
+    return this.statusOf(key) === 'saving' ? (this.stored.get(key) ?? null) : this.read(key);
+  }
+
+  settledKeys(start: string): readonly string[] {
+    const added = [...this.uncommitted.keys()].filter((key) => !this.stored.has(key));
+    return [...this.stored.keys(), ...added].filter(
+      (key) => key.startsWith(start) && this.readSettled(key) !== null,
+    );
+  }
+
+  update(key: string, change: Change): void {
+    untrack(() => {
+      const text = this.read(key);
+      const next = change(text);
+      if (next === text) return;
+      if (this.channel === null) {
+        setText(this.stored, key, next);
+        return;
+      }
+      this.uncommitted.set(key, [...(this.uncommitted.get(key) ?? []), change]);
+      this.saveAll();
+    });
+  }
+
+  /** Resolves once what is stored has been read and every change has been committed, or else `isFailing` is true. */
+  async settled(): Promise<void> {
+    if (untrack(() => this.isBusy))
+      await new Promise<void>((resolve) => {
+        this.waiting.push(resolve);
+      });
+  }
+
+  private readonly onStorage = ({ key }: StorageEvent): void => {
+    if (isWorkKey(key ?? '')) this.refresh();
+  };
+
+  private readonly onPageShow = ({ persisted }: PageTransitionEvent): void => {
+    if (!persisted) return;
+    this.refresh();
+    this.saveAll();
+  };
+
+  private readonly refresh = (): void => {
+    this.enqueue(async () => {
+      const found = await transact().catch(() => null);
+      this.isUnreadable = found === null;
+      const shown = this.show(found ?? this.stored);
+      if (found === null) return;
+      try {
+        if (changedKeys(found, shown).length > 0) await transact(migrateAll);
+        noteCopiedPlaylists();
+      } catch {
+        // The originals are still in localStorage, so nothing is at risk.
+      }
+    });
+  };
+
+  /** Includes what is only in localStorage so far. */
+  private show(found: Texts): Texts {
+    const texts = new SvelteMap(found);
+    migrateAll(texts);
+    for (const key of changedKeys(this.stored, texts))
+      setText(this.stored, key, texts.get(key) ?? null);
+    this.isLoading = false;
+    return texts;
+  }
+
+  /** Also retries what has failed. Each key has its own transaction, so a text that does not fit costs no other. */
+  private saveAll(): void {
+    if (this.isUnreadable) this.refresh();
+    for (const key of this.uncommitted.keys()) this.enqueue(() => this.save(key));
+  }
+
+  private async save(key: string): Promise<void> {
+    const changes = this.uncommitted.get(key);
+    if (changes === undefined) return;
+    const saved = await transact((texts) => {
+      migrate(texts, key);
+      setText(texts, key, applied(changes, texts.get(key)));
+    }).catch(() => null);
+    if (saved === null) {
+      this.failed.add(key);
+      return;
+    }
+    setText(this.stored, key, saved.get(key) ?? null);
+    if (!saved.has(key)) removeSaved(key);
+    const later = this.uncommitted.get(key)?.slice(changes.length) ?? [];
+    if (later.length > 0) this.uncommitted.set(key, later);
+    else this.uncommitted.delete(key);
+    this.failed.delete(key);
+    this.channel?.postMessage(null);
+  }
+
+  /** Runs one transaction at a time, as WebKit needs. One that is overdue may still commit. */
+  private enqueue(task: () => Promise<void>): void {
+    this.isBusy = !this.isOverdue;
+    const queue = this.queue.then(async () => {
+      const timer = setTimeout(() => {
+        this.isOverdue = true;
+        this.show(this.stored);
+        this.stopWaiting();
+      }, STORAGE_TIMEOUT_MS);
+      await task();
+      clearTimeout(timer);
+      if (queue !== this.queue) return;
+      this.isOverdue = false;
+      this.stopWaiting();
+    });
+    this.queue = queue;
+  }
+
+  private stopWaiting(): void {
+    this.isBusy = false;
+    for (const resolve of this.waiting.splice(0)) resolve();
+  }
+}
+
+function applied(changes: readonly Change[], text: string | null = null): string | null {
+  return changes.reduce((last, change) => change(last), text);
+}
+
+export const savedWork = new SavedWork();

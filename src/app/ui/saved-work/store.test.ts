@@ -1,0 +1,129 @@
+import { promisifyRequest } from 'idb-keyval';
+import { expect, test, vi } from 'vitest';
+import { transact } from './database';
+import { joinWords } from './parse';
+import { STORAGE_TIMEOUT_MS, type SavedWork } from './store.svelte';
+import { abortWritesOf, profileWith } from './testing/tabs';
+
+const TALK = 'isrscope.playlist/1/p-1';
+const SOLVED = 'isrscope.challenges/1';
+
+async function write(tab: SavedWork, key: string, text: string | null): Promise<void> {
+  tab.update(key, () => text);
+  await tab.settled();
+}
+
+const talksIn = (tab: SavedWork) => tab.settledKeys(TALK).map((key) => tab.read(key));
+
+test('a change counts as done only after a strict transaction has committed', async () => {
+  const tab = await profileWith().openTab();
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const written = write(tab, TALK, 'a');
+  expect([tab.read(TALK), tab.readSettled(TALK), talksIn(tab)]).toEqual(['a', null, []]);
+  await written;
+  expect([tab.readSettled(TALK), tab.statusOf(TALK)]).toEqual(['a', 'saved']);
+  expect(transactions.mock.calls).toEqual([['keyval', 'readwrite', { durability: 'strict' }]]);
+});
+
+test('a failed write stays in memory, costs no other, and is retried', async () => {
+  const tab = await profileWith().openTab();
+  const full = abortWritesOf(TALK);
+  await write(tab, TALK, 'a');
+  await write(tab, SOLVED, 'x');
+  expect([tab.isFailing, tab.statusOf(TALK), talksIn(tab)]).toEqual([true, 'unsaved', ['a']]);
+  expect([...(await transact())]).toEqual([[SOLVED, 'x']]);
+  full.mockRestore();
+  await write(tab, SOLVED, 'y');
+  expect([tab.isFailing, (await transact()).get(TALK)]).toEqual([false, 'a']);
+});
+
+test('if IndexedDB is denied, earlier work still shows', async () => {
+  const { openTab } = profileWith({ [TALK]: 'a' });
+  vi.stubGlobal('indexedDB', undefined);
+  const tab = await openTab();
+  expect([tab.isFailing, tab.isLoading, talksIn(tab)]).toEqual([true, false, ['a']]);
+});
+
+test('nothing waits for ever on a database that hangs, and late changes join the stored ones', async () => {
+  const { openTab } = profileWith();
+  await transact((texts) => texts.set(SOLVED, 'a'));
+  const blocker = await promisifyRequest(indexedDB.open('isrscope-work'));
+  indexedDB.open('isrscope-work', 2);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const [tab] = await Promise.all([openTab(), vi.advanceTimersByTimeAsync(STORAGE_TIMEOUT_MS)]);
+  vi.useRealTimers();
+  tab.update(SOLVED, (text) => joinWords(text, 'b'));
+  await tab.settled();
+  expect([tab.isFailing, tab.isLoading, tab.readSettled(SOLVED)]).toEqual([true, false, 'b']);
+  blocker.close();
+  await expect.poll(() => tab.isFailing).toBe(false);
+  expect((await transact()).get(SOLVED)).toBe('a b');
+});
+
+test('a page takes no transaction into the back/forward cache, and saves on its return', async () => {
+  const { openTab, send } = profileWith();
+  const tab = await openTab();
+  tab.update(TALK, () => {
+    send('pagehide', { persisted: !tab.isFailing });
+    return 'a';
+  });
+  await tab.settled();
+  expect(tab.statusOf(TALK)).toBe('unsaved');
+  send('pageshow', { persisted: true });
+  await tab.settled();
+  expect(tab.statusOf(TALK)).toBe('saved');
+});
+
+test('an original does not undo a change or a deletion', async () => {
+  const { openTab, items } = profileWith({ [TALK]: 'a' });
+  const tab = await openTab();
+  await write(tab, TALK, 'b');
+  expect(talksIn(await openTab())).toEqual(['b']);
+  await write(tab, TALK, null);
+  expect(items[TALK]).toBeUndefined();
+  // A crash can lose the removal from localStorage.
+  items[TALK] = 'a';
+  expect(talksIn(await openTab())).toEqual([]);
+});
+
+test('an old tab’s edits and deletion of a talk are followed', async () => {
+  const { openTab, items, send } = profileWith({ [TALK]: 'a' });
+  const tab = await openTab();
+  items[TALK] = 'b';
+  send('storage', { key: TALK });
+  await tab.settled();
+  expect(talksIn(tab)).toEqual(['b']);
+  localStorage.removeItem(TALK);
+  expect(talksIn(await openTab())).toEqual([]);
+});
+
+test('a talk that both releases edit is kept twice', async () => {
+  const { openTab, items } = profileWith({ [TALK]: 'a' });
+  await write(await openTab(), TALK, 'new');
+  for (const text of ['old', 'old again']) {
+    items[TALK] = text;
+    expect(talksIn(await openTab())).toEqual(['new', text]);
+  }
+  localStorage.removeItem(TALK);
+  expect(talksIn(await openTab())).toContain('new');
+});
+
+test.each([
+  [SOLVED, 'a b', 'a c', 'a b c'],
+  [
+    'isrscope.progress/1',
+    '{"a":"finished","b":"begun"}',
+    '{"a":"begun","b":"finished"}',
+    '{"a":"finished","b":"finished"}',
+  ],
+  ['isrscope.answers/1', '{"a":1}', '{"a":2,"b":2}', '{"a":1,"b":2}'],
+  ['isrscope.drill/1 x', '{"solution":{}}', '{"solution":null}', '{"solution":{}}'],
+  ['isrscope.drill/1 x', '{"solution":null}', '{"solution":{}}', '{"solution":{}}'],
+  ['isrscope.homework/1 x', '{"isSolved":true}', '{"isSolved":false}', '{"isSolved":true}'],
+  ['isrscope.homework/1 x', '{"isSolved":false}', '{"isSolved":true}', '{"isSolved":true}'],
+])('%s: %s and an old tab’s %s give %s', async (key, stored, original, merged) => {
+  const { openTab, items } = profileWith();
+  await write(await openTab(), key, stored);
+  items[key] = original;
+  expect((await openTab()).read(key)).toBe(merged);
+});
