@@ -59,3 +59,20 @@ test('an embedded drill reports its answer and its verdict', async ({ page, base
   ]);
   await server.close();
 });
+
+test('the labels below a chart neither overlap nor leave it', async ({ page }) => {
+  await page.goto('#/drills/a-burst-of-errors');
+  const chart = page.getByTestId('chart').filter({ hasText: 'no data' }).first().locator('svg');
+  const smallestGap = () =>
+    chart.evaluate((svg) => {
+      const boxes = [...svg.querySelectorAll('text:not(.name)')]
+        .map((text) => text.getBoundingClientRect())
+        .sort((one, other) => one.left - other.left);
+      const end = svg.getBoundingClientRect().right;
+      return Math.min(...boxes.map(({ right }, at) => (boxes[at + 1]?.left ?? end) - right));
+    });
+  for (const width of [1280, 1024, 320]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(smallestGap).toBeGreaterThan(3);
+  }
+});
