@@ -3,11 +3,13 @@ import { shortHash } from '../../../core/short-hash';
 import {
   codeOf,
   HOMEWORK_LIMITS,
+  isOwnVariant,
   readHomework,
   readSubmission,
   type Homework,
   type Submission,
 } from './homework-format';
+import { variantAfter } from './homework-variants';
 import { compress } from '../../../files/link-code';
 
 const task = { kind: 'drill', id: 'paged-again' } as const;
@@ -53,6 +55,25 @@ test('any other code is rejected with its problem', async () => {
     [await codeOfText('{'), 'altered'],
     [await codeOfText(text.padEnd(HOMEWORK_LIMITS.bytes + 1)), 'altered'],
     [await codeOfText(text, 'z2'), 'newer'],
+    [await codeOfText(text.replace('submission/1', 'submission/3')), 'newer'],
   ] as const)
     await expect(readSubmission(code)).rejects.toMatchObject({ problem });
+});
+
+test('a variant belongs to one name, and to an attempt that was made', () => {
+  const newer = { ...submission, format: 'isrscope-submission/2' } as const;
+  const retry = { ...work, variant: variantAfter(task.id, ' ZOË', 2), attempts: 2 };
+  const answered = { ...retry, attempts: 3, diagnosis: { fault: 'nothing', brokers: [] } } as const;
+  for (const own of [
+    { ...work, variant: 'zoë' },
+    retry,
+    answered,
+    { ...answered, attempts: 9_999 },
+  ]) {
+    expect(isOwnVariant(newer, own)).toBe(true);
+    expect(isOwnVariant({ ...newer, name: 'Bo' }, own)).toBe(false);
+  }
+  expect(isOwnVariant(newer, { ...answered, attempts: 2 })).toBe(false);
+  expect(isOwnVariant(submission, work)).toBe(true);
+  expect(isOwnVariant(submission, answered)).toBe(false);
 });

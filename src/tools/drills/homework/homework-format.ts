@@ -6,6 +6,8 @@ import { shortHash } from '../../../core/short-hash';
 import { countSchema, diagnosisSchema, inputsSchema, nameSchema } from '../attempt';
 import { compress, decompress } from '../../../files/link-code';
 import { LinkError } from '../../../files/share-code';
+import { normalizedName } from '../variant';
+import { variantsUpTo } from './homework-variants';
 
 export const HOMEWORK_LIMITS = {
   /** Drills and challenges of one homework. */
@@ -26,7 +28,8 @@ const listOf = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(v.array(item), v.minLength(1), v.maxLength(HOMEWORK_LIMITS.tasks), v.readonly());
 
 const homeworkSchema = v.object({
-  format: v.literal('isrscope-homework/1'),
+  /** In version 1, every attempt at a drill has the same variant. */
+  format: v.picklist(['isrscope-homework/1', 'isrscope-homework/2']),
   title,
   /** A challenge has the id of its lesson. */
   tasks: listOf(v.object({ kind: v.picklist(['drill', 'challenge']), id })),
@@ -52,7 +55,8 @@ const workSchema = v.variant('kind', [
 ]);
 
 const submissionSchema = v.object({
-  format: v.literal('isrscope-submission/1'),
+  /** It has the version of its homework. */
+  format: v.picklist(['isrscope-submission/1', 'isrscope-submission/2']),
   title,
   name: nameSchema,
   /** One for each task, with no attempts if it was not begun. It holds no verdict. */
@@ -63,6 +67,17 @@ export type Homework = v.InferOutput<typeof homeworkSchema>;
 export type Task = Homework['tasks'][number];
 export type Work = v.InferOutput<typeof workSchema>;
 export type Submission = v.InferOutput<typeof submissionSchema>;
+
+/** Whether a drill was done in a variant that the submission's name gets within the reported attempts. */
+export function isOwnVariant(
+  { format, name }: Pick<Submission, 'format' | 'name'>,
+  { id: drill, variant, attempts, diagnosis }: Extract<Work, { kind: 'drill' }>,
+): boolean {
+  if (normalizedName(variant) === normalizedName(name)) return true;
+  // An attempt without an answer may not have been counted yet.
+  const retries = attempts - Number(diagnosis !== null);
+  return format !== 'isrscope-submission/1' && variantsUpTo(drill, name, retries).includes(variant);
+}
 
 export async function codeOf(content: Homework | Submission): Promise<string> {
   const body = `z1.${await compress(JSON.stringify(content))}`;
@@ -88,6 +103,7 @@ async function read<Content>(code: string, schema: v.GenericSchema<unknown, Cont
     throw error instanceof InputError ? new LinkError('altered') : error;
   });
   const result = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
-  if (!result.success) throw new LinkError('altered');
-  return result.output;
+  if (result.success) return result.output;
+  const [, version] = /"format":"isrscope-(?:homework|submission)\/(\d+)"/.exec(text) ?? [];
+  throw new LinkError(Number(version) > 2 ? 'newer' : 'altered');
 }

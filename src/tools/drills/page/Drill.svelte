@@ -11,7 +11,7 @@
   import { drills } from './messages/drills';
   import Reveal from './Reveal.svelte';
 
-  /** One variant of a drill, from the alert to the reveal. Another variant needs a new instance. */
+  /** A drill, from the alert to the reveal. Another record needs a new instance. */
   interface Props {
     readonly drill: KnownDrill;
     readonly record: DrillRecord;
@@ -29,12 +29,12 @@
   }
 
   async function judged({ shortfalls, screen: { wrongRequests } }: DrillVerdict): Promise<void> {
-    const { diagnosis, saved } = record;
+    const { diagnosis, saved, variant } = record;
     if (diagnosis === null) return;
     const isSolved = shortfalls.length === 0;
     record.update({ wrongRequests });
     if (isSolved)
-      record.update({ solution: { inputs: saved.inputs, diagnosis, ...record.counts } });
+      record.update({ solution: { inputs: saved.inputs, diagnosis, variant, ...record.counts } });
     await savedWork.settled();
     onverdict?.(isSolved);
   }
@@ -50,16 +50,18 @@
 {:else if record.diagnosis === null}
   <Investigation {drill} {record} {metrics} onanswer={answer} />
 {:else}
-  <Reveal
-    {drill}
-    attempt={{ ...record.attempt, diagnosis: record.diagnosis }}
-    {metrics}
-    onverdict={judged}
-  >
-    <p class="muted">{t().counts(record.counts.attempts, record.counts.hints)}</p>
-    <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
-    {@render children?.()}
-  </Reveal>
+  {#key record.variant}
+    <Reveal
+      {drill}
+      attempt={{ ...record.attempt, diagnosis: record.diagnosis }}
+      {metrics}
+      onverdict={judged}
+    >
+      <p class="muted">{t().counts(record.counts.attempts, record.counts.hints)}</p>
+      {#if record.variesRetries}<p class="muted">{t().retryVaries}</p>{/if}
+      <button type="button" onclick={tryAgain}>{t().tryAgain}</button>
+      {@render children?.()}
+    </Reveal>{/key}
 {/if}
 
 <style>

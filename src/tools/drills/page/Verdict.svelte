@@ -52,6 +52,9 @@
   >
     {shortfalls.length === 0 ? t().solved : t().notSolved}
   </h2>
+  {#if shortfalls.length > 0 && !shortfalls.includes('diagnosis')}
+    <p><b class="isSolved">{t().rightDiagnosis}</b> {t().failedRepair}</p>
+  {/if}
   <p>{paragraph(shortfalls.map((shortfall) => t()[shortfall]))}</p>
   <h3 class="fine">{t().truthHeading}</h3>
   <p><b>{diagnosisText(truth)}</b></p>

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
-import { countSchema, diagnosisSchema, inputsSchema, type Attempt } from '../attempt';
+import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
 import type { Work } from '../homework/homework-format';
+import { variantAfter } from '../homework/homework-variants';
 import { parseSaved } from '../../../app/ui/saved-work/parse';
 import { savedWork } from '../../../app/ui/saved-work/store.svelte';
 
@@ -21,6 +22,8 @@ const schema = v.object({
       diagnosis: diagnosisSchema,
       attempts: countSchema,
       hints: countSchema,
+      /** Without it, the variant is that of the name. */
+      variant: v.exactOptional(nameSchema),
     }),
   ),
   /** The open charts, once they differ from the default. */
@@ -29,6 +32,8 @@ const schema = v.object({
   /** Of the current attempt. */
   wrongRequests: countSchema,
   earlierAttempts: countSchema,
+  /** How often a reveal was followed by another attempt. */
+  retries: v.optional(countSchema, 0),
 });
 
 type Saved = v.InferOutput<typeof schema>;
@@ -36,24 +41,37 @@ type Saved = v.InferOutput<typeof schema>;
 const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
 
 function parse(text: string | null): Saved {
-  return parseSaved(text, schema) ?? { ...FRESH, solution: null, hints: 0, earlierAttempts: 0 };
+  return (
+    parseSaved(text, schema) ?? {
+      ...FRESH,
+      solution: null,
+      hints: 0,
+      earlierAttempts: 0,
+      retries: 0,
+    }
+  );
 }
 
-/** What someone has done in one variant of a drill. It survives a reload. */
+/** What someone has done in a drill under one name, which decides the variant. It survives a reload. */
 export class DrillRecord {
   private readonly key: string;
 
   /** `scope` keeps a homework's attempts apart from practice. */
   constructor(
     readonly drill: string,
-    readonly variant: string,
+    private readonly name: string,
     scope = 'practice',
+    readonly variesRetries = false,
   ) {
-    this.key = [FORMAT, scope, drill, normalizedName(variant)].join(' ');
+    this.key = [FORMAT, scope, drill, normalizedName(name)].join(' ');
   }
 
   get saved(): Saved {
     return parse(savedWork.read(this.key));
+  }
+
+  get variant(): string {
+    return this.variesRetries ? variantAfter(this.drill, this.name, this.saved.retries) : this.name;
   }
 
   get attempt(): Attempt {
@@ -95,7 +113,11 @@ export class DrillRecord {
   }
 
   readonly tryAgain = (): void => {
-    this.update({ ...FRESH, earlierAttempts: this.counts.attempts });
+    this.update({
+      ...FRESH,
+      earlierAttempts: this.counts.attempts,
+      retries: this.saved.retries + 1,
+    });
   };
 }
 

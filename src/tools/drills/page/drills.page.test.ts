@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { codeOf, readSubmission } from '../homework/homework-format';
+import { codeOf, isOwnVariant, readSubmission } from '../homework/homework-format';
 import {
   act,
   all,
@@ -93,6 +93,7 @@ test('a drill hides the truth, survives a reload, and judges the answer and the 
 test('homework goes from a teacher to a student and back', async () => {
   const shownEarly = watchEarlyVerdicts();
   await open('#/homework');
+  await expectText(byRole('note'), 'opens only on this computer');
   await click(byRole('checkbox', /Paged again/));
   await reload();
   await click(byRole('checkbox', /How a record gets committed/));
@@ -173,4 +174,43 @@ test('work that the browser does not save is still handed in, with a warning', a
   await click(link('Back to the homework'));
   const [, , code = ''] = (await hashIn('The link to hand in')).split('/');
   expect(await readSubmission(code)).toMatchObject({ name: 'Bo', work: [{ hints: 1 }] });
+});
+
+test.each([1, 2] as const)('a retry in homework of version %i', async (version) => {
+  const tasks = [{ kind: 'drill', id: 'under-replicated-at-night' }] as const;
+  const hash = `#/homework/${await codeOf({ format: `isrscope-homework/${version}`, title: '', tasks })}`;
+  async function diagnose({ repairs }: { repairs: boolean }): Promise<string> {
+    await click(button('Brokers'));
+    const [, broker = ''] = /kafka@(\d) zone \w failed/.exec(textOf(await byRole('log'))) ?? [];
+    if (repairs) await enter(`systemctl start kafka@${broker}`);
+    await click(button('A broker has crashed'));
+    await click(button(new RegExp(`^Broker ${broker}`)));
+    await click(button('Show what happened'));
+    return broker;
+  }
+  await open(`${hash}/1`);
+  await fill(field(/^Your name/), 'Bo');
+  await click(button('Begin'));
+  const revealed = await diagnose({ repairs: false });
+  await expectText('drill-verdict', /Not solved.*diagnosis is right.*still unhealthy/);
+  await open(hash);
+  await expectText('homework', 'the diagnosis is right');
+
+  await open(`${hash}/1`);
+  await click(button('Try again'));
+  await reload();
+  expect((await diagnose({ repairs: true })) === revealed).toBe(version === 1);
+  await expectText('drill-verdict', '✓ Solved');
+  await click(button('Try again'));
+  await open(hash);
+  const submission = await readSubmission(
+    (await hashIn('The link to hand in')).split('/')[2] ?? '',
+  );
+  expect(submission).toMatchObject({
+    format: `isrscope-submission/${version}`,
+    work: [{ attempts: 2 }],
+  });
+  const [work] = submission.work;
+  expect(work?.kind === 'drill' && isOwnVariant(submission, work)).toBe(true);
+  await expectText('homework', '✓ Solved');
 });

@@ -9,6 +9,7 @@
   import { parseSaved } from '../../../../app/ui/saved-work/parse';
   import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
   import { libraryEntries } from '../../../../app/features/library/entries.svelte';
+  import { limitedReachOf } from './link-reach';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
   import TextPage from './TextPage.svelte';
@@ -34,6 +35,7 @@
       all.filter(({ id }) => chosen[kind].includes(id)).map(({ id }) => ({ kind, id })),
     ),
   );
+  const reach = limitedReachOf(location.href);
   let code = $state('');
 
   function edit(change: Partial<Draft>): void {
@@ -47,7 +49,7 @@
 
   function writeCode(): () => void {
     let isCurrent = true;
-    void codeOf({ format: 'isrscope-homework/1', title: chosen.title.trim(), tasks }).then(
+    void codeOf({ format: 'isrscope-homework/2', title: chosen.title.trim(), tasks }).then(
       (written) => {
         if (isCurrent) code = written;
       },
@@ -67,6 +69,7 @@
       }}
     />
   </label>
+  {#if reach !== null}<p class="callout" role="note">{t()[reach]}</p>{/if}
   <LinkField
     label={t().classLink}
     hash={tasks.length === 0 || lessons.value === null ? null : `#/homework/${code}`}

@@ -57,7 +57,9 @@
       detail={drills().version(drill.version)}
       back={{ href: hash, label: t().back }}
     >
-      <Drill {drill} record={student.drill(drill.id, name)}><a href={hash}>{t().back}</a></Drill>
+      <Drill {drill} record={student.drill(homework, drill.id, name)}>
+        <a href={hash}>{t().back}</a>
+      </Drill>
     </DrillFrame>
   {/key}
 {:else}

@@ -18,10 +18,12 @@
   const code = untrack(() => codeOf(given)).finally(() => savedWork.settled());
   const submission = graded(getRunContext().session, () => code);
 
-  function statusOf({ work, solved }: GradedWork): string {
+  function statusOf({ work, solved, shortfalls }: GradedWork): string {
     if (solved === 'damaged') return t().unknownTask;
     if (work.attempts === 0) return work.hints === 0 ? t().notBegun : t().begun;
-    return work.kind === 'drill' && work.diagnosis === null ? t().begun : t()[solved];
+    if (work.kind !== 'drill') return t()[solved];
+    if (work.diagnosis === null) return t().begun;
+    return solved === 'no' && !shortfalls.includes('diagnosis') ? t().diagnosedOnly : t()[solved];
   }
 </script>
 

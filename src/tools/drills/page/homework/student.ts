@@ -9,6 +9,11 @@ import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
 
 const FORMAT = 'isrscope.homework/1';
 
+const SUBMISSION_FORMATS = {
+  'isrscope-homework/1': 'isrscope-submission/1',
+  'isrscope-homework/2': 'isrscope-submission/2',
+} as const;
+
 const challengeSchema = v.object({
   moves: v.array(v.unknown()),
   attempts: countSchema,
@@ -43,8 +48,8 @@ export class Student {
     savedWork.update(`${FORMAT} ${this.scope}`, () => JSON.stringify(name));
   }
 
-  drill(id: string, name: string): DrillRecord {
-    return new DrillRecord(id, name, this.scope);
+  drill({ format }: Homework, id: string, name: string): DrillRecord {
+    return new DrillRecord(id, name, this.scope, format !== 'isrscope-homework/1');
   }
 
   /** Whether a solution of the challenge is stored. */
@@ -60,13 +65,14 @@ export class Student {
     });
   }
 
-  submission({ title, tasks }: Homework, name: string): Submission {
-    const work = tasks.map((task) => this.workOn(task, name));
-    return { format: 'isrscope-submission/1', title, name, work };
+  submission(homework: Homework, name: string): Submission {
+    const { format, title, tasks } = homework;
+    const work = tasks.map((task) => this.workOn(homework, task, name));
+    return { format: SUBMISSION_FORMATS[format], title, name, work };
   }
 
-  private workOn({ kind, id }: Task, name: string): Work {
-    if (kind === 'drill') return this.drill(id, name).work;
+  private workOn(homework: Homework, { kind, id }: Task, name: string): Work {
+    if (kind === 'drill') return this.drill(homework, id, name).work;
     const { moves, attempts, hints } = parseChallenge(savedWork.read(this.keyOf(id)));
     return { kind, id, moves, attempts, hints };
   }

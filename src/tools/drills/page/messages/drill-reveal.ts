@@ -5,6 +5,8 @@ import { messages } from '../../../../i18n/messages';
 export const drillReveal = messages('drill-reveal', {
   solved: '✓ Solved',
   notSolved: '✗ Not solved',
+  rightDiagnosis: '✓ The diagnosis is right.',
+  failedRepair: 'The repair did not pass.',
   judging: 'Letting the cluster recover…',
   placed: (fault: string, place: string) => `${fault}: ${place}`,
   truthHeading: 'What happened',
@@ -45,6 +47,7 @@ export const drillReveal = messages('drill-reveal', {
   fixHeading: 'How to fix it',
   openReplay: 'Open the replay',
   tryAgain: 'Try again',
+  retryVaries: 'Your next attempt gets another variant of this incident.',
   anotherVariant: 'Another variant',
   nextDrill: 'Next drill',
   replay: 'Replay',

@@ -4,6 +4,8 @@ import type { drillReveal as english } from './drill-reveal';
 export const drillReveal: Translation<typeof english> = {
   solved: '✓ 已解决',
   notSolved: '✗ 未解决',
+  rightDiagnosis: '✓ 诊断正确。',
+  failedRepair: '修复未通过。',
   judging: '正在等待集群恢复…',
   placed: (fault, place) => `${fault}：${place}`,
   truthHeading: '发生了什么',
@@ -41,6 +43,7 @@ export const drillReveal: Translation<typeof english> = {
   fixHeading: '如何修复',
   openReplay: '打开回放',
   tryAgain: '再试一次',
+  retryVaries: '下一次尝试会换成这个故障的另一个变体。',
   anotherVariant: '换一个变体',
   nextDrill: '下一个演练',
   replay: '回放',

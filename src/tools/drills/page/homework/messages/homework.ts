@@ -4,7 +4,7 @@ import { messages } from '../../../../../i18n/messages';
 export const homework = messages('homework', {
   setHeading: 'Set homework',
   setText:
-    'Choose drills and challenges, and send the link to your class. Each student gets their own variants of the drills, and hands in one link. Challenges are the same for everyone.',
+    'Choose drills and challenges, and send the link to your class. Each student gets their own variants of the drills, a new one for each attempt, and hands in one link. Challenges are the same for everyone.',
   trust:
     'Verdicts are recomputed by replay. Attempts and hints are self-reported, and a determined student can read the answer out of a static page.',
   title: 'Title',
@@ -13,6 +13,10 @@ export const homework = messages('homework', {
   drill: 'Drill',
   challenge: 'Challenge',
   classLink: 'The link for your class',
+  thisComputer:
+    'The link opens only on this computer, so your students cannot use it. Put isrscope on a web server that they can reach, and set the homework there.',
+  privateNetwork:
+    'The link points to a private network, so it opens only inside that network. If your students work elsewhere, set the homework on a public copy of isrscope.',
   chooseTasks: 'Choose at least one task to get the link.',
   copy: 'Copy the link',
   copied: 'The link is copied.',
@@ -27,6 +31,7 @@ export const homework = messages('homework', {
   changeName: 'Change the name',
   notBegun: 'Not started',
   begun: 'Started',
+  diagnosedOnly: 'Not solved: the diagnosis is right, but the repair did not pass',
   unknownTask: 'This page does not have this task. Reload it, or ask your teacher.',
   handIn: 'The link to hand in',
   handInText:

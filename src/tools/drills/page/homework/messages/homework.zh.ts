@@ -4,7 +4,7 @@ import type { homework as english } from './homework';
 export const homework: Translation<typeof english> = {
   setHeading: '布置作业',
   setText:
-    '选择演练和挑战，把链接发给全班。每位学生会得到自己的演练变体，并提交一个链接。挑战对所有人都相同。',
+    '选择演练和挑战，把链接发给全班。每位学生会得到自己的演练变体（每次尝试都会更换），并提交一个链接。挑战对所有人都相同。',
   trust:
     '结论通过回放重新计算。尝试次数和提示次数由学生自行报告，而且有心的学生能从静态页面里读出答案。',
   title: '标题',
@@ -13,6 +13,10 @@ export const homework: Translation<typeof english> = {
   drill: '演练',
   challenge: '挑战',
   classLink: '发给全班的链接',
+  thisComputer:
+    '这个链接只能在本机打开，学生无法使用。请把 isrscope 部署到学生能访问的 Web 服务器上，再在那里布置作业。',
+  privateNetwork:
+    '这个链接指向内网，只能在该网络内打开。如果学生在别处做作业，请在公开部署的 isrscope 上布置作业。',
   chooseTasks: '至少选择一项任务，才能得到链接。',
   copy: '复制链接',
   copied: '链接已复制。',
@@ -28,6 +32,7 @@ export const homework: Translation<typeof english> = {
   changeName: '更改姓名',
   notBegun: '未开始',
   begun: '已开始',
+  diagnosedOnly: '未解决：诊断正确，但修复未通过',
   unknownTask: '此页面没有这项任务。请重新加载，或询问老师。',
   handIn: '要提交的链接',
   handInText:
