@@ -26,3 +26,12 @@ test('if IndexedDB never responds, homework goes on with a warning', async ({ pa
   await expect(page.getByRole('alert')).toContainText('not saving your work');
   await expect(page.getByTestId('unsaved-work')).toBeVisible();
 });
+
+test('a reload right after an edit keeps it', async ({ page }) => {
+  await page.goto('#/homework');
+  for (const title of ['a', 'b', 'c', 'd', 'e']) {
+    await page.getByLabel('Title').fill(title);
+    await page.reload();
+    await expect(page.getByLabel('Title')).toHaveValue(title);
+  }
+});

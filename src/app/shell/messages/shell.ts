@@ -24,7 +24,7 @@ export const shell = messages('shell', {
     'Another tab is using a newer version of isrscope. Reloading updates this tab and keeps your runs and your position.',
   updateNow: 'Update now',
   workNotSaved:
-    'Browser storage is full or unavailable. You can go on, but new progress and changes are lost when you reload or close this tab.',
+    'Browser storage is full or unavailable. You can go on, but new progress and changes may be lost when you reload or close this tab.',
   openInAnotherTab:
     'This run is open in another tab. This tab mirrors it, and takes over when the other tab closes. Running a command here starts a branch.',
   lessonNumber: (number: string) => `Lesson ${number}`,

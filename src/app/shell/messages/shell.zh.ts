@@ -24,7 +24,7 @@ export const shell: Translation<typeof english> = {
     '另一个标签页在用较新的 isrscope。重新加载即可更新本页，你的运行和当前位置都会保留。',
   updateNow: '立即更新',
   workNotSaved:
-    '浏览器存储已满或不可用。你可以继续，但重新加载或关闭此标签页后，新的进度和修改会丢失。',
+    '浏览器存储已满或不可用。你可以继续，但重新加载或关闭此标签页后，新的进度和修改可能会丢失。',
   openInAnotherTab:
     '这次运行在另一个标签页中打开着。本页跟随它，那一页关闭后由本页接管。在这里下命令或“从这里分支”会开始你自己的运行。',
   lessonNumber: (number) => `第 ${number} 课`,

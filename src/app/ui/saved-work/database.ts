@@ -6,6 +6,9 @@ const STORE = 'keyval';
 
 export type Texts = Map<string, string>;
 
+/** It must be pure, because it is applied again to whatever the transaction finds. Null stands for no text. */
+export type Change = (text: string | null) => string | null;
+
 /**
  * Reads all texts and stores what `edit` does to them, in one transaction. Resolves with the texts once they are on
  * the disk. Each call has its own connection, because Safari closes idle ones without notice.

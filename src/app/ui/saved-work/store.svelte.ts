@@ -1,14 +1,12 @@
 import { untrack } from 'svelte';
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { removeSaved } from '../local-storage';
-import { changedKeys, setText, transact, type Texts } from './database';
+import { changedKeys, setText, transact, type Change, type Texts } from './database';
+import { handOver, takeOver } from './handover';
 import { isWorkKey, migrate, migrateAll, noteCopiedPlaylists } from './migration';
 
 /** After this long, the page stops waiting for a transaction and says that work is not saved. */
 export const STORAGE_TIMEOUT_MS = 5_000;
-
-/** It must be pure, because it is applied again to whatever the transaction finds. Null stands for no text. */
-type Change = (text: string | null) => string | null;
 
 /**
  * Progress, playlists, drills and homework, as texts in IndexedDB. Reading is synchronous and reactive, and follows
@@ -32,6 +30,7 @@ export class SavedWork {
     this.channel = new BroadcastChannel('isrscope-work');
     this.channel.onmessage = this.refresh;
     addEventListener('storage', this.onStorage);
+    addEventListener('pagehide', this.onPageHide);
     addEventListener('pageshow', this.onPageShow);
     this.isLoading = true;
     this.refresh();
@@ -40,6 +39,7 @@ export class SavedWork {
   /** Forgets everything that is in memory. */
   async close(): Promise<void> {
     removeEventListener('storage', this.onStorage);
+    removeEventListener('pagehide', this.onPageHide);
     removeEventListener('pageshow', this.onPageShow);
     this.channel?.close();
     this.channel = null;
@@ -100,6 +100,11 @@ export class SavedWork {
     if (isWorkKey(key ?? '')) this.refresh();
   };
 
+  private readonly onPageHide = (): void => {
+    for (const [key, changes] of this.uncommitted)
+      handOver(key, this.stored.get(key) ?? null, changes);
+  };
+
   private readonly onPageShow = ({ persisted }: PageTransitionEvent): void => {
     if (!persisted) return;
     this.refresh();
@@ -112,6 +117,7 @@ export class SavedWork {
       this.isUnreadable = found === null;
       const shown = this.show(found ?? this.stored);
       if (found === null) return;
+      takeOver(this.update.bind(this));
       try {
         if (changedKeys(found, shown).length > 0) await transact(migrateAll);
         noteCopiedPlaylists();

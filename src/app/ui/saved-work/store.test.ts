@@ -63,16 +63,37 @@ test('nothing waits for ever on a database that hangs, and late changes join the
 test('a page takes no transaction into the back/forward cache, and saves on its return', async () => {
   const { openTab, send } = profileWith();
   const tab = await openTab();
-  tab.update(TALK, () => {
-    send('pagehide', { persisted: !tab.isFailing });
-    return 'a';
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementationOnce(() => {
+    send('pagehide', { persisted: true });
+    return new IDBRequest() as IDBRequest<IDBValidKey>;
   });
+  tab.update(TALK, () => 'a');
   await tab.settled();
   expect(tab.statusOf(TALK)).toBe('unsaved');
   send('pageshow', { persisted: true });
   await tab.settled();
   expect(tab.statusOf(TALK)).toBe('saved');
 });
+
+test.each([
+  ['a', 'last edit'],
+  ['newer', 'newer'],
+])(
+  'after a page closes before its commit, the stored text “%s” becomes “%s”',
+  async (stored, expected) => {
+    const { openTab, send, items } = profileWith();
+    const tab = await openTab();
+    await write(tab, TALK, 'a');
+    const closing = abortWritesOf(TALK);
+    tab.update(TALK, () => 'last edit');
+    send('pagehide', { persisted: false });
+    await tab.close();
+    closing.mockRestore();
+    await transact((texts) => texts.set(TALK, stored));
+    await openTab();
+    expect([(await transact()).get(TALK), Object.keys(items)]).toEqual([expected, []]);
+  },
+);
 
 test('an original does not undo a change or a deletion', async () => {
   const { openTab, items } = profileWith({ [TALK]: 'a' });

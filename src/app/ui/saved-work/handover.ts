@@ -1,0 +1,34 @@
+/** A page that closes cannot wait for a transaction, so it leaves its last changes in localStorage for the next page. */
+import * as v from 'valibot';
+import { shortHash } from '../../../core/short-hash';
+import { readSaved, removeSaved, savedNames, writeSaved } from '../local-storage';
+import type { Change } from './database';
+import { parseSaved } from './parse';
+
+const START = 'isrscope.uncommitted ';
+
+const schema = v.object({
+  text: v.nullable(v.string()),
+  /** The hashes of the texts that led to it. Any other text is newer work from another tab. */
+  replaces: v.array(v.string()),
+});
+
+export function handOver(key: string, stored: string | null, changes: readonly Change[]): void {
+  let text = stored;
+  const replaces: string[] = [];
+  for (const change of changes) {
+    replaces.push(shortHash(text ?? ''));
+    text = change(text);
+  }
+  writeSaved(START + key, JSON.stringify({ text, replaces }));
+}
+
+export function takeOver(update: (key: string, change: Change) => void): void {
+  for (const name of savedNames(START)) {
+    const left = parseSaved(readSaved(name), schema);
+    removeSaved(name);
+    update(name.slice(START.length), (text) =>
+      left?.replaces.includes(shortHash(text ?? '')) === true ? left.text : text,
+    );
+  }
+}
