@@ -9,7 +9,23 @@ export function watchDocument() {
   const later = window.setTimeout.bind(window);
   /** Requests that are not answered yet, by worker: two workers may number theirs alike. */
   const asked = new Map();
-  const waits = () => [...asked.values()].some(({ size }) => size > 0);
+  /** The page has a connection to IndexedDB only while it reads or stores work. */
+  let connections = 0;
+  const open = indexedDB.open.bind(indexedDB);
+  indexedDB.open = (...args) => {
+    const request = open(...args);
+    connections += 1;
+    request.addEventListener('error', () => (connections -= 1));
+    request.addEventListener('success', () => {
+      const close = request.result.close.bind(request.result);
+      request.result.close = () => {
+        connections -= 1;
+        close();
+      };
+    });
+    return request;
+  };
+  const waits = () => connections > 0 || [...asked.values()].some(({ size }) => size > 0);
   window.Worker = class extends window.Worker {
     constructor(...args) {
       super(...args);
@@ -56,7 +72,7 @@ export function watchDocument() {
         await new Promise((resolve) => nextFrame(() => later(resolve)));
       } while (waits());
     },
-    /** Whether a worker owes an answer. */
+    /** Whether a worker's response or a transaction is pending. */
     waits,
     /** Whether the picture may differ from the one at the last call. */
     takeChange: () => {
