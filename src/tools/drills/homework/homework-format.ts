@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { TITLE_LENGTH_MAX } from '../../../core/limits';
 import { InputError } from '../../../core/model';
 import { shortHash } from '../../../core/short-hash';
-import { countSchema, diagnosisSchema, inputsSchema, nameSchema } from '../attempt';
+import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
 import { compress, decompress } from '../../../files/link-code';
 import { LinkError } from '../../../files/share-code';
 import { normalizedName } from '../variant';
@@ -77,6 +77,11 @@ export function isOwnVariant(
   // An attempt without an answer may not have been counted yet.
   const retries = attempts - Number(diagnosis !== null);
   return format !== 'isrscope-submission/1' && variantsUpTo(drill, name, retries).includes(variant);
+}
+
+/** Homework keeps the terminal of its version, so a student's page and a teacher's replay agree. */
+export function terminalOf({ format }: Homework | Submission): Attempt['terminal'] {
+  return format.endsWith('/1') ? undefined : 2;
 }
 
 export async function codeOf(content: Homework | Submission): Promise<string> {

@@ -1,9 +1,17 @@
 import * as v from 'valibot';
-import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
+import {
+  countSchema,
+  diagnosisSchema,
+  inputsSchema,
+  nameSchema,
+  TERMINAL_VERSION,
+  terminalSchema,
+  type Attempt,
+} from '../attempt';
 import type { Diagnosis } from '../drill';
 import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
-import type { Work } from '../homework/homework-format';
+import { terminalOf, type Homework, type Work } from '../homework/homework-format';
 import { variantAfter } from '../homework/homework-variants';
 import { parseSaved } from '../../../app/ui/saved-work/parse';
 import { savedWork } from '../../../app/ui/saved-work/store.svelte';
@@ -12,6 +20,8 @@ const FORMAT = 'isrscope.drill/1';
 
 const schema = v.object({
   inputs: inputsSchema,
+  /** In which the lines of a practice attempt were typed. */
+  terminal: terminalSchema,
   /** What is chosen so far. */
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
@@ -41,15 +51,14 @@ type Saved = v.InferOutput<typeof schema>;
 const FRESH = { inputs: [], choice: null, isAnswered: false, wrongRequests: 0 } as const;
 
 function parse(text: string | null): Saved {
-  return (
-    parseSaved(text, schema) ?? {
-      ...FRESH,
-      solution: null,
-      hints: 0,
-      earlierAttempts: 0,
-      retries: 0,
-    }
-  );
+  const saved = parseSaved(text, schema) ?? {
+    ...FRESH,
+    solution: null,
+    hints: 0,
+    earlierAttempts: 0,
+    retries: 0,
+  };
+  return saved.inputs.length === 0 ? { ...saved, terminal: TERMINAL_VERSION } : saved;
 }
 
 /** What someone has done in a drill under one name, which decides the variant. It survives a reload. */
@@ -61,7 +70,7 @@ export class DrillRecord {
     readonly drill: string,
     private readonly name: string,
     scope = 'practice',
-    readonly variesRetries = false,
+    private readonly homework: Homework | null = null,
   ) {
     this.key = [FORMAT, scope, drill, normalizedName(name)].join(' ');
   }
@@ -70,12 +79,22 @@ export class DrillRecord {
     return parse(savedWork.read(this.key));
   }
 
+  get variesRetries(): boolean {
+    return this.homework !== null && this.homework.format !== 'isrscope-homework/1';
+  }
+
   get variant(): string {
     return this.variesRetries ? variantAfter(this.drill, this.name, this.saved.retries) : this.name;
   }
 
   get attempt(): Attempt {
-    return { drill: this.drill, variant: this.variant, inputs: this.saved.inputs };
+    const { drill, variant, homework, saved } = this;
+    return {
+      drill,
+      variant,
+      inputs: saved.inputs,
+      terminal: homework === null ? saved.terminal : terminalOf(homework),
+    };
   }
 
   /** Null until it is final. */

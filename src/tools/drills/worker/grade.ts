@@ -2,11 +2,17 @@
 import { drillById } from '../content/drills';
 import { drillTexts } from '../content/messages/drill-texts';
 import type { Command } from '../../../core/command';
-import { normalizedName } from '../variant';
 import { readClassList } from '../homework/class-list';
 import type { Result, Results } from '../homework/grades';
 import { rosterOf, type Link, type Roster } from '../homework/roster';
-import { HOMEWORK_LIMITS, readSubmission, type Work } from '../homework/homework-format';
+import {
+  HOMEWORK_LIMITS,
+  isOwnVariant,
+  readSubmission,
+  terminalOf,
+  type Submission,
+  type Work,
+} from '../homework/homework-format';
 import { stepOfLabel } from '../../../lessons/check';
 import type { Scenario } from '../../../lessons/scenario';
 import { isUserLessonId } from '../../../lessons/user-lesson';
@@ -31,13 +37,14 @@ export async function gradeSubmission(
   scenarios: Scenarios,
   code: string,
 ): Promise<GradedSubmission> {
-  const { title, name, work: all } = await readSubmission(code);
+  const submission = await readSubmission(code);
+  const { title, name, work: all } = submission;
   const tasks: GradedWork[] = [];
   for (const [index, work] of all.entries()) {
     const progress = { activity: t().replaying, share: index / all.length };
-    tasks.push(await gradeWork(scenarios, { work, name }, progress));
+    tasks.push(await gradeWork(scenarios, { work, submission }, progress));
   }
-  return { title, name, tasks };
+  return { title, name, tasks, terminal: terminalOf(submission) };
 }
 
 /** How many places without a submission are listed, for each submission that may be graded. */
@@ -68,12 +75,11 @@ export async function gradeClass(
   const all = new Map(wanted.map(({ code, submission }) => [code, submission]));
   const results = new Map<string, Result[]>();
   for (const [code, submission] of all) {
-    const { name } = submission;
     const activity = t().grading(results.size + 1, all.size);
     const tasks: Result[] = [];
     for (const [at, work] of submission.work.entries()) {
       const share = (results.size + at / submission.work.length) / all.size;
-      tasks.push(await gradeWork(scenarios, { work, name }, { activity, share }));
+      tasks.push(await gradeWork(scenarios, { work, submission }, { activity, share }));
     }
     results.set(code, tasks);
   }
@@ -83,21 +89,21 @@ export async function gradeClass(
 /** A task that cannot be replayed is damaged. A lesson that cannot be loaded is no fault of the student's, and rejects. */
 async function gradeWork(
   scenarios: Scenarios,
-  { work, name }: { work: Work; name: string },
+  { work, submission }: { work: Work; submission: Submission },
   progress: Progress,
 ): Promise<GradedWork> {
   if (isPauseDue()) await pause(progress);
   if (work.kind === 'challenge') await lessonOf(scenarios, work.id);
   try {
     return await withoutPauses(() =>
-      work.kind === 'drill' ? gradeDrill(work, name) : gradeChallenge(scenarios, work),
+      work.kind === 'drill' ? gradeDrill(work, submission) : gradeChallenge(scenarios, work),
     );
   } catch {
     return { work, title: work.id, task: '', solved: 'damaged', shortfalls: [], moves: [] };
   }
 }
 
-async function gradeDrill(work: Of<'drill'>, name: string): Promise<GradedWork> {
+async function gradeDrill(work: Of<'drill'>, submission: Submission): Promise<GradedWork> {
   const { id, variant, inputs, diagnosis } = work;
   const drill = drillById(id);
   if (drill === undefined) throw wrongInput('drill', () => t().unknownDrill(id));
@@ -108,9 +114,11 @@ async function gradeDrill(work: Of<'drill'>, name: string): Promise<GradedWork> 
     shortfalls: [],
     moves: inputs,
   };
-  if (normalizedName(variant) !== normalizedName(name)) return { ...shown, solved: 'wrong-name' };
+  if (!isOwnVariant(submission, work)) return { ...shown, solved: 'wrong-name' };
   if (diagnosis === null) return { ...shown, solved: 'no' };
-  const { shortfalls } = (await judgedAttempt({ drill: id, variant, inputs }, diagnosis)).verdict;
+  const { shortfalls } = (
+    await judgedAttempt({ drill: id, variant, inputs, terminal: terminalOf(submission) }, diagnosis)
+  ).verdict;
   return { ...shown, shortfalls, solved: shortfalls.length === 0 ? 'yes' : 'no' };
 }
 

@@ -23,7 +23,7 @@ export interface GradedWork extends Result {
   readonly moves: readonly string[];
 }
 
-export interface GradedSubmission {
+export interface GradedSubmission extends Pick<Attempt, 'terminal'> {
   readonly title: string;
   readonly name: string;
   readonly tasks: readonly GradedWork[];

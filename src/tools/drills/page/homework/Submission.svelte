@@ -47,7 +47,13 @@
         {@const { variant, inputs, diagnosis } = work}
         <Reveal
           {drill}
-          attempt={{ drill: drill.id, variant, inputs, diagnosis }}
+          attempt={{
+            drill: drill.id,
+            variant,
+            inputs,
+            diagnosis,
+            terminal: submission.value?.terminal,
+          }}
           metrics={defaultMetrics(drill)}
         />
       {/if}

@@ -48,8 +48,8 @@ export class Student {
     savedWork.update(`${FORMAT} ${this.scope}`, () => JSON.stringify(name));
   }
 
-  drill({ format }: Homework, id: string, name: string): DrillRecord {
-    return new DrillRecord(id, name, this.scope, format !== 'isrscope-homework/1');
+  drill(homework: Homework, id: string, name: string): DrillRecord {
+    return new DrillRecord(id, name, this.scope, homework);
   }
 
   /** Whether a solution of the challenge is stored. */

@@ -52,10 +52,4 @@ export const homework = messages('homework', {
   noAnswer: 'No answer was given.',
   watch: 'Watch the replay',
   allTasks: 'All tasks',
-
-  gradeText:
-    'Paste the links, with or without the text around them. If you paste a table with a column “name”, each link must carry the name in its row.',
-  links: 'Your students’ links',
-  grade: 'Grade',
-  download: 'Download the CSV file',
 });

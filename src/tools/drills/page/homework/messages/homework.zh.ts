@@ -52,10 +52,4 @@ export const homework: Translation<typeof english> = {
   noAnswer: '没有作答。',
   watch: '观看回放',
   allTasks: '全部任务',
-
-  gradeText:
-    '粘贴链接，周围带不带文字都可以。如果粘贴的表格有“姓名”列，每个链接都必须带有所在行的姓名。',
-  links: '全班的链接',
-  grade: '批改',
-  download: '下载 CSV 文件',
 };
