@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { shortHash } from '../../../core/short-hash';
 import { readSaved, removeSaved, savedNames, writeSaved } from '../local-storage';
 import type { Change } from './database';
+import { mergeOf } from './migration';
 import { parseSaved } from './parse';
 
 const START = 'isrscope.uncommitted ';
@@ -23,12 +24,16 @@ export function handOver(key: string, stored: string | null, changes: readonly C
   writeSaved(START + key, JSON.stringify({ text, replaces }));
 }
 
-export function takeOver(update: (key: string, change: Change) => void): void {
+/** `update` returns whether its result is stored. Until then, the entry stays. */
+export function takeOver(update: (key: string, change: Change) => boolean): void {
   for (const name of savedNames(START)) {
+    const key = name.slice(START.length);
     const left = parseSaved(readSaved(name), schema);
-    removeSaved(name);
-    update(name.slice(START.length), (text) =>
-      left?.replaces.includes(shortHash(text ?? '')) === true ? left.text : text,
-    );
+    const isStored = update(key, (text) => {
+      if (left?.replaces.includes(shortHash(text ?? '')) === true) return left.text;
+      // Other work takes precedence, except over a solution.
+      return left?.text && text !== null ? (mergeOf(key)?.(left.text, text) ?? text) : text;
+    });
+    if (isStored) removeSaved(name);
   }
 }

@@ -34,7 +34,7 @@ const MERGES = Object.entries<Merge>({
   'isrscope.homework-draft/1': (_, original) => original,
 });
 
-const mergeOf = (key: string) => MERGES.find(([start]) => key.startsWith(start))?.[1];
+export const mergeOf = (key: string) => MERGES.find(([start]) => key.startsWith(start))?.[1];
 const hashKey = (key: string): string => `copied ${key}`;
 
 export function isWorkKey(key: string): boolean {

@@ -116,8 +116,8 @@ export class SavedWork {
       const found = await transact().catch(() => null);
       this.isUnreadable = found === null;
       const shown = this.show(found ?? this.stored);
+      takeOver(this.adopt);
       if (found === null) return;
-      takeOver(this.update.bind(this));
       try {
         if (changedKeys(found, shown).length > 0) await transact(migrateAll);
         noteCopiedPlaylists();
@@ -125,6 +125,11 @@ export class SavedWork {
         // The originals are still in localStorage, so nothing is at risk.
       }
     });
+  };
+
+  private readonly adopt = (key: string, change: Change): boolean => {
+    if (!this.uncommitted.has(key)) this.update(key, change);
+    return !this.isUnreadable && !this.uncommitted.has(key);
   };
 
   /** Includes what is only in localStorage so far. */
@@ -160,6 +165,7 @@ export class SavedWork {
     if (later.length > 0) this.uncommitted.set(key, later);
     else this.uncommitted.delete(key);
     this.failed.delete(key);
+    takeOver(this.adopt);
     this.channel?.postMessage(null);
   }
 

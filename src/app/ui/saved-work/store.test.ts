@@ -95,6 +95,20 @@ test.each([
   },
 );
 
+test('what a closing page leaves outlasts a failed write, and other work on the same key', async () => {
+  const { openTab, send, items } = profileWith();
+  const tab = await openTab();
+  const failing = abortWritesOf(SOLVED);
+  tab.update(SOLVED, () => 'x');
+  send('pagehide', { persisted: false });
+  await tab.close();
+  await (await openTab()).close();
+  failing.mockRestore();
+  await transact((texts) => texts.set(SOLVED, 'y'));
+  await openTab();
+  expect([(await transact()).get(SOLVED), Object.keys(items)]).toEqual(['x y', []]);
+});
+
 test('an original does not undo a change or a deletion', async () => {
   const { openTab, items } = profileWith({ [TALK]: 'a' });
   const tab = await openTab();

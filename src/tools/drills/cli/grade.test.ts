@@ -139,8 +139,9 @@ describe('classmates', () => {
     ]);
   });
 
-  test('cannot hand in a link that fits the other better', async () => {
-    const { verdicts } = await classOf(['Li Yang', 'Li Yang'], ['Yang Li', 'Li Yang']);
+  test('cannot hand in the other’s link', async () => {
+    const link = await linkOf('Li Yang');
+    const { verdicts } = await grade(`Name,Link\nLi Yang,${link}\nYang Li,${link}`);
     expect(verdicts).toEqual(['Li Yang: no', 'Yang Li: wrong-name']);
   });
 
@@ -153,7 +154,7 @@ describe('classmates', () => {
       ['Hưng', 'Hung'],
     );
     expect(rows.map((row) => row['list name'])).toEqual(['王伟', '王伟', 'Hùng', 'Hưng']);
-    expect(rows[1]?.notes).toContain('This one is “2”');
+    expect(rows[1]?.notes).toContain('This one has the id “2”');
   });
 });
 

@@ -27,8 +27,8 @@ type Found = { readonly line: number } & (
 export type Entry = Found & {
   /** From the table. */
   readonly name?: string;
-  /** A student number or an address, which tells namesakes apart. */
-  readonly id?: string;
+  /** The row's value for each of `ID_COLUMNS`, or an empty text. */
+  readonly ids?: readonly string[];
   /** From the nearest "From" line above. It helps the teacher to find the mail, and decides nothing. */
   readonly sender?: string;
 };
@@ -54,10 +54,11 @@ const FULL_NAME = titled(
 const PERSON = titled('students?|participant|learner|学生');
 const FIRST_NAME = titled('first|(?:first|given|fore|vor)names?|prénom|nombre|名');
 const LAST_NAME = titled('last|(?:last|family|sur|nach)name|nom|apellidos?|姓氏?');
-/** The first that a table has is used. A plain "ID" is last, because some forms number their responses with it. */
+/** The most reliable come first. A plain "ID" is last, because some forms number their responses with it. */
 const ID_COLUMNS = [
-  'student(?:id|number|no)|学号',
-  'email(?:address)?|username|邮箱',
+  'email(?:address)?|邮箱',
+  '(?:student|user|sisuser|matriculation)(?:id|number|no)|idnumber|学号',
+  'username|(?:sis)?login(?:id)?',
   'id|identifier',
 ].map(titled);
 /** A title or a few notes can come before a table's header. */
@@ -111,8 +112,9 @@ function readTable(lines: readonly string[]): ClassList | null {
     if (SENDER.test(header) || linksIn(header).found.some(isSubmission)) break;
     for (const separator of '\t,;|') {
       const titles = rowsOf(header, separator, 1)[0]?.cells ?? [];
-      const { names, id } = columnsOf(titles);
-      if (names.length === 0 || titles.length < 2) continue;
+      const { names, ids } = columnsOf(titles);
+      const isOnlyNames = at === 0 && !/[\t,;|:：]/.test(header);
+      if (names.length === 0 || (titles.length < 2 && !isOnlyNames)) continue;
       const rows = rowsOf(lines.slice(at + 1).join('\n'), separator, at + 2).filter(
         ({ cells }) => HAS_TEXT.test(cells.join('')) && cells.join('\n') !== titles.join('\n'),
       );
@@ -120,7 +122,10 @@ function readTable(lines: readonly string[]): ClassList | null {
         const name = names
           .map((parts) => joined(parts.map((column) => cells[column] ?? '')))
           .find((one) => /[^\s:-]/.test(one) && linksIn(one).found.length === 0);
-        const who = name === undefined ? {} : { name, id: cells[id]?.toLowerCase() ?? '' };
+        const who =
+          name === undefined
+            ? {}
+            : { name, ids: ids.map((column) => cells[column]?.toLowerCase() ?? '') };
         return linksOfRow(cells).map((link) => ({ ...link, ...who, line }));
       });
       const filled = names
@@ -144,7 +149,7 @@ function columnsOf(titles: readonly string[]) {
   const isSplit = split.length > Math.min(1, full.length);
   return {
     names: isSplit ? [split] : full.map((column) => [column]),
-    id: ID_COLUMNS.flatMap(all)[0] ?? -1,
+    ids: ID_COLUMNS.map((pattern) => all(pattern)[0] ?? -1),
   };
 }
 

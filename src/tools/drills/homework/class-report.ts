@@ -8,11 +8,14 @@ import { nameOf, type Place, type Roster, type Student } from './roster';
 const NAME_SHOWN = 80;
 const CLASSMATES_SHOWN = 5;
 
-export function countsOf({ students, unused, repeats }: Roster): string {
+export function countsOf({ students, unused, repeats, copies }: Roster): string {
   const links = sum(students, (student) => student.links.length);
   return paragraph([
     t().found(links, students.filter((student) => nameOf(student) !== '').length),
     ...(repeats > 0 ? [t().repeats(repeats)] : []),
+    ...(copies.length > 0
+      ? [t().copies(copies.map((one) => placeOf(one, one.who)).join('; '))]
+      : []),
     ...(unused.length > 0 ? [t().unused(unused.length)] : []),
   ]);
 }
@@ -23,7 +26,9 @@ export function filesOf({ files }: Roster): string[] {
     if (nameColumns.length === 0 && !hasLinks) return t().noLinks(source);
     return paragraph([
       nameColumns.length === 0
-        ? t().noNameColumn(source)
+        ? (files.some((other) => other.nameColumns.length > 0)
+            ? t().matchedByName
+            : t().noNameColumn)(source)
         : t().nameColumns(source, listed(nameColumns.map(inQuotes)), nameColumns.length),
       ...(ignoredLines.length > 0 ? [t().ignoredLines(rangesOf(ignoredLines))] : []),
     ]);

@@ -8,7 +8,7 @@ describe.each([
 ])('the CSV %s', (_, csv, column) => {
   function cellOf(listName: string) {
     const students = [{ file: '', line: 2, listName, id: '', links: [], problems: [] }];
-    const roster = { students, files: [], unused: [], repeats: 0, title: '' };
+    const roster = { students, files: [], unused: [], repeats: 0, copies: [], title: '' };
     return csvParse(csv(roster, new Map()))[0]?.[column];
   }
 

@@ -1,8 +1,9 @@
 /**
  * Decides whose each link is, before anything is replayed.
  *
- * Rows with the same name are one student, unless their ids differ. "Yang Li" and "Li Yang" stay two, because a row
- * too many does less harm than a missing one. A link outside a table joins the listed student whom it alone fits best.
+ * Where two rows have the same kind of id, that decides whether they are one student. Otherwise their names do. In one
+ * file, "Yang Li" and "Li Yang" stay two, because a row too many does less harm than a missing one. A link outside a
+ * table joins the listed student whom it alone fits best.
  */
 import { greatest, group } from 'd3';
 import { LinkError } from '../../../files/share-code';
@@ -25,8 +26,8 @@ interface Unused extends Place {
 export interface Link extends Place {
   readonly code: string;
   readonly submission: Submission;
-  /** It is `different` too if it fits a classmate better. */
-  readonly name: 'fits' | 'partial' | 'ambiguous' | 'different';
+  /** It is `different` too if it fits only in part, and a classmate better, or if a classmate whom it fits has handed it in. */
+  name: 'fits' | 'partial' | 'ambiguous' | 'different';
   /** The classmates whom its name fits at least as well. */
   readonly alsoFits: readonly string[];
 }
@@ -49,28 +50,39 @@ export interface Roster {
   readonly unused: readonly Unused[];
   /** Copies of a link that its student had already handed in. */
   readonly repeats: number;
+  /** Those of them that somebody else may have sent. */
+  readonly copies: readonly Omit<Unused, 'problem'>[];
   /** The title of the homework that most links are for. */
   readonly title: string;
 }
 
-type Person = Student & { readonly spellings: Spellings };
+type Person = Student & {
+  readonly name: string;
+  readonly spellings: Spellings;
+  readonly ids: readonly string[];
+};
 
 export async function rosterOf(lists: readonly (ClassList & { file: string })[]): Promise<Roster> {
-  const known = new Map<string, Person[]>();
+  const known: Person[] = [];
   const person = (name: string, place: Place, entry: Entry): Person => {
-    const { name: listName = null, id = '' } = entry;
-    const spellings = spellingsOf(name);
-    const key = JSON.stringify([listName === null, spellings[0]?.join('')]);
-    const similar = known.get(key) ?? [];
-    const namesakes = similar.filter((one) => !haveOtherAccents(nameOf(one), name));
-    // Two files can use different kinds of id.
-    const found =
-      namesakes.find((one) => one.id === id) ??
-      namesakes.find((one) => id === '' || one.id === '' || one.file !== place.file);
-    if (found !== undefined) return found;
-    const added = { ...place, listName, id, spellings, links: [], problems: [] };
-    known.set(key, [...similar, added]);
-    return added;
+    const { name: listName = null, ids = [] } = entry;
+    const id = ids.find(Boolean) ?? '';
+    const added = {
+      ...place,
+      listName,
+      id,
+      ids,
+      name,
+      spellings: spellingsOf(name),
+      links: [],
+      problems: [],
+    };
+    const found = greatest(
+      known.filter((one) => isSame(one, added)),
+      (one) => fitOf(one.spellings, added.spellings),
+    );
+    if (found === undefined) known.push(added);
+    return found ?? added;
   };
   const all = lists.flatMap(({ file, entries, hasOnlyUrls = false }) =>
     entries.map((entry) => {
@@ -79,10 +91,12 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
       return { entry, place, row, hasOnlyUrls };
     }),
   );
-  const listed = [...known.values()].flat();
+  const listed = [...known];
   const students = new Set<Student>();
   const unused: (Unused & { row: Student | undefined })[] = [];
   let repeats = 0;
+  const copies: Omit<Unused, 'problem'>[] = [];
+  const sent = new Set<string>();
   for (const { entry, place, row, hasOnlyUrls } of all) {
     const { code = '' } = entry;
     const read = entry.problem ?? (await readSubmission(code).catch(problemOf));
@@ -97,10 +111,17 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
     const { owner, ...match } = matchOf(read.name, row, listed);
     const student = owner ?? person(read.name, place, entry);
     students.add(student);
-    if (student.links.some((link) => link.code === code)) repeats += 1;
+    const isRepeat = student.links.some((link) => link.code === code);
+    const who = entry.sender ?? '';
+    const isNewSender = who === '' || sent.size < sent.add(who + code).size;
+    if (isRepeat && row === undefined && isNewSender) copies.push({ ...place, who });
+    if (isRepeat) repeats += 1;
     else student.links.push({ ...place, ...match, code, submission: read });
   }
   const links = [...students].flatMap((student) => student.links);
+  const owned = new Set(links.filter(({ name }) => name === 'fits').map(({ code }) => code));
+  for (const link of links)
+    if (link.name !== 'fits' && owned.has(link.code)) link.name = 'different';
   const titles = group(links, ({ submission }) => submission.title);
   return {
     files: lists.map(({ file, nameColumns, ignoredLines, entries }) => ({
@@ -117,8 +138,27 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
         : one,
     ),
     repeats,
+    copies,
     title: greatest(titles, ([, its]) => its.length)?.[0] ?? '',
   };
+}
+
+function isSame(one: Person, other: Person): boolean {
+  if ((one.listName === null) !== (other.listName === null)) return false;
+  const isOneFile = one.file === other.file;
+  // The last kind of id can be a row's number, which means nothing in another file.
+  const kind = one.ids
+    .slice(0, isOneFile ? undefined : -1)
+    .findIndex((id, at) => id !== '' && Boolean(other.ids[at]));
+  // A form can give every row the same id, such as "anonymous".
+  if (kind >= 0)
+    return (
+      one.ids[kind] === other.ids[kind] &&
+      fitOf(one.spellings, other.spellings) >=
+        (/[@\d]/.test(one.ids[kind] ?? '') ? FIT.partial : FIT.same)
+    );
+  const least = isOneFile || one.listName === null ? FIT.same : FIT.initials;
+  return fitOf(one.spellings, other.spellings) >= least && !haveOtherAccents(one.name, other.name);
 }
 
 function problemOf(error: unknown): Problem {
@@ -137,9 +177,14 @@ function matchOf(
   const fits = listed.map(fit);
   const bestFit = Math.max(FIT.partial, ...fits);
   const best = listed.filter((_, at) => fits[at] === bestFit);
-  const owner = row ?? (best.length === 1 && bestFit > FIT.partial ? best[0] : undefined);
+  const owner =
+    row ??
+    (best.length === 1 && (bestFit > FIT.partial || (spellings[0]?.length ?? 0) > 1)
+      ? best[0]
+      : undefined);
   const alsoFits = best.filter((one) => one !== owner).map(nameOf);
-  if (owner !== undefined && !best.includes(owner)) return { owner, alsoFits, name: 'different' };
+  if (owner !== undefined && !best.includes(owner) && fit(owner) < FIT.initials)
+    return { owner, alsoFits, name: 'different' };
   if (alsoFits.length > 0) return { owner, alsoFits, name: 'ambiguous' };
   const isPartial = owner !== undefined && bestFit === FIT.partial;
   return { owner, alsoFits, name: isPartial ? 'partial' : 'fits' };

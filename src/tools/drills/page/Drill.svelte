@@ -33,8 +33,9 @@
     if (diagnosis === null) return;
     const isSolved = shortfalls.length === 0;
     record.update({ wrongRequests });
-    if (isSolved)
-      record.update({ solution: { inputs: saved.inputs, diagnosis, variant, ...record.counts } });
+    const finished = { inputs: saved.inputs, diagnosis, variant };
+    if (isSolved) record.update({ solution: { ...finished, ...record.counts } });
+    else if (!shortfalls.includes('diagnosis')) record.update({ diagnosed: finished });
     await savedWork.settled();
     onverdict?.(isSolved);
   }

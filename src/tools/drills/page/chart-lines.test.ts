@@ -35,7 +35,7 @@ test('rows share one scale, do not overlap, and end with their data', () => {
   const lines = [{ values: [0, 4, 4] }, { values: [2, 2, null] }];
   const { rows } = layoutChart(lines, 2, { width: 330, height: 94 });
   expect(rows.map(({ outline }) => outline)).toEqual([
-    'M78,47L178,47L178,7L278,7L278,7',
-    'M78,74L178,74L178,74',
+    'M78,47L168,47L168,7L258,7L258,7',
+    'M78,74L168,74L168,74',
   ]);
 });

@@ -18,6 +18,15 @@ import { savedWork } from '../../../app/ui/saved-work/store.svelte';
 
 const FORMAT = 'isrscope.drill/1';
 
+const finishedSchema = v.object({
+  inputs: inputsSchema,
+  diagnosis: diagnosisSchema,
+  attempts: countSchema,
+  hints: countSchema,
+  /** Without it, the variant is that of the name. */
+  variant: v.exactOptional(nameSchema),
+});
+
 const schema = v.object({
   inputs: inputsSchema,
   /** In which the lines of a practice attempt were typed. */
@@ -26,16 +35,9 @@ const schema = v.object({
   choice: v.nullable(diagnosisSchema),
   isAnswered: v.boolean(),
   /** The first attempt that passed. It is handed in with its counts, whatever is tried afterwards. */
-  solution: v.nullable(
-    v.object({
-      inputs: inputsSchema,
-      diagnosis: diagnosisSchema,
-      attempts: countSchema,
-      hints: countSchema,
-      /** Without it, the variant is that of the name. */
-      variant: v.exactOptional(nameSchema),
-    }),
-  ),
+  solution: v.nullable(finishedSchema),
+  /** Until then, the last attempt with a right diagnosis is handed in, so that trying again costs nothing. */
+  diagnosed: v.optional(v.omit(finishedSchema, ['attempts', 'hints'])),
   /** The open charts, once they differ from the default. */
   metrics: v.optional(v.pipe(v.array(v.picklist(METRIC_NAMES)), v.readonly())),
   hints: countSchema,
@@ -119,7 +121,7 @@ export class DrillRecord {
       inputs: saved.inputs,
       diagnosis,
       ...counts,
-      ...saved.solution,
+      ...(saved.solution ?? saved.diagnosed),
     };
   }
 

@@ -193,11 +193,11 @@ test.each([1, 2] as const)('a retry in homework of version %i', async (version) 
   await click(button('Begin'));
   const revealed = await diagnose({ repairs: false });
   await expectText('drill-verdict', /Not solved.*diagnosis is right.*still unhealthy/);
+  await click(button('Try again'));
   await open(hash);
   await expectText('homework', 'the diagnosis is right');
 
   await open(`${hash}/1`);
-  await click(button('Try again'));
   await reload();
   expect((await diagnose({ repairs: true })) === revealed).toBe(version === 1);
   await expectText('drill-verdict', '✓ Solved');

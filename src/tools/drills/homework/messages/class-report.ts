@@ -46,5 +46,8 @@ export const classReport = messages('class-report', {
   unusableLink: 'A link could not be used.',
   notHandedIn: 'Nothing was handed in.',
   notListed: 'This name is not in your list.',
-  namesake: (id: string) => `Another student has the same name. This one is ${id}.`,
+  namesake: (id: string) => `Another student has the same name. This one has the id ${id}.`,
+  matchedByName: (file: string) =>
+    `${file} has no name column, so each link goes to the student whose name it has.`,
+  copies: (places: string) => `Check who sent these copies: ${places}.`,
 });

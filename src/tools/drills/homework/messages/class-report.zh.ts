@@ -36,4 +36,6 @@ export const classReport: Translation<typeof english> = {
   notHandedIn: '没有提交。',
   notListed: '名单中没有这个姓名。',
   namesake: (id) => `另有一名学生同名。这一位是${id}。`,
+  matchedByName: (file) => `${file}：没有姓名列，所以按链接中的姓名把它归给学生。`,
+  copies: (places) => `请核对这些重复的链接是谁发的：${places}。`,
 };
