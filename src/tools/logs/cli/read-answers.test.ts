@@ -123,3 +123,16 @@ test.each(sampled(INCIDENTS, 2))(
     expect(prose.match(/\S+/g)?.length).toBeLessThanOrEqual(200);
   },
 );
+
+test('a summary answers the lines of a failed directory that held no replica', async () => {
+  const lines = [
+    'Stopping serving replicas in dir /d',
+    'Broker 5 stopped fetcher for partitions and stopped moving logs for partitions because they are in the failed log directory /d.',
+  ];
+  const { stdout } = await read(
+    lines.map((line) => logged('WARN', `[ReplicaManager broker=5] ${line}`)).join(''),
+    '--summary',
+  );
+  expect(stdout).toMatch(/A log directory fails on broker 5[^]*permissions/);
+  expect(stdout).not.toContain('1 replica');
+});

@@ -8,7 +8,7 @@ import { cli } from '../../../cli/testing/terminal';
 test.each<[name: string, says: RegExp, neverSays: RegExp, safe?: number[]]>([
   [
     'fenced-after-describe',
-    /1, 2 and 3: Unknown[^]*outage or a restart of broker 3[^]*--describe/,
+    /1, 2 and 3: Unknown[^]*outage, .* of broker 3[^]*--describe/,
     /fully replicated/,
   ],
   [

@@ -55,7 +55,6 @@ export function* safetyLines(cluster: Cluster, isBelowStory: boolean): Generator
   yield `\n${which} See isrscope what-if and isrscope restart-plan.`;
   if (safe.length > 0) yield* scopeOf(cluster);
   const withReplicas = safe.filter((broker) => cluster.partitionsOn(broker).length > 0);
-
   yield* [...mayBeDown(cluster, withReplicas), ...(isBelowStory ? [] : doubts)];
 }
 

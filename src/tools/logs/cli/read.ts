@@ -101,8 +101,8 @@ function* linesOf(input: ClusterInput, format: Format): Generator<string> {
     : null;
   const answers = answersIn(cluster, history);
   const isShort = format === 'summary' && story !== null;
-  const hasEvents = history.episodes.length > 0;
-  // A summary does not explain the lines that it lists as events.
+  const hasEvents = history.episodes.length > 0 && cluster.layout.partitions.length > 0;
+  // The summary of a cluster's incident does not explain each line.
   const isAsked = story === null || (isQuestion(cluster) && !(isShort && hasEvents));
   if (story !== null) yield* storyLines(story, zones, isShort);
   if (isAsked) yield* answerLines(answers);

@@ -20,7 +20,7 @@ const BROKERS_LISTED = 6;
 /** Findings that harm nobody yet. */
 const RISKS = ['notOnPreferredLeader', 'unevenLeaders', 'singlePointOfFailure'];
 
-/** With `isShort`, an event has one sentence, and only the next step has a command. */
+/** With `isShort`, findings beside events have no commands. */
 export function* storyLines(story: Story, zones: Zones, isShort: boolean): Generator<string> {
   const { next, episodes, caveats } = story;
   const isBrief = isShort && episodes.length > 0;
@@ -59,7 +59,7 @@ export function* storyLines(story: Story, zones: Zones, isShort: boolean): Gener
         ? ''
         : `${item.isLatest === true ? '' : '   '}${whenOf(item, withDates)}  `;
     const line = item.lines.find(({ file }) => file !== '');
-    const sentences = isShort ? item.details.slice(0, 1) : sentencesWithExample(item);
+    const sentences = isShort && item.tone !== 'bad' ? item.details : sentencesWithExample(item);
     yield `  ${when}${paragraph([`${item.title}.`, ...sentences])}${line ? ` (${oneLine(line.file)}:${line.line})` : ''}`;
   }
   if (isShort && story.omittedEpisodes > 0) yield '  --markdown lists more events.';

@@ -8,10 +8,6 @@ const USERS = [
 
 export type TopicUsers = (typeof USERS)[number][1];
 
-export function hasKnownUsers(topic: string): boolean {
-  return USERS.some(([name]) => name.test(topic));
-}
-
 /** The users that suffer if these topics cannot be written. */
 export function usersOf(topics: Iterable<string>): TopicUsers[] {
   const names = [...new Set(topics)];

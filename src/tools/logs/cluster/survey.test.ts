@@ -17,6 +17,9 @@ const kindsIn = (text: IncidentText) =>
 
 describe('the recorded cluster', () => {
   const story = storyIn(readEvidence(recordedFiles(/gz$/)));
+  const changes = story.history.episodes.filter(
+    ({ kind }) => kind !== 'outage' && kind !== 'rejectedWrite',
+  );
   const outputs = recordedFiles(/^describe/).map((file) => storyIn(readEvidence([file])).cluster);
 
   test('reads as a fencing, a return and a preferred election', () => {
@@ -24,10 +27,11 @@ describe('the recorded cluster', () => {
     expect(story.episodes.map(({ title }) => title)).toEqual([
       'Brokers 2 and 3 cannot fetch from broker 1',
       'The controller fences broker 1',
+      'Writes with acks=all are rejected',
       'Broker 1 is unfenced',
       'Leadership returns to preferred leaders on broker 1',
     ]);
-    expect(story.text).toContain('no clean shutdown file');
+    expect(story.text).toContain('No clean shutdown file');
     expect(story.episodes[1]?.lines.map(({ text }) => text).join()).toContain('Fencing broker 1');
   });
 
@@ -38,7 +42,7 @@ describe('the recorded cluster', () => {
     type Row = (typeof before)[number];
     const count = (holds: (old: Row, row: Row) => boolean) =>
       after.filter((row, at) => holds(defined(before[at]), row)).length;
-    expect(story.history.episodes[index + 1]?.counts).toMatchObject({
+    expect(changes[index]?.counts).toMatchObject({
       lostReplica: count((old, row) => row.missing.length > old.missing.length),
       rejoined: count((old, row) => row.missing.length < old.missing.length),
       newLeader: count((old, row) => row.leader !== old.leader),
@@ -51,7 +55,7 @@ describe('the recorded cluster', () => {
   });
 
   test('has the outputs’ counts in its chart, just before each episode and at the end', () => {
-    const times = [...story.episodes.slice(1).map(({ time }) => defined(time)), Infinity];
+    const times = [...changes.map(({ time }) => defined(time)), Infinity];
     expect(
       times.map((end) => story.series.findLast(({ time }) => time < end)?.underReplicated),
     ).toEqual(outputs.map((cluster) => countsOf(cluster).underReplicated));

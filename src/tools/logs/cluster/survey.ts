@@ -1,4 +1,5 @@
 /** One pass over all partitions, which keeps what the views of the whole cluster need and none of the partitions. */
+import { sum } from 'd3';
 import type { BrokerEvent, PartitionEvidence } from '../evidence';
 import { deletionTime, incarnationsOf } from '../explain/incarnations';
 import { hadOtherMinIsr, partitionName } from '../explain/partition';
@@ -7,16 +8,16 @@ import { PartitionHistory } from '../history/changes';
 import { sourcesOf, type ClusterFacts, type Sources } from '../history/sources';
 import type { Outage, Outages } from '../history/outages';
 import { truncationsIn } from '../history/truncations';
-import { impactsOfFacts, impactsOfStates } from './history/effects';
+import { byEffect, impactsOfFacts, impactsOfStates } from './history/effects';
 import { shortened, type ClusterHistory } from './history/episode';
 import { EpisodeBuilder } from './history/episode-builder';
-import { newsOf } from './history/broker-events';
+import { loggedEventsOf } from './history/broker-events';
 import { addHarms, noHarms } from './history/harms';
 import { SeriesBuilder } from './history/series';
 import { StateChangeWriters } from './history/writers';
 import { LayoutBuilder, type Layout, type LayoutPartition, type PartitionSink } from './layout';
 
-/** Beside those that may lose records. */
+/** Episodes that may lose records do not count towards this limit. */
 const EPISODES_MAX = 300;
 
 /** Plain data that a worker can post. */
@@ -35,13 +36,11 @@ export function surveyOf(evidence: Iterable<PartitionEvidence>, cluster: Cluster
 
 export class SurveyBuilder {
   private readonly sources: Sources;
-
   private readonly layout: LayoutBuilder;
   private readonly episodes: EpisodeBuilder;
   private readonly series: SeriesBuilder;
   private readonly writers = new StateChangeWriters();
   private readonly harms = noHarms();
-
   private readonly recovered = new Set<Outage>();
   private readonly counts = { shortAtStart: 0, undatedOffline: 0, underOtherMinIsr: 0 };
   private count = 0;
@@ -50,7 +49,7 @@ export class SurveyBuilder {
   /** The layout's partitions go to `sink`. */
   constructor(sink: PartitionSink, cluster: ClusterFacts) {
     this.sources = sourcesOf(cluster);
-    this.episodes = new EpisodeBuilder(this.sources.outages.all.flatMap(newsOf));
+    this.episodes = new EpisodeBuilder(this.sources.outages.all.flatMap(loggedEventsOf));
     this.series = new SeriesBuilder(cluster.mode === 'zookeeper');
     this.layout = new LayoutBuilder(sink);
   }
@@ -78,7 +77,6 @@ export class SurveyBuilder {
         episodes.add(partition, position, firstState === 0 ? impact : { ...impact, stateIndex });
       }
       addHarms(this.harms, partition, changes, truncations);
-
       this.series.add(history, deletionTime(partition));
       noteRecovered(this.recovered, changes, sources.outages);
       const [first] = changes;
@@ -102,7 +100,7 @@ export class SurveyBuilder {
         omittedEpisodes: all.length - episodes.length,
         isShortened: this.isShortened,
         harms: this.harms,
-
+        totals: byEffect((effect) => sum(all, ({ counts }) => counts[effect])),
         ...this.counts,
         loggingBrokers: this.writers.finish(),
         series: series.finish(),
@@ -148,9 +146,11 @@ function lastEventsOf(outages: Outages, recovered: ReadonlySet<Outage>): BrokerE
   return [...latest.values()].filter((event) => event !== null);
 }
 
-/** The partitions that the episodes open, which must keep their whole history. */
+/** The partitions that the first episodes open, which must keep their whole history. */
 export function featuredIn({ history }: Pick<Survey, 'history'>): Set<string> {
   return new Set(
-    history.episodes.flatMap(({ typical }) => (typical ? partitionName(typical) : [])),
+    history.episodes
+      .slice(0, 2 * EPISODES_MAX)
+      .flatMap(({ typical }) => (typical ? partitionName(typical) : [])),
   );
 }

@@ -80,7 +80,6 @@ function explainShrink(change: Change): Explanation {
   const isLag = reasons.every((reason) => reason === 'lag');
   if (proposal !== null || (isLag && (!partition.fromMetadataDump || has('isrUpdated')))) {
     const { lagTimeMs } = cluster.settings;
-
     return {
       kind: 'leaderShrink',
       tone: 'warning',

@@ -59,7 +59,7 @@ export class PartitionHistory {
   private readonly facts: (PartitionFact[] | undefined)[] = [];
 
   constructor(
-    private readonly partition: PartitionEvidence,
+    readonly partition: PartitionEvidence,
     private readonly sources: Sources,
   ) {
     const { states, facts } = partition;

@@ -102,7 +102,6 @@ export function inferredIn(gap: Gap, outages: Outages, used: ReadonlySet<Outage>
     if (leader === broker) leader = null;
     changes.push({
       time: removal.time,
-
       after: {
         leader: isOffline ? NO_LEADER : leader,
         isr: known.isr === null && isr.length > 0 ? null : isr,

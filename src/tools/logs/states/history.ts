@@ -121,7 +121,7 @@ export class History {
     state.time ??= seen.time;
     state.believed &&= isBelief;
     state.observers ??= seen.details.observers ?? null;
-    // The mark RECOVERING outlasts its election, so the controller's word against it counts.
+    // The mark RECOVERING outlasts its election, so a controller's line that shows a clean one takes precedence.
     const mayBeElection =
       state.leader !== NO_LEADER && (state.leaderEpoch ?? NaN) !== states.at(-2)?.leaderEpoch;
     if ((isNew || !this.isDump) && mayBeElection && state.unclean !== false)

@@ -23,25 +23,25 @@ const KINDS = {
 /** `absent`: a new controller does not list the broker. */
 export type BrokerEventKind = (typeof KINDS)[keyof typeof KINDS] | 'absent';
 
-export interface BrokerNews extends Pick<Sourced, 'time' | 'lines'> {
+export interface LoggedEvent extends Pick<Sourced, 'time' | 'lines'> {
   readonly kind: BrokerEventKind;
   readonly broker: number;
   readonly observer?: number | null;
   readonly until?: number;
 }
 
-/** A shutdown is told once, a return with the lines of its start, and a first start not at all. */
-export function newsOf(outage: Outage): BrokerNews[] {
+/** A shutdown is reported once, a return with the lines of its start, and a first start not at all. */
+export function loggedEventsOf(outage: Outage): LoggedEvent[] {
   const { leaving, start, unfencing, symptoms } = outage;
   if (!showsDeparture(outage) && start?.kind !== 'restarted') return [];
   const back = unfencing ?? start;
-  const told = symptoms.filter(
+  const reported = symptoms.filter(
     ({ kind }) =>
       (kind !== 'uncleanStart' || back === null) &&
       (kind !== 'offlineLogs' || leaving[0]?.kind !== 'logDirFailed'),
   );
   const steps = [unfencing, start, symptoms.find(({ kind }) => kind === 'uncleanStart')];
-  return [...told, ...(leaving[0]?.kind === 'controlledShutdown' ? [leaving[0]] : leaving)]
+  return [...reported, ...(leaving[0]?.kind === 'controlledShutdown' ? [leaving[0]] : leaving)]
     .map((each) => ({ ...each, lines: each.lines.slice(0, 1) }))
     .concat(back === null ? [] : { ...back, lines: steps.flatMap((step) => step?.lines[0] ?? []) })
     .map((each) => ({

@@ -1,7 +1,8 @@
 /** What each line of a partition shows that the one before did not. Nothing here comes from a line about a broker. */
 import { NO_LEADER, type Brokers, type PartitionEvidence, type Sourced } from '../../evidence';
 import { deletionTime } from '../../explain/incarnations';
-import { missingFromIsr, without } from '../../explain/partition';
+import { isSnapshotLine, missingFromIsr, without } from '../../explain/partition';
+import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { isOffline, type Change } from '../../history/change';
 import type { PartitionHistory } from '../../history/changes';
 import type { Truncation } from '../../history/truncations';
@@ -21,6 +22,13 @@ export const EFFECTS = [
 ] as const;
 export type Effect = (typeof EFFECTS)[number];
 
+export function byEffect(countOf: (effect: Effect) => number): Record<Effect, number> {
+  return Object.fromEntries(EFFECTS.map((effect) => [effect, countOf(effect)])) as Record<
+    Effect,
+    number
+  >;
+}
+
 export type ChangeKind =
   /** A leader logs that it removes a follower. */
   | 'lag'
@@ -28,6 +36,7 @@ export type ChangeKind =
   | 'rejoin'
   | 'offline'
   | 'belowMinIsr'
+  | 'rejectedWrite'
   | 'preferredElection'
   | 'leaderMove'
   | 'uncleanElection'
@@ -45,6 +54,8 @@ export interface Impact extends Pick<Sourced, 'time' | 'lines'> {
   readonly effects: readonly Effect[];
   /** The broker that left, joined, took over or truncated, or else `NO_LEADER`. */
   readonly broker: number;
+  /** The leader that removed it. */
+  readonly observer?: number | undefined;
   /** The line is from the moment of the change, and no other change came since the line before. */
   readonly isExact: boolean;
   readonly stateIndex: number;
@@ -67,13 +78,12 @@ interface Shown {
   readonly harm: 'offline' | 'belowMinIsr' | null;
 }
 
-export function impactsOfStates({ changes, assignments }: PartitionHistory): Impact[] {
+export function impactsOfStates({ changes, assignments, partition }: PartitionHistory): Impact[] {
   const impacts: Impact[] = [];
   let shown: Shown | null = null;
   for (const change of changes) {
     const { source, state, stateIndex, election, isFirst, isDirect } = change;
-    // After a gap, the ISR that was proposed may have come about in another way.
-    const proposal = isDirect || change.proposal?.answer !== 'unanswered' ? change.proposal : null;
+    const proposal = confirmedProposal(change);
     if (source === 'inferred') continue;
     const before: Shown =
       isFirst || shown === null
@@ -81,7 +91,7 @@ export function impactsOfStates({ changes, assignments }: PartitionHistory): Imp
         : shown.isr === null && source === 'log'
           ? { ...shown, isr: impliedBy(change).isr }
           : shown;
-    const after: Shown = (shown = shownBy(change, before));
+    const after: Shown = (shown = shownBy(change, before, partition));
     // One output shows no event, and a proposal without an answer does not date one.
     if (isFirst ? source === 'output' : proposal === null && change.proposal?.time === state.time)
       continue;
@@ -97,6 +107,7 @@ export function impactsOfStates({ changes, assignments }: PartitionHistory): Imp
         lines,
         isExact,
         stateIndex,
+        observer: kind === 'lag' ? proposal?.broker : undefined,
       });
     };
     const left = without(before.isr, after.isr);
@@ -139,10 +150,30 @@ export function impactsOfStates({ changes, assignments }: PartitionHistory): Imp
   return impacts;
 }
 
-function shownBy({ state, after }: Change, before: Shown): Shown {
+/** After a gap, the ISR that was proposed may have come about in another way. */
+function confirmedProposal({ proposal, isDirect, state }: Change): Change['proposal'] {
+  if (isDirect || proposal?.answer !== 'unanswered') return proposal;
+  const isSeen = state.lines.some(
+    ({ form, time }) =>
+      form !== proposal.lines[0]?.form &&
+      Math.abs((time ?? NaN) - (proposal.time ?? NaN)) <= CLOCK_SKEW_MS,
+  );
+  return isSeen ? proposal : null;
+}
+
+function shownBy({ state, after }: Change, before: Shown, { minIsr }: PartitionEvidence): Shown {
   const { leader, isr } = state;
   if (leader === NO_LEADER) return { leader, isr: [], isFresh: true, harm: 'offline' };
-  const isBelow = isr === null ? before.harm === 'belowMinIsr' : after.isBelowMinIsr;
+  const isLoggedBefore = minIsr?.lines.some(({ time }) => (time ?? NaN) <= (state.time ?? NaN));
+  // The last known minimum may be newer than this state.
+  const isMinimumKnown =
+    state.underMinIsr === true || state.lines.some(isSnapshotLine) || isLoggedBefore === true;
+  const hasFallen =
+    isr !== null &&
+    (before.harm === 'offline' || isr.length < (before.isr?.length ?? 0)) &&
+    isMinimumKnown;
+  const isBelow =
+    (hasFallen || before.harm === 'belowMinIsr') && (isr === null || after.isBelowMinIsr);
   return {
     leader: leader ?? before.leader,
     isr: isr ?? before.isr,
@@ -178,6 +209,9 @@ export function impactsOfFacts(
       broker,
     ),
   );
+  for (const each of partition.facts)
+    if (each.kind === 'notEnoughReplicas')
+      impacts.push(ofFact('rejectedWrite', each, ['belowMinIsr'], null));
   const fact = partition.facts.at(-1);
   if (!fact || deletionTime(partition) === null || !last?.after.isUnderReplicated) return impacts;
   return [

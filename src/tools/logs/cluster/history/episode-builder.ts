@@ -1,11 +1,11 @@
-/** Sorts the lines of all brokers and partitions into episodes. It keeps few of them, since there can be millions. */
+/** Sorts the lines of all brokers and partitions into episodes. There can be millions, so most leave only a number. */
 import { bisector } from 'd3';
 import { groupBy } from '../../../../core/group-by';
 import { NO_LEADER, type SourceLine } from '../../evidence';
 import { ascending, isSnapshotLine, type PartitionId } from '../../explain/partition';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
-import type { BrokerNews } from './broker-events';
-import { EFFECTS, type ChangeKind, type Effect, type Impact } from './effects';
+import type { LoggedEvent } from './broker-events';
+import { byEffect, EFFECTS, type ChangeKind, type Effect, type Impact } from './effects';
 import { mayLoseRecords, type Episode, type Typical } from './episode';
 
 /** Lines that say the same are separate episodes after this much quiet. Followers fall behind and catch up one partition at a time. */
@@ -30,6 +30,7 @@ class Part {
   /** The positions of the partitions with each effect, as often as they had it. */
   readonly affected: Partial<Record<Effect, number[]>> = {};
   example: { rank: number; typical: Typical; line: SourceLine | undefined } | null = null;
+  readonly observers: number[];
   lines: readonly SourceLine[];
   from: number;
   to: number;
@@ -38,24 +39,29 @@ class Part {
   constructor(
     readonly kind: Episode['kind'],
     readonly broker: number,
-    readonly news?: BrokerNews,
+    readonly logged?: LoggedEvent,
   ) {
-    this.lines = news?.lines ?? [];
-    this.from = news ? (news.time ?? UNDATED) : Infinity;
-    this.to = news?.until ?? news?.time ?? UNDATED;
+    this.observers = [logged?.observer ?? []].flat();
+    this.lines = logged?.lines ?? [];
+    this.from = logged ? (logged.time ?? UNDATED) : Infinity;
+    this.to = logged?.until ?? logged?.time ?? UNDATED;
     this.isLatest = kind === 'absent';
   }
 
   add({ topic, partition }: PartitionId, position: number, impact: Impact): void {
-    const { kind, effects, lines, stateIndex, isExact } = impact;
+    const { kind, effects, lines, stateIndex, isExact, observer } = impact;
+    if (observer !== undefined && !this.observers.includes(observer)) this.observers.push(observer);
     const time = impact.time ?? UNDATED;
-    if (!this.news && time < this.from) [this.from, this.lines] = [time, lines.slice(0, 1)];
+    if (!this.logged && time < this.from) [this.from, this.lines] = [time, lines.slice(0, 1)];
     this.to = Math.max(this.to, time);
-    this.isLatest ||= !isExact && !this.news;
+    this.isLatest ||= !isExact && !this.logged;
     for (const effect of effects) (this.affected[effect] ??= []).push(position);
     const rank = 2 * EFFECTS.indexOf(effects.at(-1) ?? 'rejoined') + (lines[0]?.text ? 1 : 0);
     if (rank <= (this.example?.rank ?? -1)) return;
-    const later = kind === 'truncation' || kind === 'deletion' ? { laterAt: time } : {};
+    const later =
+      kind === 'truncation' || kind === 'deletion' || kind === 'rejectedWrite'
+        ? { laterAt: time }
+        : {};
     this.example = { rank, typical: { topic, partition, stateIndex, ...later }, line: lines[0] };
   }
 }
@@ -69,8 +75,8 @@ export class EpisodeBuilder {
   private readonly eventsOf: ReadonlyMap<string, readonly Part[]>;
   private readonly changes = new Map<string, Part>();
 
-  constructor(news: readonly BrokerNews[]) {
-    this.events = news.map((each) => new Part(each.kind, each.broker, each)).sort(inOrder);
+  constructor(logged: readonly LoggedEvent[]) {
+    this.events = logged.map((each) => new Part(each.kind, each.broker, each)).sort(inOrder);
     this.eventsOf = groupBy(this.events, ({ kind, broker }) => `${CHANGE_IN[kind]} ${broker}`);
   }
 
@@ -126,8 +132,8 @@ export class EpisodeBuilder {
 
 function inOrder(one: Part, other: Part): number {
   const lineOf = ({ from, lines }: Part): number => (from === UNDATED ? (lines[0]?.line ?? 0) : 0);
-  const stateOf = ({ news, example }: Part): number =>
-    news ? 0 : (example?.typical.stateIndex ?? 0);
+  const stateOf = ({ logged, example }: Part): number =>
+    logged ? 0 : (example?.typical.stateIndex ?? 0);
   return one.from - other.from || stateOf(one) - stateOf(other) || lineOf(one) - lineOf(other);
 }
 
@@ -147,14 +153,12 @@ function episodeOf(run: Run, index: number): Episode {
     kind,
     position: index + 1,
     brokers: ascending(run.flatMap(({ broker }) => (broker === NO_LEADER ? [] : broker))),
-    observers: ascending(run.flatMap(({ news }) => news?.observer ?? [])),
+    observers: ascending(run.flatMap(({ observers }) => observers)),
     time: from === UNDATED ? null : from,
     until: from === UNDATED ? null : run.reduce((last, { to }) => Math.max(last, to), from),
     isLatest: run.some(({ isLatest }) => isLatest),
     isFromOutputs: lines.length > 0 && lines.every(isSnapshotLine),
-    counts: Object.fromEntries(
-      EFFECTS.map((effect) => [effect, new Set(affected(run, effect)).size]),
-    ) as Episode['counts'],
+    counts: byEffect((effect) => new Set(affected(run, effect)).size),
     repeats: byBroker
       .map((parts) => affected(parts, 'lostReplica'))
       .some((all) => new Set(all).size < all.length),

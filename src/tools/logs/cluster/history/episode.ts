@@ -12,7 +12,7 @@ export interface Episode {
   readonly position: number;
   /** Ascending. */
   readonly brokers: Brokers;
-  /** The followers that logged a failed fetch. */
+  /** The followers that logged a failed fetch, or the leaders that logged a shrink. */
   readonly observers: Brokers;
   /** Of its first line, and of its last. */
   readonly time: number | null;
@@ -40,7 +40,8 @@ export interface ClusterHistory {
   /** In order. */
   readonly episodes: readonly Episode[];
   readonly harms: Harms;
-
+  /** The counts of all episodes added up, including those that were left out. */
+  readonly totals: Episode['counts'];
   /** How many episodes were left out. */
   readonly omittedEpisodes: number;
   /** Some partition has lost the beginning of its history, so episodes may be missing or too small. */

@@ -28,7 +28,6 @@ export function noHarms(): Harms {
   return {
     offline: none(),
     belowMinIsr: none(),
-
     underReplicated: { count: 0 },
     unclean: 0,
     outsideIsr: 0,

@@ -1,6 +1,8 @@
 /** Words an episode as its lines do. */
 import { capitalized, ended } from '../../../../i18n/words';
 import { LESSONS, type Lesson } from '../../explain/lessons';
+import { sameBrokers } from '../../explain/partition';
+import { CLOCK_SKEW_MS } from '../../history/bounds';
 import type { Effect } from '../history/effects';
 import { blocksWrites, mayLoseRecords, type Episode } from '../history/episode';
 import { someBrokers } from './factors';
@@ -25,6 +27,7 @@ const LESSON_OF: Readonly<Record<Episode['kind'], Lesson>> = {
   rejoin: LESSONS.rejoin,
   offline: LESSONS.noLeader,
   belowMinIsr: LESSONS.minIsr,
+  rejectedWrite: LESSONS.minIsr,
   preferredElection: LESSONS.preferredElection,
   leaderMove: LESSONS.failover,
   uncleanElection: LESSONS.uncleanElection,
@@ -61,8 +64,14 @@ export function isFault({ kind }: Episode): boolean {
   return !NO_FAULTS.includes(kind);
 }
 
-export function describeEpisode(episode: Episode): Draft {
+export function describeEpisode(episode: Episode, previous: Episode | undefined): Draft {
   const { kind, time, until, isLatest, typical, lines, counts, repeats } = episode;
+  const isRest =
+    kind === 'departure' &&
+    previous !== undefined &&
+    previous.counts.lostReplica > 0 &&
+    sameBrokers(previous.brokers, episode.brokers) &&
+    (time ?? NaN) - (previous.until ?? NaN) <= CLOCK_SKEW_MS;
   const isStart = kind === 'start' || kind === 'return';
   return {
     kind,
@@ -78,6 +87,7 @@ export function describeEpisode(episode: Episode): Draft {
     title: titleOf(episode),
     details: [
       effectsOf(episode),
+      isRest && t().notCountedAbove,
       isStart && lines.some(({ form }) => form === 'brokerSymptom') && t().noShutdownFile,
       kind === 'truncation' &&
         (counts.truncatedCommitted > 0 ? t().belowHighWatermark : t().mayBeAcknowledged),
@@ -95,7 +105,9 @@ function titleOf({ kind, brokers, observers, counts }: Episode): string {
   const named = (some: Episode['brokers']) =>
     some.length === 0 ? t().someBroker : someBrokers(some);
   if (kind === 'offline' || kind === 'belowMinIsr') return t()[kind](counts[kind], true);
-  if (kind === 'reassignment' || kind === 'deletion') return t()[kind];
+  if (kind === 'reassignment' || kind === 'deletion' || kind === 'rejectedWrite') return t()[kind];
+  if (kind === 'lag')
+    return capitalized(t().lag(named(observers), observers.length, named(brokers)));
   if (kind === 'outage') return capitalized(t().cannotFetch(named(observers), named(brokers)));
   return capitalized(t()[kind](named(brokers), brokers.length || 1));
 }

@@ -14,7 +14,6 @@ import {
   type SinglePoint,
 } from '../brokers';
 import type { Cluster, Zones } from '../cluster';
-
 import { awaitedBy, holdersOf, type LayoutPartition } from '../layout';
 import {
   brokersIn,
@@ -47,8 +46,8 @@ export function offlineFinding(cluster: Cluster, rows: readonly BrokerRow[]): Dr
     evidence.brokerEvents.some(({ broker, kind }) => broker === id && kind === 'logDirFailed'),
   );
   const advice = [
-    ...startWarnings(cluster),
     adviceOnAwaited(awaited, rows),
+    ...startWarnings(cluster),
     ...(withFailedDisk.length > 0 ? [t().keepFailedDisk(someBrokers(withFailedDisk))] : []),
   ];
   const hasOtherReplicas = offline.some((each) => holdersOf(each).length > 1);
@@ -91,6 +90,7 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
   const unlisted = below.filter(
     ({ replicas, missing }) => replicas === null && missing.length === 0,
   );
+  const whole = tooSmall[0] ?? below.find(({ missing }) => missing.length === 0);
   const assumed = below.find(({ minIsr }) => minIsr?.certain === false)?.minIsr;
   return [
     {
@@ -113,10 +113,13 @@ export function belowMinIsrFinding({ layout, isCurrent }: Cluster): Draft[] {
         STEPS.lowerMinIsr(example),
       ],
       lesson: LESSONS.minIsr,
-      // Otherwise a follower is missing, which has a finding of its own.
-      next: tooSmall[0] && {
-        sentences: sayOf(tooSmall, t().tooFewReplicas),
-        step: STEPS.topicSettings(tooSmall[0].topic),
+      // A missing follower has a finding of its own.
+      next: whole && {
+        sentences:
+          tooSmall.length > 0
+            ? sayOf(tooSmall, t().tooFewReplicas)
+            : sayOf([whole], t().mayHaveTooFewReplicas),
+        step: STEPS.topicSettings(whole.topic),
       },
     },
   ];

@@ -76,6 +76,11 @@ describe.each(Object.entries(EVENTS))('%s', (_, event) => {
   );
 });
 
+test('the next step asks for a dated output until the present is known', () => {
+  for (const texts of [[recovery], [line(0, updated(1, '1,2,3', 6)), described('1,2,3')]])
+    expect(storyOf(...texts).next.step?.command).toMatch(/^date .*--describe$/);
+});
+
 test('logs alone do not end well if a producer is rejected', () => {
   expect(storyIn(readEvidence(recovery)).present).toMatch(/^The logs end with no partition/);
   for (const topic of ['t', 'orders'])

@@ -9,8 +9,7 @@ import { measuredLength, timeParts } from '../../explain/time';
 import { isDeparture } from '../../history/outage-lines';
 import type { BrokerRow } from '../brokers';
 import type { Cluster } from '../cluster';
-import type { Effect } from '../history/effects';
-import type { ClusterHistory, Episode } from '../history/episode';
+import type { ClusterHistory } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { writeErrorsIn, type WriteError } from '../history/write-errors';
 import { countsOf } from '../what-if';
@@ -31,7 +30,7 @@ export function headlineOf(
   history: ClusterHistory,
   rows: readonly BrokerRow[],
 ): Headline {
-  const { episodes, harms } = history;
+  const { totals, harms } = history;
   const now = presentHarm(cluster);
   const present = now ?? presentClause(cluster, history, rows);
   const counts = countsOf(cluster);
@@ -52,7 +51,7 @@ export function headlineOf(
   const others = [
     ...past(beyondNow('offline'), (count) => withLength(t().wasOffline(count), harms.offline)),
     // Health must not read as the recovery of partitions that are gone.
-    ...past(totalIn(episodes, 'deletedOffline'), t().deletedOffline),
+    ...past(totals.deletedOffline, t().deletedOffline),
     ...past(beyondNow('belowMinIsr'), (count) =>
       withLength(t().wasBelowMinIsr(count), harms.belowMinIsr),
     ),
@@ -127,14 +126,10 @@ function presentClause(
     : t().healthy(partitions.length);
 }
 
-function totalIn(episodes: readonly Episode[], effect: Effect): number {
-  return episodes.reduce((sum, { counts }) => sum + counts[effect], 0);
-}
-
 /** For an input that shows no problem, but does not prove the present state. */
 function unprovenClause(
   { evidence, layout: { partitions, oldestOutput, lateOutages, troubled } }: Cluster,
-  { episodes, lastEvents }: ClusterHistory,
+  { totals, lastEvents }: ClusterHistory,
   rows: readonly BrokerRow[],
 ): string {
   const mayBeOutdated = lateOutages.length + troubled.length > 0;
@@ -142,10 +137,9 @@ function unprovenClause(
     return t().unknown;
   if (oldestOutput !== null) return t().outputInDoubt;
   // Without a list of replicas, only a rejoin for every removal shows that an ISR is whole again.
-  const lost = totalIn(episodes, 'lostReplica');
+  const lost = totals.lostReplica;
   const isWhole =
-    partitions.every(({ replicas }) => replicas !== null) ||
-    (lost > 0 && totalIn(episodes, 'rejoined') >= lost);
+    partitions.every(({ replicas }) => replicas !== null) || (lost > 0 && totals.rejoined >= lost);
   // A broker that is still down may have replicas that no line mentions, and a rejection may be newer than every state.
   const mayGoOn =
     writeErrorsIn(evidence.knownLines).length > 0 ||

@@ -59,5 +59,5 @@ export function whenOf({ time, until = null, isLatest }: Item, withDate: boolean
     .map((each) => timeParts(each))
     .map(({ date, clock }) => `${withDate ? `${date} ` : ''}${clock.slice(0, 8)}`)
     .join('–');
-  return isLatest === true ? t().byTime(text) : text;
+  return isLatest === true ? (times.length > 1 ? t().seenDuring : t().byTime)(text) : text;
 }

@@ -7,7 +7,7 @@ import { adviceOn } from '../../explain/restart';
 import type { Cluster } from '../cluster';
 import type { Draft } from './item';
 import { clusterFindings as t } from './messages/cluster-findings';
-import { STEPS, stepsOf, type Step } from './steps';
+import { STEPS, stepsOf, type Step, type Suggestion } from './steps';
 
 export interface NextStep {
   readonly text: string;
@@ -23,19 +23,24 @@ export function nextStepOf(findings: readonly Draft[], cluster: Cluster, down: B
   };
 }
 
+/** Without its time, an output is not proven newer than the logs. */
+const datedOutput: Suggestion = (cluster, down) =>
+  STEPS.describeAll()(cluster, down).map((step) => ({
+    ...step,
+    command: `date '+%F %T'; ${step.command}`,
+  }));
+
 function suggestionFor(findings: readonly Draft[], cluster: Cluster): NonNullable<Draft['next']> {
   if (cluster.layout.oldestOutput === null)
-    return { sentences: [t().findPresent], step: STEPS.describeAll() };
+    return { sentences: [t().findPresent], step: datedOutput };
   const next = findings.find((finding) => finding.next)?.next;
   if (next)
     return cluster.isCurrent ? next : { ...next, sentences: [...next.sentences, t().mayBeOver] };
-  const isProven = cluster.isCurrent && !cluster.isInDoubt;
-  return {
-    sentences: isProven
-      ? [t().nothingToRepair]
-      : [t().nothingSeenToRepair, ...(adviceOn(cluster)?.doubts ?? [])],
-    step: null,
-  };
+  if (!cluster.isCurrent) return { sentences: [t().needsNewerOutput], step: datedOutput };
+  const sentences = cluster.isInDoubt
+    ? [t().nothingSeenToRepair, ...(adviceOn(cluster)?.doubts ?? [])]
+    : [t().nothingToRepair];
+  return { sentences, step: null };
 }
 
 /** The page that leads from a symptom to its cause, beside the application at `pageUrl`. */

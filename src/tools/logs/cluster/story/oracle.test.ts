@@ -157,6 +157,17 @@ describe('a recorded incident', () => {
     expect(storyOf(logs).episodes.at(-1)?.title).toBe('Broker 1 starts or registers again');
   });
 
+  test('counts every shrink that a line confirms, and names its leader', () => {
+    const { text } = storyOf(named(recordedIncident('broken-link').files, /\.log$/));
+    expect(text).toMatch(/Broker 2 removes broker 3 from the ISR[^]*10 partitions lose/);
+  });
+
+  test('says where one broker’s removals are in two events', () => {
+    expect(storyOf(named(recordedIncident('hasty-roll').files, /\.log$/)).text).toContain(
+      'in addition to the event above',
+    );
+  });
+
   test('ends well once a restart has repaired the failed directory', () => {
     const logs = named(
       recordedIncident('failed-disk').files,

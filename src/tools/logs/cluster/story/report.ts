@@ -55,7 +55,11 @@ export function reportOf(
       ...story.historyCaveats.map(text),
       ...episodes.flatMap((item) => [
         ...(item.omittedBefore > 0 ? [`… ${t().omittedEpisodes(item.omittedBefore)}`] : []),
-        ...itemBlocks({ ...item, steps: [] }, `${item.position}. `, pageUrl),
+        ...itemBlocks(
+          item.tone === 'bad' ? item : { ...item, steps: [] },
+          `${item.position}. `,
+          pageUrl,
+        ),
       ]),
     ]),
     ...section(t().findingsTitle, [

@@ -1,5 +1,4 @@
 /** The story of a cluster in the chosen language: the present state, the harm in total, and the events in order. */
-import { sum } from 'd3';
 import { number } from '../../../../i18n/format';
 import { brokersNamed } from '../../../../i18n/words';
 import { logDoubts } from '../../explain/messages/log-doubts';
@@ -34,7 +33,7 @@ import { clusterHeadline as t } from './messages/cluster-headline';
 import { nextStepOf, type NextStep } from './next-step';
 import { stepsOf } from './steps';
 
-/** Beside those that may lose records. */
+/** Episodes that may lose records do not count towards this limit. */
 const EPISODES_SHOWN = 50;
 
 export interface StoryEvent extends Item {
@@ -90,7 +89,7 @@ export function storyOf(
     scope: scopeOf(cluster, series, zones),
     series: series.some((point) => point.underReplicated + point.offline > 0) ? series : [],
     episodes: shown.map((episode, at) => ({
-      ...itemOf(describeEpisode(episode)),
+      ...itemOf(describeEpisode(episode, shown[at - 1])),
       position: episode.position,
       omittedBefore: episode.position - (shown[at - 1]?.position ?? 0) - 1,
     })),
@@ -141,8 +140,7 @@ function historyCaveatsOf({ evidence, brokers }: Cluster, history: ClusterHistor
       ? [t().gapToOutput]
       : []),
     ...(history.shortAtStart > 0 ? [t().shortAtStart(history.shortAtStart)] : []),
-    ...(history.episodes.length > 0 &&
-    history.harms.offline.count > sum(history.episodes, ({ counts }) => counts.offline)
+    ...(history.episodes.length > 0 && history.harms.offline.count > history.totals.offline
       ? [t().offlineWithoutEvent]
       : []),
     ...(history.undatedOffline > 0 ? [t().undatedOffline(history.undatedOffline)] : []),

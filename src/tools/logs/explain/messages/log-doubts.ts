@@ -61,5 +61,5 @@ export const logDoubts = messages('log-doubts', {
   wrapped: (position: string) =>
     `The text looks wrapped at ${position}, and that line could not be read in full. Copy it again without line wrapping.`,
   lateOutage: (brokers: string) =>
-    `The input shows an outage or a restart of ${brokers} that the output may not reflect, so the present ISR is unknown.`,
+    `The input shows an outage, a restart or a failed log directory of ${brokers} that the output may not reflect, so the present ISR is unknown.`,
 });

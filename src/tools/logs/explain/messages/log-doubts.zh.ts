@@ -50,5 +50,5 @@ export const logDoubts: Translation<typeof english> = {
   wrapped: (position) =>
     `文本似乎在 ${position} 处折行，该行无法完整读取。请关闭自动换行后重新复制。`,
   lateOutage: (brokers) =>
-    `输入显示 ${brokers} 曾下线或重启，而输出可能尚未反映这一点，因此当前的 ISR 未知。`,
+    `输入显示 ${brokers} 曾下线、重启或有日志目录故障，而输出可能尚未反映这一点，因此当前的 ISR 未知。`,
 };

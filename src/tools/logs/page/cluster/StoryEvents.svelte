@@ -15,9 +15,8 @@
   async function showFrom(first: number): Promise<void> {
     choices.showsAllEpisodes = true;
     await tick();
-    list
-      ?.querySelectorAll('summary')
-      [episodes.findIndex(({ position }) => position >= first)]?.focus();
+    const index = episodes.findIndex(({ position }) => position >= first);
+    list?.querySelectorAll('summary')[index]?.focus();
   }
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { whenOf, type Item } from '../../cluster/story/item';
+  import { partitionName } from '../../explain/partition';
   import { number } from '../../../../i18n/format';
   import { paragraph } from '../../../../i18n/words';
   import type { Incident } from '../incident.svelte';
@@ -36,7 +37,7 @@
   {#if example !== null}
     <span class="example">
       <PartitionLink {incident} partition={example} describedBy={id}>
-        {t().showOneLink} <span aria-hidden="true">›</span>
+        {partitionName(example)} <span aria-hidden="true">›</span>
       </PartitionLink>
     </span>
   {/if}
@@ -83,7 +84,7 @@
     color: var(--accent);
   }
   .example {
-    white-space: nowrap;
+    max-width: 24ch;
   }
   @media (width < 700px) {
     .example {

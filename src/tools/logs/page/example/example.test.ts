@@ -29,7 +29,9 @@ test('the excerpt of the cluster has only recorded lines, and tells the same sto
     storyIn(readEvidence(files)),
   );
   expect(excerpt?.history.episodes.map(({ counts }) => counts)).toEqual(
-    whole?.history.episodes.filter(({ kind }) => kind !== 'outage').map(({ counts }) => counts),
+    whole?.history.episodes
+      .filter(({ kind }) => kind !== 'outage' && kind !== 'rejectedWrite')
+      .map(({ counts }) => counts),
   );
   expect(excerpt?.cluster.isInDoubt).toBe(false);
 });

@@ -26,8 +26,10 @@ export const clusterEpisodes = messages('cluster-episodes', {
   start: (brokers: string, size: number) =>
     `${brokers} start${s(size)} or register${s(size)} again`,
   return: (brokers: string, size: number) => `${brokers} ${are(size)} unfenced`,
-  lag: (brokers: string) => `leaders remove ${brokers} for lagging`,
-  departure: (brokers: string, size: number) => `${brokers} drop${s(size)} out of sync`,
+  lag: (leaders: string, size: number, brokers: string) =>
+    `${leaders} remove${s(size)} ${brokers} from the ISR for lagging`,
+  rejectedWrite: 'Writes with acks=all are rejected',
+  departure: (brokers: string, size: number) => `${brokers} leave${s(size)} the ISR`,
   rejoin: (brokers: string, size: number) => `${brokers} rejoin${s(size)} the ISR`,
   preferredElection: (brokers: string) => `leadership returns to preferred leaders on ${brokers}`,
   leaderMove: (brokers: string) => `leadership moves to ${brokers}`,
@@ -41,12 +43,12 @@ export const clusterEpisodes = messages('cluster-episodes', {
   deletion: 'Partitions are deleted before any sign of recovery',
   someBroker: 'a broker',
 
-  lostReplica: clause('loses a replica', 'lose a replica'),
+  lostReplica: clause('loses an in-sync replica', 'lose an in-sync replica'),
   newLeader: clause('gets a new leader', 'get a new leader'),
   belowMinIsr: clause('is below min.insync.replicas', 'are below min.insync.replicas'),
   offline: clause('is offline', 'are offline'),
   regainedLeader: clause('has a leader again', 'have a leader again'),
-  rejoined: clause('gets a replica back', 'get a replica back'),
+  rejoined: clause('regains an in-sync replica', 'regain an in-sync replica'),
   truncated: clause('is truncated', 'are truncated'),
   deletedOffline: clause('was last seen offline', 'were last seen offline'),
   deletedUnderReplicated: clause(
@@ -57,11 +59,12 @@ export const clusterEpisodes = messages('cluster-episodes', {
   andClause: (clauses: string, last: string) => `${clauses} and ${last}`,
   reassigned: (count: number) => `The ISR changes in ${counted(count, 'partition')}.`,
 
-  noShutdownFile: 'A start found no clean shutdown file.',
+  noShutdownFile: 'No clean shutdown file was found at startup.',
   belowHighWatermark: 'A truncation below the high watermark removes committed records.',
   mayBeAcknowledged: 'The lines do not say whether those records had been acknowledged.',
   mayLackRecords:
     'A new leader may lack acknowledged records. Other replicas truncate those when they start, so first copy the logs of any that are down.',
+  notCountedAbove: 'These are in addition to the event above.',
   repeats: 'That happens more than once to the same replica.',
   firstFault: 'This is the first fault that a line shows, and may be unrelated to what follows.',
 });

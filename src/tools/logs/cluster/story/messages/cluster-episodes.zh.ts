@@ -16,8 +16,9 @@ export const clusterEpisodes: Translation<typeof english> = {
   uncleanStart: (brokers) => `${brokers} 启动时没有正常关闭标记文件`,
   start: (brokers) => `${brokers} 重新启动或重新注册`,
   return: (brokers) => `${brokers} 被解除隔离`,
-  lag: (brokers) => `${brokers} 因滞后被 leader 移出 ISR`,
-  departure: (brokers) => `${brokers} 不再同步`,
+  lag: (leaders, _, brokers) => `${brokers} 因滞后被 ${leaders} 移出 ISR`,
+  rejectedWrite: '使用 acks=all 的写入被拒绝',
+  departure: (brokers) => `${brokers} 离开 ISR`,
   rejoin: (brokers) => `${brokers} 重新加入 ISR`,
   preferredElection: (brokers) => `Leader 身份回到 ${brokers} 上的首选 leader`,
   leaderMove: (brokers) => `Leader 身份转到 ${brokers}`,
@@ -29,7 +30,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   deletion: '分区未见恢复就被删除',
   someBroker: '某个 broker',
 
-  lostReplica: clause('失去一个副本'),
+  lostReplica: clause('失去一个同步副本'),
   newLeader: clause('更换 leader'),
   belowMinIsr: clause('的 ISR 小于 min.insync.replicas'),
   offline: clause('处于离线状态'),
@@ -47,6 +48,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   mayBeAcknowledged: '日志行没有说明这些记录是否已被确认。',
   mayLackRecords:
     '新 leader 可能缺少已确认的记录。其他副本启动时会截断这些记录，所以请先复制已宕机副本的日志。',
+  notCountedAbove: '这些分区没有计入上一个事件。',
   repeats: '同一个副本不止一次出现这种情况。',
   firstFault: '这是日志行显示的第一个故障，它可能与之后的事件无关。',
 };

@@ -77,8 +77,10 @@ export const clusterFindings = messages('cluster-findings', {
     `The new replicas on ${added} are in sync already, so the move probably waits for ${awaited}. A ZooKeeper controller waits for every target replica, as KRaft does from Kafka 3.8 until the fix for KAFKA-19975. Kafka 4.4 still does if the replication factor falls.`,
   watchReassignment: 'Check that the reassignment is making progress.',
   findPresent:
-    'Logs do not show the present state. Add describe output before you change anything.',
+    'Logs do not show the present state. Add describe output before you change anything. Take it in the brokers’ time zone.',
   nothingToRepair: 'Replication needs no repair now.',
   nothingSeenToRepair:
     'The last known states show nothing to repair, but they may be outdated or incomplete.',
+  needsNewerOutput:
+    'The last known states show nothing to repair, but the output is not proven to be the newest input. To confirm, take one with its time, in the brokers’ time zone.',
 });

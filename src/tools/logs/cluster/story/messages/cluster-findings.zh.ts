@@ -60,7 +60,10 @@ export const clusterFindings: Translation<typeof english> = {
   waitsForOthers: (added, awaited) =>
     `${added} 上的新副本已经同步，所以这次迁移很可能在等待 ${awaited}。ZooKeeper 控制器会等待每个目标副本，KRaft 从 Kafka 3.8 起到 KAFKA-19975 修复之前也是如此。副本因子降低时，Kafka 4.4 仍然会等待。`,
   watchReassignment: '请确认重分配仍在推进。',
-  findPresent: '日志不能显示当前状态。请先添加 describe 输出，再做任何更改。',
+  findPresent:
+    '日志不能显示当前状态。请先添加 describe 输出，再做任何更改。请在 broker 的时区中获取该输出。',
   nothingToRepair: '复制目前不需要修复。',
   nothingSeenToRepair: '最后已知的状态没有需要修复之处，但它们可能已经过时或不完整。',
+  needsNewerOutput:
+    '最后已知的状态没有需要修复之处，但无法证明输出是最新的输入。如需确认，请在 broker 的时区中获取一份带时间的输出。',
 };

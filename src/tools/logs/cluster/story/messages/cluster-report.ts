@@ -43,4 +43,5 @@ export const clusterReport = messages('cluster-report', {
   byTime: (time: string) => `By ${time}`,
   omittedEpisodes: (count: number) => counted(count, 'more event'),
   methodLink: 'To find the cause, follow “From an alert to its cause”',
+  seenDuring: (period: string) => `Seen ${period}`,
 });

@@ -43,4 +43,5 @@ export const clusterReport: Translation<typeof english> = {
   byTime: (time) => `不晚于 ${time}`,
   omittedEpisodes: (count) => `另有 ${number(count)} 个事件`,
   methodLink: '要找出原因，请参照《从告警到原因》',
+  seenDuring: (period) => `见于 ${period}`,
 };

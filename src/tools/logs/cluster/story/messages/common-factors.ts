@@ -31,7 +31,7 @@ export const commonFactors = messages('common-factors', {
   leader: (leader: number) => `All are led by broker ${leader}.`,
   zone: (zone: string) => `All missing followers are in zone ${zone}.`,
   findOutWhy: (brokers: string) =>
-    `Find out why replicas on ${brokers} are not in sync. If their number is falling, wait.`,
+    `Find out why replicas on ${brokers} are not in sync. If the number of under-replicated partitions is falling, wait.`,
   bringBack: (brokers: string, size: number) =>
     `Check whether ${brokers} ${size === 1 ? 'is' : 'are'} running and can reach the other nodes, and bring ${size === 1 ? 'it' : 'them'} back if not.`,
 });

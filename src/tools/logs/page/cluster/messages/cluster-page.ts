@@ -13,7 +13,6 @@ export const clusterPage = messages('cluster-page', {
   underReplicatedLegend: 'Under-replicated partitions',
   chartName: (underReplicated: string, offline: string) =>
     `A chart of partitions over time. ${underReplicated}. ${offline}.`,
-  showOneLink: 'Show one',
   noEpisodes:
     'The input shows no change over time. To see what happened, add controller.log and the brokers’ state-change.log and server.log.',
   nothingWrong: 'Every partition had a leader and was fully replicated.',

@@ -13,7 +13,6 @@ export const clusterPage: Translation<typeof english> = {
   underReplicatedLegend: '副本不足的分区',
   chartName: (underReplicated, offline) =>
     `分区数随时间变化的图表。${underReplicated}。${offline}。`,
-  showOneLink: '查看一例',
   noEpisodes:
     '输入中没有随时间发生的变化。要了解事件经过，请添加 controller.log 以及各 broker 的 state-change.log 和 server.log。',
   nothingWrong: '每个分区都有 leader 且副本齐全。',
