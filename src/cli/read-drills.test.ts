@@ -6,10 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { cli } from './testing/terminal';
 
 test.each([
-  [
-    'writes-are-rejected',
-    /Next step: The replication factor[^]*03:01:10.*Writes with acks=all are rejected/,
-  ],
+  ['writes-are-rejected', /Next step: The replication factor[^]*03:01:10.*4 partitions reject/],
   ['a-long-wait', /Next step: Check that the reassignment/],
 ])('the summary of %s follows the present state', async (id, expected) => {
   const folder = mkdtempSync(join(tmpdir(), 'drill-'));
@@ -23,5 +20,5 @@ test.each([
   const { stdout } = await cli(['read', '--summary', ...inputs.map((name) => join(folder, name))]);
   expect(stdout).toMatch(expected);
   expect(stdout).toContain('shuts down');
-  expect(stdout).not.toMatch(/shuts down.*(below min|offline)/);
+  expect(stdout).not.toMatch(/shuts down.*(below|offline)/);
 });

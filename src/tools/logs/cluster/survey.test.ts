@@ -27,7 +27,7 @@ describe('the recorded cluster', () => {
     expect(story.episodes.map(({ title }) => title)).toEqual([
       'Brokers 2 and 3 cannot fetch from broker 1',
       'The controller fences broker 1',
-      'Writes with acks=all are rejected',
+      '1 partition rejects acks=all writes',
       'Broker 1 is unfenced',
       'Leadership returns to preferred leaders on broker 1',
     ]);

@@ -1,7 +1,7 @@
 /** What each line of a partition shows that the one before did not. Nothing here comes from a line about a broker. */
 import { NO_LEADER, type Brokers, type PartitionEvidence, type Sourced } from '../../evidence';
 import { deletionTime } from '../../explain/incarnations';
-import { isSnapshotLine, missingFromIsr, without } from '../../explain/partition';
+import { missingFromIsr, without } from '../../explain/partition';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
 import { isOffline, type Change } from '../../history/change';
 import type { PartitionHistory } from '../../history/changes';
@@ -164,14 +164,9 @@ function confirmedProposal({ proposal, isDirect, state }: Change): Change['propo
 function shownBy({ state, after }: Change, before: Shown, { minIsr }: PartitionEvidence): Shown {
   const { leader, isr } = state;
   if (leader === NO_LEADER) return { leader, isr: [], isFresh: true, harm: 'offline' };
-  const isLoggedBefore = minIsr?.lines.some(({ time }) => (time ?? NaN) <= (state.time ?? NaN));
-  // The last known minimum may be newer than this state.
-  const isMinimumKnown =
-    state.underMinIsr === true || state.lines.some(isSnapshotLine) || isLoggedBefore === true;
-  const hasFallen =
-    isr !== null &&
-    (before.harm === 'offline' || isr.length < (before.isr?.length ?? 0)) &&
-    isMinimumKnown;
+  // An ISR that was too small before may be so only under a minimum that was raised later.
+  const wasEnough = (before.isr?.length ?? 0) >= (minIsr?.value ?? (isr?.length ?? 0) + 1);
+  const hasFallen = isr !== null && (before.harm === 'offline' || wasEnough);
   const isBelow =
     (hasFallen || before.harm === 'belowMinIsr') && (isr === null || after.isBelowMinIsr);
   return {

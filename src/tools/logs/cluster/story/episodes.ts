@@ -105,7 +105,8 @@ function titleOf({ kind, brokers, observers, counts }: Episode): string {
   const named = (some: Episode['brokers']) =>
     some.length === 0 ? t().someBroker : someBrokers(some);
   if (kind === 'offline' || kind === 'belowMinIsr') return t()[kind](counts[kind], true);
-  if (kind === 'reassignment' || kind === 'deletion' || kind === 'rejectedWrite') return t()[kind];
+  if (kind === 'reassignment' || kind === 'deletion') return t()[kind];
+  if (kind === 'rejectedWrite') return t()[kind](counts.belowMinIsr, true);
   if (kind === 'lag')
     return capitalized(t().lag(named(observers), observers.length, named(brokers)));
   if (kind === 'outage') return capitalized(t().cannotFetch(named(observers), named(brokers)));
@@ -114,6 +115,7 @@ function titleOf({ kind, brokers, observers, counts }: Episode): string {
 
 function effectsOf({ kind, counts }: Episode): string | false {
   if (kind === 'reassignment') return t().reassigned(Math.max(counts.lostReplica, counts.rejoined));
+  if (kind === 'rejectedWrite') return false;
   const clauses = WORDED.filter((effect) => counts[effect] > 0 && effect !== kind).map(
     (effect, index) => t()[effect](counts[effect], index === 0),
   );

@@ -28,7 +28,7 @@ export const clusterEpisodes = messages('cluster-episodes', {
   return: (brokers: string, size: number) => `${brokers} ${are(size)} unfenced`,
   lag: (leaders: string, size: number, brokers: string) =>
     `${leaders} remove${s(size)} ${brokers} from the ISR for lagging`,
-  rejectedWrite: 'Writes with acks=all are rejected',
+  rejectedWrite: clause('rejects acks=all writes', 'reject acks=all writes'),
   departure: (brokers: string, size: number) => `${brokers} leave${s(size)} the ISR`,
   rejoin: (brokers: string, size: number) => `${brokers} rejoin${s(size)} the ISR`,
   preferredElection: (brokers: string) => `leadership returns to preferred leaders on ${brokers}`,
@@ -45,7 +45,10 @@ export const clusterEpisodes = messages('cluster-episodes', {
 
   lostReplica: clause('loses an in-sync replica', 'lose an in-sync replica'),
   newLeader: clause('gets a new leader', 'get a new leader'),
-  belowMinIsr: clause('is below min.insync.replicas', 'are below min.insync.replicas'),
+  belowMinIsr: clause(
+    'is below the last known min.insync.replicas',
+    'are below the last known min.insync.replicas',
+  ),
   offline: clause('is offline', 'are offline'),
   regainedLeader: clause('has a leader again', 'have a leader again'),
   rejoined: clause('regains an in-sync replica', 'regain an in-sync replica'),

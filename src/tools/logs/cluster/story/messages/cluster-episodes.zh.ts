@@ -17,7 +17,7 @@ export const clusterEpisodes: Translation<typeof english> = {
   start: (brokers) => `${brokers} 重新启动或重新注册`,
   return: (brokers) => `${brokers} 被解除隔离`,
   lag: (leaders, _, brokers) => `${brokers} 因滞后被 ${leaders} 移出 ISR`,
-  rejectedWrite: '使用 acks=all 的写入被拒绝',
+  rejectedWrite: clause('拒绝 acks=all 写入'),
   departure: (brokers) => `${brokers} 离开 ISR`,
   rejoin: (brokers) => `${brokers} 重新加入 ISR`,
   preferredElection: (brokers) => `Leader 身份回到 ${brokers} 上的首选 leader`,
@@ -32,7 +32,7 @@ export const clusterEpisodes: Translation<typeof english> = {
 
   lostReplica: clause('失去一个同步副本'),
   newLeader: clause('更换 leader'),
-  belowMinIsr: clause('的 ISR 小于 min.insync.replicas'),
+  belowMinIsr: clause('的 ISR 小于最后已知的 min.insync.replicas'),
   offline: clause('处于离线状态'),
   regainedLeader: clause('重新有了 leader'),
   rejoined: clause('的副本重新加入 ISR'),
