@@ -5,7 +5,7 @@ import { Reading } from '../reading';
 import { IncidentText } from '../testing/incident-text';
 import { featuredIn, surveyOf } from './survey';
 
-test('the story counts every change, although partitions keep only their latest states @full', () => {
+test('the story covers every change, although partitions keep only their latest states @full', () => {
   // Each round adds two states to about 200 partitions.
   const rounds = Math.ceil(LIMITS.states / 380);
   const text = new IncidentText({ brokers: 3, partitions: 300 }).begin(0);
@@ -16,7 +16,15 @@ test('the story counts every change, although partitions keep only their latest 
   const survey = surveyOf(reading.wholePartitions(), reading.cluster());
   expect(survey.history).toMatchObject({
     isShortened: false,
-    episodes: [{ kind: 'lag', removals: rounds * followed }],
+    episodes: [
+      {
+        kind: 'lag',
+        time: Date.UTC(2025, 2, 4, 10, 0, 10),
+        until: Date.UTC(2025, 2, 4, 10, 0, 10 * rounds),
+        counts: { lostReplica: followed },
+      },
+      { kind: 'rejoin' },
+    ],
   });
 
   const featured = featuredIn(survey);

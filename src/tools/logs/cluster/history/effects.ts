@@ -23,10 +23,9 @@ export const EFFECTS = [
 export type Effect = (typeof EFFECTS)[number];
 
 export function byEffect(countOf: (effect: Effect) => number): Record<Effect, number> {
-  return Object.fromEntries(EFFECTS.map((effect) => [effect, countOf(effect)])) as Record<
-    Effect,
-    number
-  >;
+  const counts = {} as Record<Effect, number>;
+  for (const effect of EFFECTS) counts[effect] = countOf(effect);
+  return counts;
 }
 
 export type ChangeKind =

@@ -1,5 +1,5 @@
 /** Sorts the lines of all brokers and partitions into episodes. There can be millions, so most leave only a number. */
-import { bisector } from 'd3';
+import { bisector, sum } from 'd3';
 import { groupBy } from '../../../../core/group-by';
 import { NO_LEADER, type SourceLine } from '../../evidence';
 import { ascending, isSnapshotLine, type PartitionId } from '../../explain/partition';
@@ -142,8 +142,6 @@ function episodeOf(run: Run, index: number): Episode {
   const { example } = run.reduce((best, part) =>
     (part.example?.rank ?? -1) > (best.example?.rank ?? -1) ? part : best,
   );
-  const affected = (parts: readonly Part[], effect: Effect): number[] =>
-    parts.flatMap((part) => part.affected[effect] ?? []);
   const byBroker = [...groupBy(run, ({ broker }) => broker).values()];
   const lines = [
     ...byBroker.flatMap(([first]) => first.lines).slice(0, LINES_KEPT),
@@ -158,11 +156,20 @@ function episodeOf(run: Run, index: number): Episode {
     until: from === UNDATED ? null : run.reduce((last, { to }) => Math.max(last, to), from),
     isLatest: run.some(({ isLatest }) => isLatest),
     isFromOutputs: lines.length > 0 && lines.every(isSnapshotLine),
-    counts: byEffect((effect) => new Set(affected(run, effect)).size),
-    repeats: byBroker
-      .map((parts) => affected(parts, 'lostReplica'))
-      .some((all) => new Set(all).size < all.length),
+    counts: byEffect((effect) => partitionsWith(effect, run)),
+    repeats: byBroker.some(
+      (parts) =>
+        partitionsWith('lostReplica', parts) <
+        sum(parts, ({ affected }) => affected.lostReplica?.length),
+    ),
     typical: example?.typical ?? null,
     lines: [...new Set(lines)],
   };
+}
+
+function partitionsWith(effect: Effect, parts: readonly Part[]): number {
+  let positions: Set<number> | undefined;
+  for (const { affected } of parts)
+    for (const position of affected[effect] ?? []) (positions ??= new Set()).add(position);
+  return positions?.size ?? 0;
 }
