@@ -41,7 +41,7 @@ class Part {
     readonly broker: number,
     readonly logged?: LoggedEvent,
   ) {
-    this.observers = [logged?.observer ?? []].flat();
+    this.observers = typeof logged?.observer === 'number' ? [logged.observer] : [];
     this.lines = logged?.lines ?? [];
     this.from = logged ? (logged.time ?? UNDATED) : Infinity;
     this.to = logged?.until ?? logged?.time ?? UNDATED;
@@ -68,39 +68,50 @@ class Part {
 
 type Run = [Part, ...Part[]];
 
+/** Where the lines of one kind about one broker can go. */
+interface Subject {
+  readonly events: Part[];
+  readonly periods: Map<number, Part>;
+}
+
 const byTime = bisector((part: Part) => part.from);
 
 export class EpisodeBuilder {
   private readonly events: readonly Part[];
-  private readonly eventsOf: ReadonlyMap<string, readonly Part[]>;
-  private readonly changes = new Map<string, Part>();
+  private readonly changes: Part[] = [];
+  private readonly subjects: Partial<Record<ChangeKind, Map<number, Subject>>> = {};
 
   constructor(logged: readonly LoggedEvent[]) {
     this.events = logged.map((each) => new Part(each.kind, each.broker, each)).sort(inOrder);
-    this.eventsOf = groupBy(this.events, ({ kind, broker }) => `${CHANGE_IN[kind]} ${broker}`);
+    for (const event of this.events) {
+      const kind = CHANGE_IN[event.kind];
+      if (kind !== undefined) this.subjectOf(kind, event.broker).events.push(event);
+    }
   }
 
   /** `position` tells the partitions apart. */
   add(id: PartitionId, position: number, impact: Impact): void {
     const { kind, broker, time } = impact;
-    const key = `${kind} ${broker} ${Math.floor((time ?? UNDATED) / quietMs(kind))}`;
-    let part = this.eventOf(impact) ?? this.changes.get(key);
-    if (part === undefined) this.changes.set(key, (part = new Part(kind, broker)));
+    const { events, periods } = this.subjectOf(kind, broker);
+    const period = Math.floor((time ?? UNDATED) / quietMs(kind));
+    let part = eventOf(impact, events) ?? periods.get(period);
+    if (part === undefined) {
+      periods.set(period, (part = new Part(kind, broker)));
+      this.changes.push(part);
+    }
     part.add(id, position, impact);
   }
 
-  private eventOf({ kind, broker, time, isExact }: Impact): Part | undefined {
-    // A broker may have left during a gap in the lines, but cannot have rejoined before its return.
-    const events =
-      isExact || kind === 'rejoin' ? this.eventsOf.get(`${kind} ${broker}`) : undefined;
-    if (events === undefined || time === null) return undefined;
-    const nearest = events[byTime.center(events, time)];
-    return Math.abs((nearest?.from ?? NaN) - time) <= CLOCK_SKEW_MS ? nearest : undefined;
+  private subjectOf(kind: ChangeKind, broker: number): Subject {
+    const byBroker = (this.subjects[kind] ??= new Map<number, Subject>());
+    let subject = byBroker.get(broker);
+    if (subject === undefined) byBroker.set(broker, (subject = { events: [], periods: new Map() }));
+    return subject;
   }
 
   /** In order. Changes of state without a time count only if none has one, because they may be the same changes. */
   finish(): Episode[] {
-    const changes = [...this.changes.values()];
+    const { changes } = this;
     const isDated = [...this.events, ...changes].some(
       ({ from, example }) => example && from !== UNDATED,
     );
@@ -128,6 +139,13 @@ export class EpisodeBuilder {
     }
     return runs.map(episodeOf);
   }
+}
+
+function eventOf({ kind, time, isExact }: Impact, events: readonly Part[]): Part | undefined {
+  // A broker may have left during a gap in the lines, but cannot have rejoined before its return.
+  if (time === null || events.length === 0 || !(isExact || kind === 'rejoin')) return undefined;
+  const nearest = events[byTime.center(events, time)];
+  return Math.abs((nearest?.from ?? NaN) - time) <= CLOCK_SKEW_MS ? nearest : undefined;
 }
 
 function inOrder(one: Part, other: Part): number {

@@ -39,7 +39,7 @@ export interface Draft extends Omit<Item, 'steps'> {
 }
 
 /** For text without links, which has to name the example. */
-export function sentencesWithExample(item: Item): string[] {
+export function sentencesWithExample(item: Item): readonly string[] {
   const sentences = item.details;
   const name = item.example === null ? null : oneLine(partitionName(item.example));
   const isNew = name !== null && !sentences.some((sentence) => sentence.includes(name));

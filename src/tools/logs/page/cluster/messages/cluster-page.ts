@@ -55,4 +55,5 @@ export const clusterPage = messages('cluster-page', {
   singlePointsUnknown: 'The input shows none, but it does not prove the present state.',
   zonesUnknown: 'Some brokers have no zone, so what the loss of a zone would do is unknown.',
   commands: 'Commands',
+  showOneLink: 'Show one',
 });

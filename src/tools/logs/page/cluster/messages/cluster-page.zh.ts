@@ -55,4 +55,5 @@ export const clusterPage: Translation<typeof english> = {
   singlePointsUnknown: '输入中没有这样的分区，但它无法证明当前状态。',
   zonesUnknown: '部分 broker 没有可用区，因此无法判断可用区故障的后果。',
   commands: '命令',
+  showOneLink: '查看一例',
 };
