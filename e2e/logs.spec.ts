@@ -33,7 +33,7 @@ test('a pasted incident is explained step by step, on a desktop and on a phone @
   expect(await violationsInBothThemes(page)).toEqual([]);
 
   await page.getByRole('link', { name: /^Lesson/ }).click();
-  await expect(simulator.title).toContainText('A stalled leader');
+  await expect(simulator.title).toContainText('A follower falls out of the ISR');
   await goBack(page);
   await expect(simulator.caption).toContainText('The leader removes brokers 7 and 8');
 
@@ -120,7 +120,7 @@ test('50,000 partitions are listed a page at a time, and can be searched', async
 test('the views of a cluster are accessible, and fit a phone', async ({ simulator, page }) => {
   await simulator.open('#/logs/cluster-example');
   await page.getByRole('button', { name: 'Zone a' }).click();
-  await page.getByText('Log lines and next step').first().click();
+  await page.getByTestId('episodes').locator('summary').first().click();
   for (const width of [1366, 390]) {
     await page.setViewportSize({ width, height: 844 });
     for (const name of ['Story', 'Brokers', 'Restart plan']) {

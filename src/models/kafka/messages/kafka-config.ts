@@ -17,7 +17,7 @@ export const kafkaConfig = messages('kafka-config', {
   jitterLabel: 'jitter (ms)',
   jitterHint: 'Maximum random time added to each delay.',
   orderedConnectionsLabel: 'ordered client connections',
-  orderedConnectionsHint: 'As with TCP, no request or response overtakes a late or lost one.',
+  orderedConnectionsHint: 'No request or response overtakes a late or lost one.',
   seedLabel: 'seed',
   seedHint: 'The same seed always produces the same jitter.',
   versionDefault: 'version default',

@@ -16,7 +16,7 @@ export const kafkaConfig: Translation<typeof english> = {
   jitterLabel: '抖动（ms）',
   jitterHint: '每个延迟最多再加这么多。',
   orderedConnectionsLabel: '客户端连接保持顺序',
-  orderedConnectionsHint: '与 TCP 一样，请求和响应不会越过迟到或丢失的消息。',
+  orderedConnectionsHint: '请求和响应不会越过迟到或丢失的消息。',
   seedLabel: '随机种子',
   seedHint: '决定抖动：种子相同，运行就相同。',
   versionDefault: '保持原样',
