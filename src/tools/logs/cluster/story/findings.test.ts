@@ -189,3 +189,8 @@ describe('the view by broker', () => {
     ]);
   });
 });
+
+test('the next step for an offline partition begins with the broker that it waits for', () => {
+  const { next } = storyOfRows([{ replicas: [1, 2, 3], isr: [], elr: [3] }]);
+  expect(next.text).toMatch(/^Bring back broker 3 first.*copy/);
+});
