@@ -57,7 +57,9 @@ test('read prints the states of an incident as those of the logs that it was sha
   ];
   // An incident is shared without its lines, and so without their messages.
   const ofLog = await cli(['read', log, '--json']);
-  const stdout = ofLog.stdout.replace(/^"messages": .*/m, '"messages": [],');
+  const stdout = ofLog.stdout
+    .replace(/^"messages": .*/m, '"messages": [],')
+    .replaceAll(/"lines":\[.*?\]/g, '"lines":[]');
   const utf16 = Buffer.from(`\ufeff${release.text('unclean.incident.json')}`, 'utf16le');
   for (const name of [file, '-', `${url(release.link('incident'))}).`]) {
     expect(await cli(['read', name, '--json'], utf16)).toMatchObject({

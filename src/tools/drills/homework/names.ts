@@ -23,23 +23,23 @@ export type Spellings = readonly (readonly string[])[];
 const PLAIN = {
   ß: 'ss',
   æ: 'ae',
-  œ: 'oe',
+  '\u0153': 'oe',
   ø: 'o',
-  ł: 'l',
-  đ: 'd',
+  '\u0142': 'l',
+  '\u0111': 'd',
   ð: 'd',
   þ: 'th',
-  ı: 'i',
-  ħ: 'h',
+  '\u0131': 'i',
+  '\u0127': 'h',
 };
-const DOUBLED = { ...PLAIN, ä: 'ae', ö: 'oe', ü: 'ue', å: 'aa', ø: 'oe', đ: 'dj' };
+const DOUBLED = { ...PLAIN, ä: 'ae', ö: 'oe', ü: 'ue', å: 'aa', ø: 'oe', '\u0111': 'dj' };
 const ACCENT = /[\u0300-\u036f]|[\u05b0-\u05bd]|[\u064b-\u0652]/g;
 const WORD = /\p{LC}+|\p{N}+|[\p{Lo}\p{Lm}\p{M}]+/gu;
 /** A longer text is no name, and is only compared whole. */
 const WORDS_MAX = 12;
 
 export function spellingsOf(name: string): Spellings {
-  const text = normalizedName(name.replaceAll(/['’‘`´ʼʻ]/g, ''))
+  const text = normalizedName(name.replaceAll(/['’‘`´\u02bc\u02bb]/g, ''))
     .split(',')
     .reverse()
     .join(' ');
@@ -51,7 +51,7 @@ export function spellingsOf(name: string): Spellings {
   );
 }
 
-/** People leave accents out, but do not swap them, so "Hùng" and "Hưng" in one list are two students. */
+/** People leave accents out, but do not swap them, so "Hùng" and "Húng" in one list are two students. */
 export function haveOtherAccents(one: string, other: string): boolean {
   const [left = [], right = []] = [one, other].map(
     (name): string[] => name.normalize('NFD').match(ACCENT) ?? [],
