@@ -145,6 +145,14 @@ describe('classmates', () => {
     expect(verdicts).toEqual(['Li Yang: no', 'Yang Li: wrong-name']);
   });
 
+  test('who typed the other’s word order are graded and flagged', async () => {
+    const { verdicts, rows } = await grade(
+      `Name,Link\nLi Yang,\nYang Li,${await linkOf('Li Yang')}`,
+    );
+    expect(verdicts).toEqual(['Li Yang: missing', 'Yang Li: no']);
+    expect(rows[1]?.notes).toBe('The link’s name could mean “Li Yang”.');
+  });
+
   test('are told apart by their ids or their accents', async () => {
     const { rows } = await classOf(
       ['王伟', '王伟', '1'],

@@ -51,7 +51,8 @@ export function placeOf({ file, line }: Place, who: string): string {
 
 /** What the teacher should know before trusting a student's grade. */
 export function notesOf(student: Student, { students, title }: Roster): string[] {
-  const { links, listName, problems, id } = student;
+  const { links, listName, problems, ids } = student;
+  const id = ids.find(Boolean);
   const others = students.filter((other) => other !== student);
   const some = (names: readonly string[]): string =>
     listed(names.slice(0, CLASSMATES_SHOWN).map(inQuotes));
@@ -70,7 +71,7 @@ export function notesOf(student: Student, { students, title }: Roster): string[]
   else if (links.length === 0) notes.push(t().notHandedIn);
   if (listName === null && others.some((other) => other.listName !== null))
     notes.push(t().notListed);
-  if (id !== '' && others.some((other) => other.listName === listName))
+  if (id !== undefined && others.some((other) => other.listName === listName))
     notes.push(t().namesake(inQuotes(id)));
   return [...new Set(notes)];
 }

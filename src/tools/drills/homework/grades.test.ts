@@ -7,7 +7,7 @@ describe.each([
   ['by student', csvByStudent, 'list name'],
 ])('the CSV %s', (_, csv, column) => {
   function cellOf(listName: string) {
-    const students = [{ file: '', line: 2, listName, id: '', links: [], problems: [] }];
+    const students = [{ file: '', line: 2, listName, ids: [], links: [], problems: [] }];
     const roster = { students, files: [], unused: [], repeats: 0, copies: [], title: '' };
     return csvParse(csv(roster, new Map()))[0]?.[column];
   }

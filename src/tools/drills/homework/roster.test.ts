@@ -31,6 +31,16 @@ test.each(['Email', 'SIS User ID', 'Student number', 'Username'])(
   },
 );
 
+test('without ids, a list has the same students however it is split into files', async () => {
+  const rows = await Promise.all(SPELLINGS.map(async (name) => `${name},${await linkOf(name)}`));
+  for (const split of [1, 2, 3]) {
+    const { students } = await rosterIn(
+      ...[rows.slice(0, split), rows.slice(split)].map((part) => ['Name,Link', ...part].join('\n')),
+    );
+    expect(students.map(nameOf)).toEqual(SPELLINGS);
+  }
+});
+
 test('a placeholder for an id joins nobody', async () => {
   const { students } = await rosterIn(
     'Name,Email\nAda Byron,anonymous\nAda,anonymous\nBo,anonymous',

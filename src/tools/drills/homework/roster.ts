@@ -1,8 +1,8 @@
 /**
  * Decides whose each link is, before anything is replayed.
  *
- * Where two rows have the same kind of id, that decides whether they are one student. Otherwise their names do. In one
- * file, "Yang Li" and "Li Yang" stay two, because a row too many does less harm than a missing one. A link outside a
+ * Where two rows have the same kind of id, that decides whether they are one student. Otherwise their names do:
+ * "Yang Li" and "Li Yang" stay two, because a row too many does less harm than a missing one. A link outside a
  * table joins the listed student whom it alone fits best.
  */
 import { greatest, group } from 'd3';
@@ -35,7 +35,8 @@ export interface Link extends Place {
 /** Without a listed name and a link, this stands for a damaged link of an unknown student. */
 export interface Student extends Place {
   readonly listName: string | null;
-  readonly id: string;
+  /** One for each kind of id, which is empty where the row has none. */
+  readonly ids: readonly string[];
   /** No two have the same code. */
   readonly links: Link[];
   readonly problems: Problem[];
@@ -59,30 +60,32 @@ export interface Roster {
 type Person = Student & {
   readonly name: string;
   readonly spellings: Spellings;
-  readonly ids: readonly string[];
 };
 
 export async function rosterOf(lists: readonly (ClassList & { file: string })[]): Promise<Roster> {
   const known: Person[] = [];
+  const byKey = new Map<string, Person[]>();
   const person = (name: string, place: Place, entry: Entry): Person => {
     const { name: listName = null, ids = [] } = entry;
-    const id = ids.find(Boolean) ?? '';
+
     const added = {
       ...place,
       listName,
-      id,
       ids,
       name,
       spellings: spellingsOf(name),
       links: [],
       problems: [],
     };
+    const keys = [...ids.filter(isPersonalId), ...added.spellings.map((words) => words.join(''))];
     const found = greatest(
-      known.filter((one) => isSame(one, added)),
+      keys.flatMap((key) => byKey.get(key) ?? []).filter((one) => isSame(one, added)),
       (one) => fitOf(one.spellings, added.spellings),
     );
-    if (found === undefined) known.push(added);
-    return found ?? added;
+    if (found !== undefined) return found;
+    known.push(added);
+    for (const key of keys) byKey.set(key, [...(byKey.get(key) ?? []), added]);
+    return added;
   };
   const all = lists.flatMap(({ file, entries, hasOnlyUrls = false }) =>
     entries.map((entry) => {
@@ -102,7 +105,13 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
     const read = entry.problem ?? (await readSubmission(code).catch(problemOf));
     if (typeof read === 'string') {
       unused.push({ ...place, problem: read, who: entry.name ?? entry.sender ?? '', row });
-      const student: Student = row ?? { ...place, listName: null, id: '', links: [], problems: [] };
+      const student: Student = row ?? {
+        ...place,
+        listName: null,
+        ids: [],
+        links: [],
+        problems: [],
+      };
       student.problems.push(read);
       if (row !== undefined || hasOnlyUrls || code !== '' || read === 'cutShort')
         students.add(student);
@@ -143,6 +152,11 @@ export async function rosterOf(lists: readonly (ClassList & { file: string })[])
   };
 }
 
+/** A form can give every row the same id, such as "anonymous". */
+function isPersonalId(id: string): boolean {
+  return /[@\d]/.test(id);
+}
+
 function isSame(one: Person, other: Person): boolean {
   if ((one.listName === null) !== (other.listName === null)) return false;
   const isOneFile = one.file === other.file;
@@ -150,15 +164,15 @@ function isSame(one: Person, other: Person): boolean {
   const kind = one.ids
     .slice(0, isOneFile ? undefined : -1)
     .findIndex((id, at) => id !== '' && Boolean(other.ids[at]));
-  // A form can give every row the same id, such as "anonymous".
   if (kind >= 0)
     return (
       one.ids[kind] === other.ids[kind] &&
       fitOf(one.spellings, other.spellings) >=
-        (/[@\d]/.test(one.ids[kind] ?? '') ? FIT.partial : FIT.same)
+        (isPersonalId(one.ids[kind] ?? '') ? FIT.partial : FIT.same)
     );
-  const least = isOneFile || one.listName === null ? FIT.same : FIT.initials;
-  return fitOf(one.spellings, other.spellings) >= least && !haveOtherAccents(one.name, other.name);
+  return (
+    fitOf(one.spellings, other.spellings) === FIT.same && !haveOtherAccents(one.name, other.name)
+  );
 }
 
 function problemOf(error: unknown): Problem {
