@@ -34,10 +34,7 @@ export const LESSONS = {
   leaderImbalance: { id: 'leader-imbalance', step: 'imbalanced' },
   preferredElection: { id: 'leader-imbalance', step: 'preferred' },
   diskFailure: { id: 'disk-failure', step: 'offline' },
-  slowLeader: { id: 'slow-leader-disk', step: 'alone' },
-  zoneFailure: { id: 'rack-aware-placement', step: 'fenced' },
   placement: { id: 'placement-without-racks', step: 'fenced' },
-  throttle: { id: 'throttle-too-low', step: 'behind' },
 } as const satisfies Record<string, Lesson>;
 
 /** The URL hash that opens a lesson at its step. */

@@ -1,5 +1,5 @@
 /** Which brokers hold a partition at each of its states. Few lines list them, and a reassignment changes them. */
-import { NO_BROKERS, type Brokers, type PartitionEvidence } from '../evidence';
+import { NO_BROKERS, type Brokers, type PartitionEvidence, type PartitionState } from '../evidence';
 import { without } from '../explain/partition';
 import { removedBy, type ReassignmentPeriod } from '../explain/reassignment-period';
 import { lastAssignment, reassignmentsIn } from '../explain/reassignments';
@@ -43,7 +43,16 @@ export class Assignments {
     return (this.running.length === 0 ? null : this.running[stateIndex]?.adding) ?? NO_BROKERS;
   }
 
-  removedBy(stateIndex: number): Brokers {
+  /** Whether a reassignment is why the broker leaves the ISR at this state. */
+  movesOut(broker: number, { replicas }: PartitionState, stateIndex: number): boolean {
+    return replicas?.includes(broker) === false || this.removedBy(stateIndex).includes(broker);
+  }
+
+  movesIn(broker: number, stateIndex: number): boolean {
+    return this.beingAdded(stateIndex - 1).includes(broker);
+  }
+
+  private removedBy(stateIndex: number): Brokers {
     const period = this.ended[stateIndex];
     return period === undefined ? NO_BROKERS : removedBy(period);
   }

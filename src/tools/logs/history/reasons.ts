@@ -59,10 +59,7 @@ export class Reasons {
     { time, state, stateIndex, isByLeader, lastSeenAt }: Removal,
   ): Movement {
     const { outages } = this;
-    if (
-      state.replicas?.includes(broker) === false ||
-      this.assignments.removedBy(stateIndex).includes(broker)
-    )
+    if (this.assignments.movesOut(broker, state, stateIndex))
       return { broker, reason: 'reassignment' };
     if (outages.all.length === 0) return { broker, reason: isByLeader ? 'lag' : 'unknown' };
     // An outage is over for this partition once a later ISR has the broker.
@@ -96,8 +93,7 @@ export class Reasons {
   /** A follower that went down after its removal comes back from that outage. */
   ofReturn(broker: number, { time, lines }: PartitionState, stateIndex: number): Movement {
     const { outages } = this;
-    if (this.assignments.beingAdded(stateIndex - 1).includes(broker))
-      return { broker, reason: 'reassignment' };
+    if (this.assignments.movesIn(broker, stateIndex)) return { broker, reason: 'reassignment' };
     const absence = this.absent.at(this.positionOf(broker));
     const outage =
       time === null

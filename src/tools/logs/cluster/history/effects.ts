@@ -1,4 +1,4 @@
-/** What each line of a partition shows that the one before did not. Nothing here comes from a line about a broker. */
+/** What each line of a partition shows that the one before did not. */
 import { NO_LEADER, type Brokers, type PartitionEvidence, type Sourced } from '../../evidence';
 import { deletionTime } from '../../explain/incarnations';
 import { missingFromIsr, without } from '../../explain/partition';
@@ -121,9 +121,7 @@ export function impactsOfStates({ changes, assignments, partition }: PartitionHi
       const effects: Effect[] = ['lostReplica'];
       if (isReplaced && broker === before.leader) effects.push('newLeader');
       if (harm !== null && isHarmOfRemoval) effects.push(harm);
-      const isMoved =
-        state.replicas?.includes(broker) === false ||
-        assignments.removedBy(stateIndex).includes(broker);
+      const isMoved = assignments.movesOut(broker, state, stateIndex);
       add(
         isMoved ? 'reassignment' : proposal?.from.includes(broker) ? 'lag' : 'departure',
         effects,
@@ -140,7 +138,7 @@ export function impactsOfStates({ changes, assignments, partition }: PartitionHi
     for (const broker of without(after.isr, before.isr)) {
       if (broker === leader && after.isr?.length === 1) continue;
       add(
-        assignments.beingAdded(stateIndex - 1).includes(broker) ? 'reassignment' : 'rejoin',
+        assignments.movesIn(broker, stateIndex) ? 'reassignment' : 'rejoin',
         ['rejoined'],
         broker,
       );
