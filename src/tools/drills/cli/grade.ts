@@ -44,8 +44,8 @@ with "First name" and "Last name", each link's name is compared with its row's. 
 accents, spacing and punctuation do not matter.
 
 Standard error first gives the number of links and students, the name column, and the line of each
-row or link that cannot be used. Grading cannot read mail in base64, attachments, Outlook's .msg
-files, or links that a mail filter has replaced with its own.
+row or link that cannot be used. Grading cannot read email in base64, attachments, Outlook's .msg
+files, or links that an email filter has replaced with its own.
 
 Attempts and hints are self-reported, and a determined student can read the answers out of the
 page's code.

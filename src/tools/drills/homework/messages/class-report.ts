@@ -20,7 +20,7 @@ export const classReport = messages('class-report', {
   lineOfFile: (file: string, line: number) => `${file}, line ${line}`,
   placeOf: (place: string, who: string) => `${place} (${who})`,
   officeFile:
-    'it is an Office file or a ZIP archive. Save a spreadsheet as CSV, paste the text of a mail or a document, or unpack the archive',
+    'it is an Office file or a ZIP archive. Save a spreadsheet as CSV, paste the text of an email or a document, or unpack the archive',
 
   cutShort: 'The link is incomplete. Ask the student to send the whole link again.',
   altered: 'The link was changed after it was copied. Ask the student to send it again.',
@@ -28,11 +28,11 @@ export const classReport = messages('class-report', {
   assignment:
     'This is the assignment’s link, which holds no work. Ask the student for “The link to hand in” from the homework’s page.',
   otherUrl:
-    'This URL is not a submission link. If a mail filter rewrote it, open it and paste the URL that it leads to.',
+    'This URL is not a submission link. If an email filter rewrote it, open it and paste the URL that it leads to.',
   base64:
-    'This part of a mail is in base64, which grading cannot read. Open the mail in your mail program, and paste its link.',
+    'This part of an email is in base64, which grading cannot read. Open the email in your email program, and paste its link.',
   mailWithoutLink:
-    'The mail has no readable link. Look in its attachments, or ask the sender for the link.',
+    'The email has no readable link. Look in its attachments, or ask the sender for the link.',
   rowWithoutLink:
     'The row has no link. Ask the student for it, or paste it if it came another way.',
 

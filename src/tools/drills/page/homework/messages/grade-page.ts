@@ -3,7 +3,7 @@ import { messages } from '../../../../../i18n/messages';
 /** Grading a class. */
 export const gradePage = messages('grade-page', {
   intro:
-    'Paste your students’ links or mails, or drop files here, such as a form’s CSV export. Everything stays in this browser.',
+    'Paste your students’ links or emails, or drop files here, such as a form’s CSV export. Everything stays in this browser.',
   links: 'Your students’ links',
   grade: 'Grade',
   chooseFiles: 'Choose files…',
@@ -13,7 +13,7 @@ export const gradePage = messages('grade-page', {
     `Cannot open ${name}: it is larger than 20 MB. Split it into smaller files.`,
   unreadable: (name: string) => `Cannot open ${name}. If it is a folder, choose the files in it.`,
   mailLimits:
-    'Grading cannot read mail in base64, attachments, Outlook’s .msg files, or links that a mail filter has replaced with its own. Open those yourself, and paste the link.',
+    'Grading cannot read email in base64, attachments, Outlook’s .msg files, or links that an email filter has replaced with its own. Open those yourself, and paste the link.',
   understood: 'What was read',
   grades: 'Grades',
   gradesOf: (title: string) => `Grades for ${title}`,
