@@ -51,7 +51,7 @@ test('a picture, code and a link survive a reload, and appear in the handout', a
   for (const [file, reason] of [
     [Buffer.from('Some notes'), 'is not a PNG'],
     [PICTURE.subarray(0, 30), 'damaged'],
-    [padded(limits.SLIDE_PICTURE_BYTES_MAX + 1), 'the limit is 1,024 KiB'],
+    [Buffer.from('<svg>'.padEnd(limits.SLIDE_PICTURE_BYTES_MAX + 1)), 'the limit is 1,024 KiB'],
   ] as const) {
     await choose(page, file);
     await expect(page.getByRole('alert').filter({ hasText: 'zones.png' })).toContainText(reason);
@@ -70,6 +70,32 @@ test('a picture, code and a link survive a reload, and appear in the handout', a
   expect(await slide.locator('pre').textContent()).toBe(CODE);
   await expectQrCode(slide.getByRole('link'), LINK);
 });
+
+for (const [width, height, expected] of [
+  [400, 300, [300, 400]],
+  [4000, 3000, [1440, 1920]],
+] as const)
+  test(`a photo ${width} pixels wide fits a slide upright, without its EXIF block @rest`, async ({
+    simulator,
+  }) => {
+    const { page } = simulator;
+    await editFirstSlide(simulator);
+    const url = await page.evaluate(
+      (size) => Object.assign(document.createElement('canvas'), size).toDataURL('image/jpeg'),
+      { width, height },
+    );
+    const bytesOf = (data: string) => Buffer.from(data.split(',')[1] ?? '', 'base64');
+    // The start of a JPEG, and an EXIF block that turns it by 90 degrees.
+    const exif = Buffer.from(
+      'ffd8ffe100224578696600004d4d002a00000008000101120003000000010006000000000000',
+      'hex',
+    );
+    await choose(page, Buffer.concat([exif, bytesOf(url).subarray(2)], width * 1_000));
+    const image = page.getByTestId('slide-preview').first().locator('img');
+    await expect(image).toHaveJSProperty('naturalWidth', expected[0]);
+    await expect(image).toHaveJSProperty('naturalHeight', expected[1]);
+    expect(bytesOf((await image.getAttribute('src')) ?? '').includes('Exif')).toBe(false);
+  });
 
 test('a slide at every limit fits the screen, and its QR code scans', async ({ simulator }) => {
   const { page } = simulator;

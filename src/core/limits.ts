@@ -58,6 +58,10 @@ export const SLIDE_CODE_LINES_MAX = 14;
 export const SLIDE_LINK_MAX = 300;
 /** Bytes of a slide's picture file. */
 export const SLIDE_PICTURE_BYTES_MAX = 1024 * 1024;
+/** Bytes of a photo that the editor scales down for a slide. */
+export const PHOTO_BYTES_MAX = 50 * 1024 * 1024;
+/** Width and height of such a photo, in pixels. */
+export const PHOTO_SIDE_MAX = 16_384;
 /** Width and height of a slide's picture, in pixels. */
 export const SLIDE_PICTURE_SIDE_MAX = 8_192;
 /** Characters of a picture's description. */

@@ -1,5 +1,5 @@
 import { imageDimensionsFromData } from 'image-dimensions';
-import { SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from '../core/limits';
+import { PHOTO_SIDE_MAX, SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from '../core/limits';
 import { InputError } from '../core/model';
 import { number } from '../i18n/format';
 import { slideFile as t } from './messages/slide-file';
@@ -7,10 +7,10 @@ import { slideFile as t } from './messages/slide-file';
 const BITMAP_TYPES = ['png', 'jpeg', 'gif', 'webp'];
 
 /** Throws InputError if a file is too large for a slide. Call it before loading the file. */
-export function checkPictureSize(bytes: number): void {
-  if (bytes <= SLIDE_PICTURE_BYTES_MAX) return;
+export function checkPictureSize(bytes: number, most = SLIDE_PICTURE_BYTES_MAX): void {
+  if (bytes <= most) return;
   const inKiB = (size: number): string => number(Math.ceil(size / 1024));
-  throw new InputError('picture', t().tooLarge(inKiB(bytes), inKiB(SLIDE_PICTURE_BYTES_MAX)));
+  throw new InputError('picture', t().tooLarge(inKiB(bytes), inKiB(most)));
 }
 
 /** A picture file as a data URL. Throws InputError. */
@@ -40,15 +40,36 @@ function bytesOf(base64: string): Uint8Array {
 function prefixOf(bytes: Uint8Array): string {
   checkPictureSize(bytes.length);
   if (isSvg(bytes)) return 'data:image/svg+xml;base64,';
+  return `data:image/${bitmapIn(bytes, SLIDE_PICTURE_SIDE_MAX).type};base64,`;
+}
+
+/** Whether a picture is too large for a slide, or may tell where and by whom it was taken. Throws InputError. */
+export function needsRedrawing(bytes: Uint8Array): boolean {
+  if (isSvg(bytes)) return false;
+  const { width, height, type } = bitmapIn(bytes, PHOTO_SIDE_MAX);
+  // A canvas would keep only the first frame of an animation.
+  if (type === 'gif') return false;
+  return (
+    type === 'jpeg' ||
+    bytes.length > SLIDE_PICTURE_BYTES_MAX ||
+    Math.max(width, height) > SLIDE_PICTURE_SIDE_MAX ||
+    /exif|adobe[.]xmp|xmpmeta/i.test(new TextDecoder('latin1').decode(bytes))
+  );
+}
+
+function bitmapIn(
+  bytes: Uint8Array,
+  mostPixels: number,
+): { width: number; height: number; type: string } {
   const image = imageDimensionsFromData(bytes);
   if (image === undefined || !BITMAP_TYPES.includes(image.type)) {
     throw new InputError('picture', t().notAPicture);
   }
-  const { width, height, type } = image;
-  if (Math.max(width, height) > SLIDE_PICTURE_SIDE_MAX) {
-    throw new InputError('picture', t().tooManyPixels(width, height, SLIDE_PICTURE_SIDE_MAX));
+  const { width, height } = image;
+  if (Math.max(width, height) > mostPixels) {
+    throw new InputError('picture', t().tooManyPixels(width, height, mostPixels));
   }
-  return `data:image/${type};base64,`;
+  return image;
 }
 
 /** In an `img` element, an SVG file runs no script and loads nothing. */
