@@ -96,6 +96,13 @@ test('frames become SVG files and a handout', async ({ simulator, page }) => {
     await expect(page.locator('figcaption b')).not.toHaveCount(0);
     await page.getByLabel('Include the answers').uncheck();
     await expect(page.locator('figcaption b')).toHaveCount(0);
-    await expect(page.locator('figure')).toHaveCount(steps.length);
+    const questions = page.getByTestId('handout-question');
+    await expect(page.locator('figure').or(questions)).toHaveCount(steps.length);
+    await expect(questions.first()).toHaveCSS('break-after', 'page');
+    await page
+      .getByTestId('handout-links')
+      .getByRole('link')
+      .and(page.locator('[href*="#/kafka/dead-follower"]'))
+      .waitFor();
   });
 });

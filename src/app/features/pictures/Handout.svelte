@@ -6,6 +6,7 @@
   import { lessonEnding } from '../../ui/messages/lesson-ending';
   import Figure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
+  import HandoutLinks from './HandoutLinks.svelte';
   import { handoutFigures, type HandoutFigure } from './layout/handout';
   import { pictures as t } from './messages/pictures';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
@@ -62,6 +63,7 @@
   {:else if remaining === 0 && showsAnswers && takeaway !== undefined}
     <p class="takeaway">{lessonEnding().takeaway(takeaway)}</p>
   {/if}
+  <HandoutLinks runs={run.isOwn ? [] : [run]} />
 </article>
 
 <style>

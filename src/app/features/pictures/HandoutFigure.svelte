@@ -4,7 +4,8 @@
   import type { Language } from '../../../i18n/messages';
   import { paragraph } from '../../../i18n/words';
   import { captionText, clockText } from '../../drawing/layout';
-  import { answerLine } from '../../../present/stops';
+  import { answerLine, letterOf } from '../../../present/stops';
+  import { pictures as t } from './messages/pictures';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';
 
@@ -17,52 +18,76 @@
     readonly showsAnswers: boolean;
   }
   const { figure, number, internals, language, showsAnswers }: Props = $props();
-  const { step, question, asked, charted } = $derived(figure);
-  /** A step's name, picture and narration would all give its answer away. */
-  const moment = $derived(showsAnswers ? figure.moment : (asked ?? figure.moment));
+  const { step, question, asked, charted, moment } = $derived(figure);
 </script>
 
-<figure>
-  <Slide
-    {moment}
-    {charted}
-    {internals}
-    caption={null}
-    theme="light"
-    description={charted === null
-      ? moment.frame.sentence
-      : paragraph([charted.tryIt.question, charted.tryIt.result.headline])}
-  />
-  <figcaption lang={foreign(language)}>
-    {#if question !== undefined && !showsAnswers}
-      <h3>{number}. {question.ask}</h3>
-      <ul class="inline">
-        {#each question.choices as { label }, choice (choice)}<li>
-            <span aria-hidden="true">○</span>
-            {label}
-          </li>{/each}
-      </ul>
-    {:else if step === null}
-      {@const { headline, explanation } = captionText(moment.frame.sentence)}
-      <h3>{number}. {headline}</h3>
-      <p>
-        <span class="time muted">
-          {clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}
-        </span>
-        {explanation}
-      </p>
-    {:else}
-      <h3>{number}. {step.name}</h3>
-      {#if question !== undefined}
-        <p class="muted">{question.ask} <b>{answerLine(question)}</b></p>
+{#if question !== undefined && asked !== null}
+  <!-- Any later figure could give the answer away, so a question ends its page. -->
+  <section data-testid="handout-question">
+    <Slide
+      moment={asked}
+      charted={null}
+      {internals}
+      caption={null}
+      theme="light"
+      description={asked.frame.sentence}
+    />
+    <h3 lang={foreign(language)}>{number}. {question.ask}</h3>
+    <ul class="inline" lang={foreign(language)}>
+      {#each question.choices as { label }, choice (choice)}<li>
+          <span aria-hidden="true">○</span> <b>{letterOf(choice)}</b>
+          {label}
+        </li>{/each}
+    </ul>
+    <p class="page-end muted">{t().guessFirst}</p>
+  </section>
+{/if}
+{#if question === undefined || showsAnswers}
+  <figure>
+    <Slide
+      {moment}
+      {charted}
+      {internals}
+      caption={null}
+      theme="light"
+      description={charted === null
+        ? moment.frame.sentence
+        : paragraph([charted.tryIt.question, charted.tryIt.result.headline])}
+    />
+    <figcaption lang={foreign(language)}>
+      {#if step === null}
+        {@const { headline, explanation } = captionText(moment.frame.sentence)}
+        <h3>{number}. {headline}</h3>
+        <p>
+          <span class="time muted">
+            {clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}
+          </span>
+          {explanation}
+        </p>
+      {:else}
+        <h3>{number}. {step.name}</h3>
+        {#if question !== undefined}
+          <p class="muted">{question.ask} <b>{answerLine(question)}</b></p>
+        {/if}
+        <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
       {/if}
-      <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
-    {/if}
-  </figcaption>
-</figure>
+    </figcaption>
+  </figure>
+{/if}
 
 <style>
-  figure {
+  section {
+    break-after: page;
+  }
+  @media screen {
+    .page-end {
+      min-height: 40vh;
+      margin-top: var(--space-3);
+      border-bottom: 1px dashed var(--ink3);
+    }
+  }
+  figure,
+  section {
     margin: var(--space-4) 0 var(--space-5);
     break-inside: avoid;
   }
@@ -78,10 +103,11 @@
   }
   @media print {
     /* Three steps fit a sheet of A4 or Letter. */
-    figure {
+    figure,
+    section {
       margin: var(--space-2) 0 var(--space-3);
     }
-    figure > :global([role='img']) {
+    :is(figure, section) > :global([role='img']) {
       max-width: 14cm;
     }
     h3,

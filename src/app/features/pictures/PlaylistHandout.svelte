@@ -16,6 +16,7 @@
   import SlideLink from '../../../present/SlideLink.svelte';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
+  import HandoutLinks from './HandoutLinks.svelte';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
 
   /** A playlist for printing: its slides as headings and its steps as figures. Speaker notes stay out. */
@@ -107,6 +108,7 @@
     {/if}
   {/each}
   {#if session.failure !== null}<p role="alert">{session.failure.reason}</p>{/if}
+  <HandoutLinks runs={figures.map(({ run }) => run)} />
 </article>
 
 <style>

@@ -20,4 +20,6 @@ export const pictures = messages('pictures', {
   print: 'Print',
   showAnswers: 'Include the answers',
   moreSteps: (count: Value) => `Show more steps (${count} left)`,
+  guessFirst: 'Make your guess before you turn the page.',
+  playYourself: 'Play it yourself',
 });

@@ -18,4 +18,6 @@ export const pictures: Translation<typeof english> = {
   print: '打印',
   showAnswers: '包含答案',
   moreSteps: (count) => `显示更多步骤（还有 ${count} 个）`,
+  guessFirst: '先猜一猜，再翻页。',
+  playYourself: '自己动手试试',
 };

@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { slideUrl } from '../../../files/slide-link';
+  import { linkNameOf } from '../../../input/scenario-aliases';
+  import { isUserLessonId } from '../../../lessons/user-lesson';
+  import SlideLink from '../../../present/SlideLink.svelte';
+  import type { RunInfo } from '../../../worker/protocol';
+  import { pictures as t } from './messages/pictures';
+
+  /** The way back from paper to the built-in lessons. A user's own lesson exists only in their browser. */
+  const { runs }: { runs: readonly RunInfo[] } = $props();
+  const titles = $derived(
+    new Map(
+      runs.flatMap(({ modelId, scenarioId, title }) => {
+        const url =
+          scenarioId === null || isUserLessonId(scenarioId)
+            ? null
+            : slideUrl(`#/${modelId}/${linkNameOf(scenarioId)}`, location.href);
+        return url === null ? [] : [[url, title] as const];
+      }),
+    ),
+  );
+</script>
+
+{#if titles.size > 0}
+  <footer data-testid="handout-links">
+    <h2>{t().playYourself}</h2>
+    <ul class="bare">
+      {#each titles as [url, title] (url)}<li><b>{title}</b><SlideLink {url} /></li>{/each}
+    </ul>
+  </footer>
+{/if}
+
+<style>
+  footer {
+    margin-top: var(--space-5);
+    break-inside: avoid;
+  }
+  ul {
+    --qr-size: 2.8cm;
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(5cm, 1fr));
+    gap: var(--space-4);
+    margin-top: var(--space-3);
+    font-size: var(--text-xs);
+    text-align: center;
+  }
+</style>
