@@ -14,12 +14,17 @@
     readonly tag: 'h1' | 'p';
     /** Speaker notes have no bold headline. */
     readonly isQuiet?: boolean;
+    /** For a headline without an explanation, if it fits. */
+    readonly isLarge?: boolean;
   }
-  const { text, title, letter, lead, tag, isQuiet = false }: Props = $props();
+  const { text, title, letter, lead, tag, isQuiet = false, isLarge = false }: Props = $props();
   const headline = $derived(title ?? captionText(text).headline);
   const explanation = $derived(title === undefined ? text.slice(headline.length) : ` ${text}`);
   const style = $derived(
-    captionStyle({ headline, explanation }, { hasLetter: letter !== null, hasLead: lead !== null }),
+    captionStyle(
+      { headline, explanation },
+      { hasLetter: letter !== null, hasLead: lead !== null, isLarge },
+    ),
   );
 </script>
 

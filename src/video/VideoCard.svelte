@@ -2,19 +2,27 @@
   import type { PlaylistSlide } from '../lessons/playlist';
   import TextSlide from '../present/TextSlide.svelte';
 
+  import { paddingOf, stageArea } from './layout/stage-area';
+
   /** A slide that fills a video frame of this size in px. */
   const { slide, width, height }: { slide: PlaylistSlide; width: number; height: number } =
     $props();
-  const unit = $derived(Math.min(Math.max(width, height) / 1280, Math.min(width, height) / 720));
+  const area = $derived(stageArea({ width, height }, null));
 </script>
 
-<div style:--u="{unit}px" style:width="{width}px" style:height="{height}px">
+<div
+  style:padding={paddingOf(area)}
+  style:--u="{area.unit}px"
+  style:width="{width}px"
+  style:height="{height}px"
+>
   <TextSlide {slide} tag="h1" />
 </div>
 
 <style>
   div {
     overflow: hidden;
+    background: var(--bg);
     font-family: var(--sans);
   }
 </style>

@@ -5,8 +5,9 @@
   import type { VideoFrameState } from './layout/frames';
   import type { VideoScript } from './layout/script';
   import type { Moment } from '../app/run/moment';
-  import { stageArea } from './layout/stage-area';
+  import { paddingOf, stageArea } from './layout/stage-area';
   import { Stage } from '../app/drawing';
+  import { captionText } from '../app/drawing/layout';
   import { agendaOfStops } from '../present/agenda';
   import { stopsOf } from '../present/stops';
   import ProgressBar from '../present/ProgressBar.svelte';
@@ -36,10 +37,10 @@
   }
   const { run, moment, charted, shown, scenario, width, height }: Props = $props();
 
-  const { words } = $derived(shown);
+  const { words, camera = { x: 0, y: 0, width: 1, height: 1 } } = $derived(shown);
   const room = $derived(stageArea({ width, height }, run));
   /** In a vertical frame, a Try it's chart is below the stage. */
-  const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 3) : 0);
+  const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 4) : 0);
   const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
   const index = $derived(moment?.frame.index ?? 0);
   const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
@@ -59,11 +60,12 @@
   const text = $derived(
     charted?.tryIt.result.headline ?? (words.kind === 'text' ? words.text : ''),
   );
+  const isSpoken = $derived(words.kind === 'text' && words.isSpoken === true);
   const letter = $derived(words.kind === 'text' ? words.letter : null);
   const lead = $derived(captionHeadingOf(words, shown.position, run?.questions ?? []));
 </script>
 
-{#if words.kind === 'card'}
+{#if words.kind === 'card' && words.shows === undefined}
   <VideoCard slide={words.slide} {width} {height} />
 {:else}
   <div
@@ -72,6 +74,7 @@
     style:--u={`${room.unit}px`}
     style:width={`${width}px`}
     style:height={`${height}px`}
+    style:padding={paddingOf(room)}
     style:grid-template-rows={`${room.height + chartHeight}px minmax(0, 1fr)`}
   >
     <div class="upper">
@@ -80,16 +83,24 @@
           <TryFigure {...charted} {moment} internals={run?.internals ?? []} />
         </svg>
       {:else if moment !== null}
-        <Stage
-          {moment}
+        <svg
+          class="camera"
           width={room.width}
           height={room.height}
-          scale={room.scale}
-          phone={room.phone}
-          internals={run?.internals ?? []}
-          selection={{ kind: 'frame' }}
-          onselect={() => undefined}
-        />
+          viewBox="{camera.x * room.width} {camera.y * room.height} {camera.width *
+            room.width} {camera.height * room.height}"
+        >
+          <Stage
+            {moment}
+            width={room.width}
+            height={room.height}
+            scale={room.scale}
+            phone={room.phone}
+            internals={run?.internals ?? []}
+            selection={{ kind: 'frame' }}
+            onselect={() => undefined}
+          />
+        </svg>
         {#if charted !== undefined}
           <div class="chart">
             <svg
@@ -110,6 +121,11 @@
     >
       {#if words.kind === 'thumbnail'}
         <p class="thumbnail" class:long={(scenario?.title.length ?? 0) > 50}>{scenario?.title}</p>
+      {:else if words.kind === 'card'}
+        <div class="problem">
+          <h1>{words.slide.heading}</h1>
+          <p>{words.slide.text}</p>
+        </div>
       {:else if question !== null}
         <AudienceQuestion {question} />
         {#if words.kind === 'question' && words.left !== null}
@@ -125,11 +141,19 @@
               lead={head}
               tag="p"
             />
+          {:else if isSpoken}
+            <Narration
+              text={captionText(text).headline}
+              {letter}
+              lead={letter === null ? null : lead}
+              tag="p"
+              isLarge
+            />
           {:else}
             <Narration {text} {letter} {lead} tag="p" />
           {/if}
           {#snippet steps()}
-            {#if charted === undefined}
+            {#if charted === undefined && !isSpoken}
               <!-- The names of later steps could give an answer away. -->
               <ProgressBar
                 {beats}
@@ -160,6 +184,9 @@
     min-height: 0;
     overflow: hidden;
   }
+  .camera {
+    display: block;
+  }
   .lower {
     position: relative;
     min-height: 0;
@@ -178,7 +205,8 @@
     font-size: calc(32 * var(--u));
     font-weight: 700;
   }
-  .thumbnail {
+  .thumbnail,
+  .problem {
     display: grid;
     align-items: center;
     height: 100%;
@@ -187,6 +215,15 @@
     color: var(--on-accent);
     font: 700 calc(72 * var(--u)) / 1.1 var(--sans);
     overflow-wrap: anywhere;
+  }
+  .problem {
+    align-content: center;
+    gap: calc(12 * var(--u));
+    font: calc(30 * var(--u)) / 1.2 var(--sans);
+  }
+  .problem h1 {
+    font-size: calc(52 * var(--u));
+    line-height: 1.1;
   }
   .long {
     font-size: calc(46 * var(--u));

@@ -16,7 +16,7 @@ test('narration is marked as ahead until the video reaches its step', () => {
   expect(leadsAt(2)).toEqual(['']);
 });
 
-test('an answer names its choice only once the stage shows it', () => {
-  expect(leadsAt(3.5)).toEqual([]);
+test('an answer names its choice while the stage moves to it', () => {
+  expect(leadsAt(3.5)).toEqual(['Answer: yes & at once']);
   expect(leadsAt(5)).toEqual(['Answer: yes & at once']);
 });

@@ -4,10 +4,11 @@ import { COURSE } from '../content/course/order';
 import { sampled } from '../testing/sweep';
 import { Session } from '../app/run/session.svelte';
 import { realSimulator } from '../app/run/testing/real-simulator';
-import { videoMs } from './layout/frames';
+import { linesOf } from './layout/captions';
+import { stillsOf, videoMs } from './layout/frames';
+import { frozenShareOf, keyEventOf } from './layout/motion';
 import { readingMs, shotsOf } from './layout/pacing';
-import type { Shot, VideoScript } from './layout/script';
-import { totalMs } from './layout/spread';
+import type { VideoScript } from './layout/script';
 import { scriptOfRun } from './script-of-run';
 
 async function scriptOf(scenarioId: string): Promise<VideoScript> {
@@ -18,34 +19,86 @@ async function scriptOf(scenarioId: string): Promise<VideoScript> {
   return script;
 }
 
-/** Whether a message, a mark or a countdown moves in the middle of a shot. */
-function isMoving(script: VideoScript, { frame, moves, progress: [from, to] = [0, 1] }: Shot) {
-  let leftMs = ((from + to) / 2) * (script.durations[frame] ?? 0);
-  const span = script.spans?.[frame]?.find(({ ms }) => (leftMs -= ms) < 0);
-  return moves && ['flight', 'slide', 'countdown'].includes(span?.kind ?? '');
+function spokenShots(script: VideoScript, msPerLetter = 60) {
+  const speech = new Map(
+    linesOf(shotsOf(script, 1)).map(({ id, text }) => [id, { ms: text.length * msPerLetter }]),
+  );
+  return shotsOf(script, 1, { speech });
 }
 
-test.each(sampled(COURSE, 6, 2))(
-  'the stage moves for half of the video of %s, outside cards, questions and answers',
+const LESSONS = [
+  ...new Set(['leader-failover', 'replication-in-one-minute', ...sampled(COURSE, 6, 2)]),
+];
+
+test.each(LESSONS)(
+  'the stage of %s is frozen for at most 35 percent of its captions',
   async (id) => {
     const script = await scriptOf(id);
     const all = shotsOf(script, 1);
-    const shots = all.filter(({ words }) => words.kind === 'text' && words.letter === null);
-    const share = videoMs(shots.filter((shot) => isMoving(script, shot))) / videoMs(shots);
-    expect(share).toBeGreaterThanOrEqual(0.5);
-
-    for (const [frame, ms] of script.durations.entries()) {
-      expect(totalMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
-    }
+    expect(frozenShareOf(all)).toBeLessThanOrEqual(0.35);
+    expect(frozenShareOf(spokenShots(script))).toBeLessThanOrEqual(0.35);
+    for (const [frame, ms] of script.durations.entries())
+      expect(videoMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
     for (const { frame, text: whole } of script.beats) {
       const text = frame === 0 ? whole?.slice(script.problem?.length).trim() : whole;
       const step = all.filter(({ words }) => words.kind === 'text' && words.text === text);
       expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
-      const still = step.find((shot) => shot.frame === frame && !shot.moves);
-      expect(still?.ms).toBeGreaterThanOrEqual(2_000);
     }
   },
 );
+
+test.each(LESSONS)(
+  'in %s, each key event happens during its speech, at any speed of the voice',
+  async (id) => {
+    const script = await scriptOf(id);
+    for (const msPerLetter of [20, 60, 150]) {
+      const shots = spokenShots(script, msPerLetter);
+      let from = 1;
+      for (const [at, { line, words, moves }] of shots.entries()) {
+        if (line === undefined || !('at' in words)) continue;
+        const key = keyEventOf(script, { from, to: words.at });
+        from = words.at + 1;
+        if (key === undefined || words.kind !== 'text') continue;
+        expect({ moves, isSpoken: words.isSpoken }).toEqual({ moves: true, isSpoken: true });
+        const change = shots.findLastIndex((shot) => shot.frame === key.index && shot.moves);
+        expect(change).toBeGreaterThanOrEqual(at);
+        expect(videoMs(shots.slice(at, change)), line.text).toBeLessThan(line.spokenMs ?? 0);
+      }
+    }
+  },
+);
+
+test.each([
+  ['log-truncation', 'truncates'],
+  ['replication-in-one-minute', 'rejects'],
+  ['acks-and-min-isr', 'NOT_ENOUGH_REPLICAS'],
+])('in %s, the camera moves in smoothly at “%s”', async (id, word) => {
+  const frames = stillsOf(spokenShots(await scriptOf(id)), 30)
+    .map(({ shown }) => shown)
+    .filter(({ words }) => words.kind !== 'card');
+  const widths = frames.map(({ camera }) => camera?.width ?? 1);
+  expect(
+    frames.some(
+      ({ words, camera }) =>
+        words.kind === 'text' && words.text.includes(word) && (camera?.width ?? 1) < 0.85,
+    ),
+  ).toBe(true);
+  expect(
+    Math.max(...widths.map((width, at) => Math.abs(width - (widths[at - 1] ?? 1)))),
+  ).toBeLessThan(0.03);
+});
+
+test('without a comparison or a truncation, the camera stays', async () => {
+  const stills = stillsOf(spokenShots(await scriptOf('how-a-record-is-committed')), 5);
+  expect(stills.filter(({ shown }) => shown.camera)).toEqual([]);
+});
+
+test('a lesson’s title stands below the picture of its problem', async () => {
+  const script = await scriptOf('leader-failover');
+  expect(stillsOf(shotsOf(script, 1), 1)[0]?.shown.position).toBe(
+    script.beats.find(({ label }) => label === 'unavailable')?.frame,
+  );
+});
 
 test.each(
   sampled(
@@ -61,34 +114,22 @@ test.each(
     ...script.questions.map(({ choices, right }) => choices[right]?.label),
   ].join('\n');
   for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
-  for (const { answeredAt } of script.questions) {
-    const shown = shots.findIndex(({ frame, moves }) => frame === answeredAt && !moves);
+  for (const { askedAt, answeredAt } of script.questions) {
+    const counted = shots.findLastIndex(
+      ({ words }) => words.kind === 'question' && words.at === askedAt,
+    );
+    expect(shots[counted]).toMatchObject({ frame: askedAt, words: { left: 1 } });
     const stated = shots.findIndex(({ words }) => words.kind === 'text' && words.at >= answeredAt);
-    expect(stated).toBe(shown + 1);
+    expect(stated).toBe(counted + 1);
     expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
   }
   expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
 });
 
-test.each(sampled(COURSE, 6, 1))(
-  'the stage of %s moves within 5 s of the title card',
-  async (id) => {
-    const shots = shotsOf(await scriptOf(id), 1);
-    expect(
-      videoMs(
-        shots.slice(
-          1,
-          shots.findIndex(({ moves }) => moves),
-        ),
-      ),
-    ).toBeLessThanOrEqual(5_000);
-  },
-);
-
 test('a wait counts as motion only while its countdown is on the stage', async () => {
   const { beats, spans = [] } = await scriptOf('leader-failover');
-  const kindsAt = (wanted: string) =>
-    spans[beats.find(({ label }) => label === wanted)?.frame ?? 0]?.map(({ kind }) => kind);
-  // The controller shows the session only once heartbeats have been missed.
-  expect(kindsAt('unavailable')).toEqual(['pause', 'wait', 'flight', 'countdown', 'slide']);
+  const step = spans[beats.find(({ label }) => label === 'unavailable')?.frame ?? 0];
+  const slowdownOf = (wanted: string) => step?.find(({ kind }) => kind === wanted)?.slowdownMax;
+  expect(slowdownOf('wait')).toBe(0);
+  expect(slowdownOf('countdown')).toBeGreaterThan(1);
 });

@@ -11,6 +11,7 @@ export interface CaptionStyle {
 
 /** The style of every built-in caption. Two lines of each part fit under the line that gives an answer. */
 export const CAPTION_STYLE: CaptionStyle = { headline: 26, explanation: 22, runIn: false };
+const LARGE_STYLE: CaptionStyle = { ...CAPTION_STYLE, headline: 36 };
 /** For a user's caption or note that would not fit otherwise. */
 const DENSE_STYLE: CaptionStyle = { headline: 20, explanation: 20, runIn: true };
 
@@ -24,14 +25,20 @@ const WRAPPED = 0.95;
 
 export function captionStyle(
   text: CaptionText,
-  { hasLetter, hasLead }: { hasLetter: boolean; hasLead: boolean },
+  {
+    hasLetter,
+    hasLead,
+    isLarge = false,
+  }: { hasLetter: boolean; hasLead: boolean; isLarge?: boolean },
 ): CaptionStyle {
   const width = (AREA.width - (hasLetter ? LETTER_WIDTH : 0)) * WRAPPED;
-  const heightOf = (part: keyof CaptionText): number => {
-    const size = CAPTION_STYLE[part];
+  const heightOf = (part: keyof CaptionText, style: CaptionStyle): number => {
+    const size = style[part];
     const font = { size, bold: part === 'headline', snug: true };
     return Math.ceil(textWidth(text[part], font) / width) * size * LINE_HEIGHT[part];
   };
-  const height = heightOf('headline') + heightOf('explanation') + (hasLead ? LEAD_HEIGHT : 0);
-  return height <= AREA.height ? CAPTION_STYLE : DENSE_STYLE;
+  const fits = (style: CaptionStyle): boolean =>
+    heightOf('headline', style) + heightOf('explanation', style) + (hasLead ? LEAD_HEIGHT : 0) <=
+    AREA.height;
+  return [...(isLarge ? [LARGE_STYLE] : []), CAPTION_STYLE].find(fits) ?? DENSE_STYLE;
 }

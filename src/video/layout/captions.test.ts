@@ -93,7 +93,7 @@ test('the transcript of a shortened video has its steps and frames', () => {
   const cut = beginningOf(shots, (crash?.toMs ?? 0) - 100);
   const text = transcriptOf(SCRIPT, cut);
   const quoted = SCRIPT.frames.filter(({ sentence }) => text.includes(sentence));
-  expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4, 5]);
+  expect(quoted.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
   expect(text).not.toContain('**Answer');
   expect(text.match(/^## \w+/gm)).toEqual(['## start', '## crash']);
 });

@@ -1,6 +1,8 @@
+import { subtitlesOf } from './subtitles';
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Ms } from '../../core/ids';
 import { printable, withoutHtml } from './file-text';
+import { videoMs } from './frames';
 import { questionText } from './pacing';
 import type { Line, VideoScript, Shot, Caption } from './script';
 
@@ -9,14 +11,24 @@ export interface Cue {
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly text: string;
+  /** The text as it is wrapped. Absent: the player wraps it. */
+  readonly lines?: readonly string[];
 }
 
-/** The captions: one cue for each text in the video, for as long as it is shown. */
+/** The subtitles of what the voice says. A silent video has one cue for each text, for as long as it is shown. */
 export function cuesOf(
   script: Pick<VideoScript, 'questions'>,
   shots: readonly Shot[],
 ): readonly Cue[] {
-  return stretches(shots, ({ words }) => captionOf(script, words));
+  const endMs = videoMs(shots);
+  const spoken = linesOf(shots).flatMap(({ spokenMs, ...line }) =>
+    spokenMs === undefined ? [] : subtitlesOf({ ...line, spokenMs }),
+  );
+  return spoken.length === 0
+    ? stretches(shots, ({ words }) => captionOf(script, words))
+    : spoken
+        .filter(({ fromMs }) => fromMs < endMs)
+        .map((cue) => ({ ...cue, toMs: Math.min(cue.toMs, endMs) }));
 }
 
 /** The chapters: one cue for each step, without gaps. */
@@ -100,7 +112,8 @@ export function vttOf(cues: readonly Cue[]): string {
   const blocks = cues
     .filter(({ fromMs, toMs }) => Math.round(toMs) > Math.round(fromMs))
     .map(
-      ({ fromMs, toMs, text }) => `${vttTime(fromMs)} --> ${vttTime(toMs)}\n${withoutHtml(text)}\n`,
+      ({ fromMs, toMs, text, lines = [text] }) =>
+        `${vttTime(fromMs)} --> ${vttTime(toMs)}\n${lines.map(withoutHtml).join('\n')}\n`,
     );
   return ['WEBVTT\n', ...blocks].join('\n');
 }

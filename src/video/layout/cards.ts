@@ -20,8 +20,11 @@ export function cardOf(slide: Slide): Card {
   return { kind: 'card', slide, text: asSentences([slide.heading, ...slide.text.split('\n')]) };
 }
 
-export function titleCard({ scenario, problem = scenario.summary }: VideoScript): Card {
-  return cardOf({ slide: 'title', heading: scenario.title, text: problem, note: '' });
+export function titleCard({ scenario, problem = scenario.summary, problemAt }: VideoScript): Card {
+  return {
+    ...cardOf({ slide: 'title', heading: scenario.title, text: problem, note: '' }),
+    shows: problemAt,
+  };
 }
 
 export function closingCard({ scenario, takeaway, link, path }: VideoScript): Card {

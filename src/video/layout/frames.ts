@@ -1,3 +1,5 @@
+import type { Box } from '../../app/ui/layout/geometry';
+import { cameraOf } from './camera';
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { VideoScript, Shot, Caption } from './script';
 
@@ -6,6 +8,8 @@ export interface VideoFrameState {
   /** Position of the playhead: frames, with the fraction of the motion. */
   readonly position: number;
   readonly words: Caption;
+  /** The part of the stage that fills its area, in shares of its width and height. Absent: all of it. */
+  readonly camera?: Box;
 }
 
 /** One picture and for how many video frames in a row it stands. */
@@ -88,6 +92,7 @@ export function thumbnailOf(script: VideoScript, shots: readonly Shot[]): VideoF
 export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoStill[] {
   const total = Math.max(1, Math.round((videoMs(shots) * fps) / 1_000));
   const pictures: { shown: VideoFrameState; count: number }[] = [];
+  const cameraAt = cameraOf(shots);
   let key = '';
   let at = 0;
   let start = 0;
@@ -99,7 +104,8 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
     }
     const shot = shots[at];
     if (shot === undefined) break;
-    const shown = shownIn(shot, ms - start);
+    const camera = shot.words.kind === 'card' ? undefined : cameraAt(ms);
+    const shown = { ...shownIn(shot, ms - start), ...(camera && { camera }) };
     const last = pictures.at(-1);
     // A card can hold a large picture, and never changes during its shot.
     const now = shot.words.kind === 'card' ? `card ${at}` : JSON.stringify(shown);
@@ -113,6 +119,7 @@ export function stillsOf(shots: readonly Shot[], fps: number): readonly VideoSti
 /** What a shot shows so many ms after its beginning. */
 function shownIn(shot: Shot, sinceMs: Ms): VideoFrameState {
   const { frame, moves, words } = shot;
+  if (words.kind === 'card') return { position: words.shows ?? frame, words };
   // Never quite the frame before: at its place the neighbour's motion would be drawn.
   const progress = moves ? Math.max(0.001, progressAt(shot, sinceMs)) : 1;
   const position = Math.round((frame - 1 + progress) * DECIMALS) / DECIMALS;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cuesOf, linesOf } from './captions';
+import { linesOf } from './captions';
 import { questionText, readingMs, shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
 import type { Shot } from './script';
@@ -33,12 +33,12 @@ test('a step moves while its caption is read, and then holds its still', () => {
   const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
   expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
   expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
-  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: 2_000 });
+  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: expect.closeTo(1_500) });
 });
 
 test('motion slows down only so far', () => {
   const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
-  expect(step.map(({ ms }) => ms)).toEqual([11_200, 560, 700, 2_000]);
+  expect(step.map(({ ms }) => near(ms))).toEqual([11_200, 560, 200, 1_500]);
 });
 
 test('motion is never faster than on the page, and a wait without a countdown is short', () => {
@@ -59,7 +59,7 @@ test('within a step, playback pauses only after a fault', () => {
   const stills = (faults: readonly number[]): readonly Shot[] =>
     shotsOf({ ...SCRIPT, faults }, 1).filter(({ frame, moves }) => frame === 1 && !moves);
   expect(stills([])).toEqual([]);
-  expect(stills([1])).toMatchObject([{ ms: 900 }]);
+  expect(stills([1])).toMatchObject([{ ms: 500 }]);
   expect(stills([1, 2])).toEqual([]);
 });
 
@@ -85,10 +85,9 @@ test('a question is read, then counted down for five seconds at any pace, then a
     ]);
   }
   const answer = shots.findIndex(({ words }) => words.kind === 'text' && words.letter === 'B');
-  expect(shots.slice(answer - 2, answer + 1)).toMatchObject([
-    { frame: 5, moves: true, words: { kind: 'question' }, chapter: 'crash' },
-    { frame: 5, moves: false, words: { kind: 'question' }, chapter: 'crash' },
-    { frame: 5, moves: false, chapter: 'answer' },
+  expect(shots.slice(answer - 1, answer + 1)).toMatchObject([
+    { frame: 3, moves: false, words: { kind: 'question', left: 1 }, chapter: 'crash' },
+    { frame: 4, moves: true, chapter: 'answer' },
   ]);
 });
 
@@ -96,31 +95,31 @@ test.each([
   [3_000, 1, 1],
   [40_000, 1, 1],
   [9_000, 2, 1],
+  [500, 0.1, 1],
   [3_000, 1, 100],
-])(
-  'speech of %i ms at pace %i sets its caption’s length, with %ix the motion',
-  (ms, pace, factor) => {
-    const spans =
-      SCRIPT.spans?.map((all) => all.map((span) => ({ ...span, ms: span.ms * factor }))) ?? [];
-    const lesson = { ...SCRIPT, spans, isLesson: true };
-    const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
-    const spoken = shotsOf(lesson, pace, { speech });
-    const [lines, cues] = [linesOf(spoken), cuesOf(lesson, spoken)];
-    expect(lines.map(({ label }) => label)).toEqual([
-      'title',
-      'start',
-      'crash',
-      'question',
-      'answer',
-      'closing',
-    ]);
-    expect(lines.map(({ fromMs }) => fromMs)).toEqual(cues.map(({ fromMs }) => fromMs));
-    const silences = cues.map(({ fromMs, toMs }) => near((toMs - fromMs - ms) * pace));
-    expect(silences.toSpliced(3, 1)).toEqual([600, 600, 600, 600, 2_100]);
-    expect(silences[3]).toBeGreaterThan(5_000);
-    expect(silences[3]).toBeLessThan(5_000 * pace + 7_500);
-  },
-);
+])('speech of %i ms at pace %i leaves no long silence, with %ix the motion', (ms, pace, factor) => {
+  const spans =
+    SCRIPT.spans?.map((all) => all.map((span) => ({ ...span, ms: span.ms * factor }))) ?? [];
+  const lesson = { ...SCRIPT, spans, isLesson: true };
+  const speech = new Map(linesOf(shotsOf(lesson, pace)).map(({ id }) => [id, { ms }]));
+  const spoken = shotsOf(lesson, pace, { speech });
+  const lines = linesOf(spoken);
+  expect(lines.map(({ label }) => label)).toEqual([
+    'title',
+    'start',
+    'crash',
+    'question',
+    'answer',
+    'closing',
+  ]);
+  const silences = lines.map(
+    ({ fromMs }, at) => (lines[at + 1]?.fromMs ?? videoMs(spoken)) - fromMs - ms,
+  );
+  expect(Math.min(...silences)).toBeGreaterThan(200);
+  expect(Math.max(...silences.toSpliced(3, 1))).toBeLessThan(3_000);
+  expect(silences[3]).toBeGreaterThan(5_000);
+  expect(lines[3]?.text).toBe('Does it count?');
+});
 
 test('the pace scales everything except the pause, and must be positive', () => {
   const pauses = 5_000;

@@ -1,47 +1,52 @@
 /**
- * Times a video. A caption lasts as long as it takes to read or to say, and the stage moves meanwhile. The question
- * stays on screen until the stage has reached its answer:
+ * Times a video. A caption lasts as long as it takes to read or to say, and its step moves meanwhile:
  *
- *     text    | title card | opening  | step 1       | question 5 4 3 2 1        | answer | closing card |
- *     stage                | still | motion  | still | motion | still   | motion | still  |
+ *     text    | title card | opening | step 1         | question 5 4 3 2 1 | answer         | closing card |
+ *     stage                | lead-in | motion | still | motion | still     | motion | still |
  */
 import { firstIndex } from '../../core/first-index';
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { StepInfo, QuestionInfo } from '../../worker/protocol';
 import { charactersOf } from '../../i18n/characters';
+import { IMPORTANCE } from '../../engine/importance';
+import { firstSentence } from '../../i18n/words';
 import { videoCaptions as t } from '../messages/video-captions';
-import { asSentences, closingCard, titleCard, type Card } from './cards';
-import { fitInto } from './fit';
+import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';
 import {
-  letterOf,
-  type Line,
-  type VideoScript,
-  type Shot,
-  type Caption,
-  type Span,
-} from './script';
-import { spreadOver, totalMs } from './spread';
-import { mostImportant } from '../../engine/importance';
+  frozenShareOf,
+  keyEventOf,
+  motionOf,
+  scaled,
+  shortened,
+  stretched,
+  timedTo,
+  type Move,
+} from './motion';
+import { spokenLength } from './subtitles';
+import { letterOf, type Line, type VideoScript, type Shot, type Caption } from './script';
 
 /** Durations in ms of video at pace 1. */
 const CARD_MS = 3_000;
 /** A card with a picture, code or a QR code takes longer to look at than its text takes to read. */
 const RICH_CARD_MS = 6_000;
-/** The least time for which a step's still stays after its motion, and the same for frames without narration. */
-const HOLD_MS = 2_000;
-const REST_MS = 700;
-const BREATH_MS = 900;
+/** How long a reader gets to look at the stage after a caption, and the least time for which any still stays. */
+const HOLD_MS = 1_500;
+const REST_MS = 600;
+
 /** 16 to 17 letters a second, what captions are commonly set to. */
 const READ_MS_PER_LETTER = 60;
 const READ_LEAST_MS = 1_600;
-/** How long the opening caption may keep the first step waiting. */
-const OPENING_MS_MAX = 5_000;
 const LAST_MS = 1_500;
-/** The motion from a question to its answer is spread over this long. */
-const REVEAL_MS = 4_000;
-/** With a voice, it takes at most this long. */
-const SILENCE_MS_MAX = 6_000;
+/** The share of a step's speech during which it moves. The rest shows its still, with the notes that only that has. */
+const MOVING_SHARE = { least: 0.85, most: 0.98 };
+/** A lesson's motion keeps to its words as closely as this allows. Each slack trades some of that for more movement. */
+const FROZEN_SHARE_MAX = 0.25;
+const SLACKS = [0, 0.25, 0.5, 0.75];
+/** How long a motion may go on after its speech. */
+const OVERRUN_MS = 1_500;
+/** At any pace. The margin to 3 s is for a speaker's breath. */
+const SILENCE_MS_MAX = 2_500;
 /** The silence after a spoken line. */
 const GAP_MS = 600;
 /** A slider takes about this long from end to end, without its pauses. */
@@ -110,8 +115,14 @@ type SpokenMs = (line: Line) => Ms | undefined;
 function spokenMsOf(pace: number, { speech }: PacingOptions): SpokenMs {
   return ({ id }) => {
     const ms = speech?.get(id)?.ms;
-    return ms === undefined ? undefined : ms * pace + GAP_MS;
+    return ms === undefined ? undefined : ms * pace;
   };
+}
+
+/** How long a line needs, whether it is spoken or read. */
+function msOf(line: Line, spokenMs: SpokenMs): Ms {
+  const ms = spokenMs(line);
+  return ms === undefined ? readingMs(line.text) : ms + GAP_MS;
 }
 
 /** The shots of a video in order. `pace` 2 is twice as fast. Throws a RangeError if the pace is not positive. */
@@ -121,6 +132,19 @@ export function shotsOf(
   options: PacingOptions = {},
 ): readonly Shot[] {
   if (!(pace > 0)) throw new RangeError(`the pace ${pace} is not positive`);
+  for (const slack of SLACKS) {
+    const shots = shotsWith(script, pace, { ...options, slack });
+    if (script.isLesson !== true || frozenShareOf(shots) <= FROZEN_SHARE_MAX) return shots;
+  }
+  return shotsWith(script, pace, { ...options, slack: 1 });
+}
+
+function shotsWith(
+  script: VideoScript,
+  pace: number,
+  options: PacingOptions & { readonly slack: number },
+): readonly Shot[] {
+  const { slack } = options;
   const spokenMs = spokenMsOf(pace, options);
   const isWholeLesson = script.isLesson === true && options.isClip !== true;
   const shots: Shot[] = [];
@@ -132,42 +156,33 @@ export function shotsOf(
   for (const part of partsOf(script)) {
     const { to, beat, asks, answers } = part;
     const isUnnarrated = beat === null && answers === null;
+    if (isWholeLesson && isUnnarrated && asks === null) break;
+    let motion = motionOf(script, part);
+    const previous = shots.at(-1);
+    if (isWholeLesson && previous?.words.kind === 'text') {
+      const [early, rest] = earlyStart(
+        script,
+        motion,
+        previous,
+        previous.frame === 0 ? Math.max(0.5, slack) : slack,
+      );
+      shots.pop();
+      add(early);
+      motion = rest;
+    }
     if (script.isLesson && isUnnarrated && asks !== null) {
-      add(questionShots(script, part, asks, spokenMs));
+      add(questionShots(motion, asks, spokenMs));
       continue;
     }
-    if (isWholeLesson && isUnnarrated) break;
-    const previous = shots.at(-1);
-    let cuts: readonly Cut[];
-    if (script.isSweep) cuts = regionShots(script, part, spokenMs);
-    else if (answers !== null) {
-      // A step's name can give the answer away too, so its chapter starts afterwards.
-      const words: Caption = { kind: 'question', at: answers.askedAt, left: null };
-      const motion = motionShots(script, part, words, REVEAL_MS);
-      add([
-        ...fitInto(motion, options.speech ? SILENCE_MS_MAX : Infinity),
-        { ms: REST_MS, frame: to, moves: false, words },
-      ]);
-      cuts = partShots(script, { ...part, from: to + 1 }, captionOf(script, part), spokenMs);
-    } else if (isWholeLesson && previous?.frame === 0 && previous.words.kind === 'text') {
-      const [opening, step] = overlapOpening(script, part, previous, spokenMs);
-      shots.pop();
-      add(opening);
-      cuts = step;
-    } else {
-      const words = captionOf(script, part);
-      // Time that passes without an event needs no new caption.
-      cuts =
-        words === null && previous?.words.kind === 'text'
-          ? [
-              ...motionShots(script, part, previous.words, 0),
-              { ms: REST_MS, frame: to, moves: false, words: previous.words },
-            ]
-          : partShots(script, part, words, spokenMs);
-    }
     chapter = chapterOf(script, part) ?? chapter;
-    add(cuts);
-    if (asks !== null) add(questionShots(script, { ...part, from: to + 1 }, asks, spokenMs));
+    const words = captionOf(script, part);
+    if (script.isSweep) add(regionShots(script, part, spokenMs));
+    // Time that passes without an event needs no new caption.
+    else if (words === null && previous?.words.kind === 'text')
+      add(withStill(motion, { ms: REST_MS, frame: to, words: previous.words }));
+    else
+      add(stepShots(script, { ...part, motion, slack }, words ?? headlineAt(script, to), spokenMs));
+    if (asks !== null) add(questionShots([], asks, spokenMs));
   }
   if (options.isClip !== true) {
     if (script.takeaway !== undefined) chapter = t().takeaway;
@@ -177,11 +192,7 @@ export function shotsOf(
   }
   const end = shots.at(-1);
   if (end !== undefined) shots[shots.length - 1] = { ...end, ms: end.ms + LAST_MS };
-  return shots.map((shot) =>
-    shot.words.kind === 'question' && shot.words.left !== null
-      ? shot
-      : { ...shot, ms: shot.ms / pace },
-  );
+  return played(shots, pace, options);
 }
 
 /** A playlist's slide as a video of its own. */
@@ -191,15 +202,40 @@ export function shotsOfCard(
   options: PacingOptions = {},
 ): readonly Shot[] {
   const cut = cardCut(card, 'slide', spokenMsOf(pace, options));
-  return [{ ...cut, ms: cut.ms / pace, chapter: card.slide.heading }];
+  return played([{ ...cut, chapter: card.slide.heading }], pace, options);
+}
+
+/** Applies the pace, and hurries through whatever would keep a voice waiting for too long, except a question. */
+function played(shots: readonly Shot[], pace: number, { speech }: PacingOptions): readonly Shot[] {
+  const byLine: Shot[][] = [];
+  for (const shot of shots) {
+    const { line, words, ms } = shot;
+    const spokenMs = line && speech?.get(line.id)?.ms;
+    const isCountdown = words.kind === 'question' && words.left !== null;
+    if (line !== undefined) byLine.push([]);
+    byLine.at(-1)?.push({
+      ...shot,
+      ms: isCountdown ? ms : ms / pace,
+      ...(line && spokenMs !== undefined && { line: { ...line, spokenMs } }),
+    });
+  }
+  return byLine.flatMap((some) => {
+    const spokenMs = some[0]?.line?.spokenMs ?? Infinity;
+    if (some[0]?.words.kind === 'question' || videoMs(some) <= spokenMs + SILENCE_MS_MAX)
+      return some;
+    const [spoken, silent] = splitShots(some, spokenMs);
+    return [
+      ...spoken,
+      ...scaled(silent, SILENCE_MS_MAX).map((shot) => ({ ...shot, line: undefined })),
+    ];
+  });
 }
 
 function cardCut(words: Card, label: string, spokenMs: SpokenMs): Cut {
   const line = { id: label, label, text: words.text };
   const { picture, code, link } = words.slide;
   const leastMs = [picture, code, link].some(Boolean) ? RICH_CARD_MS : CARD_MS;
-  const ms = Math.max(leastMs, spokenMs(line) ?? readingMs(line.text));
-  return { ms, frame: 0, moves: false, words, line };
+  return { ms: Math.max(leastMs, msOf(line, spokenMs)), frame: 0, moves: false, words, line };
 }
 
 /** The name of the step that a part ends with or leads to; null after the last step, and before an answer. */
@@ -211,77 +247,102 @@ function chapterOf({ beats, questions }: VideoScript, { to }: Part): string | nu
     : beat.name;
 }
 
-/** One caption is shown from a part's first motion to the end of its still. */
-function partShots(
+/** One caption is shown from a step's first motion to the end of its still. A reader looks at the still afterwards, and a listener during the last words. */
+function stepShots(
   script: VideoScript,
-  part: Part,
-  caption: TextCaption | null,
+  part: Part & { readonly motion: readonly Move[]; readonly slack: number },
+  caption: TextCaption,
   spokenMs: SpokenMs,
 ): readonly Cut[] {
-  const words = caption ?? headlineAt(script, part.to);
-  if (words.text === '' && part.to === 0) return [];
-  const motion = motionShots(script, part, words, motionTargetMs(lineOf(part, words), spokenMs));
-  return withStill(motion, part, words, spokenMs);
+  const { to, beat, slack } = part;
+  const { text, letter } = caption;
+  if (text === '' && to === 0) return [];
+  const said = (words: string): string => (letter === null ? words : t().answer(letter, words));
+  const line = { id: `frame ${to}`, label: beat?.label ?? `frame ${to}`, text: said(text) };
+  const wholeMs = spokenMs(line);
+  const motion =
+    wholeMs === undefined
+      ? stretched(part.motion, readingMs(text))
+      : timedTo(
+          {
+            wholeMs,
+            headlineMs:
+              (wholeMs * spokenLength(said(firstSentence(text)))) / spokenLength(line.text),
+            targetMs:
+              wholeMs * (MOVING_SHARE.least + slack * (MOVING_SHARE.most - MOVING_SHARE.least)),
+            slack,
+            latestMs: wholeMs + OVERRUN_MS,
+          },
+          part.motion,
+          keyEventOf(script, part),
+        );
+  const holdMs = wholeMs === undefined && (beat?.text ?? null) !== null ? HOLD_MS : 0;
+  const leastMs = to === script.beats.at(-1)?.frame ? HOLD_MS : REST_MS;
+  const lookedMs = Math.min(videoMs(motion), readingMs(text)) + holdMs;
+  const ms = Math.max(leastMs, Math.max(msOf(line, spokenMs), lookedMs) - videoMs(motion));
+  const words: Caption = wholeMs === undefined ? caption : { ...caption, isSpoken: true };
+  return startingWith(line, withStill(motion, { ms, frame: to, words }));
 }
 
-function lineOf({ to, beat }: Part, { text, letter }: TextCaption): Line {
-  return {
-    id: `frame ${to}`,
-    label: beat?.label ?? `frame ${to}`,
-    text: letter === null ? text : t().answer(letter, text),
-  };
-}
-
-/** A reader looks at the still afterwards, and a listener during the last words. */
-function motionTargetMs(line: Line, spokenMs: SpokenMs): Ms {
-  const ms = spokenMs(line);
-  return ms === undefined ? readingMs(line.text) : Math.max(ms / 2, ms - HOLD_MS);
-}
-
-/** Completes a step's motion with its still, which stays until the caption has been read or said. */
 function withStill(
-  motion: readonly Cut[],
-  part: Part,
-  words: TextCaption,
-  spokenMs: SpokenMs,
+  motion: readonly Move[],
+  still: Pick<Cut, 'ms' | 'frame' | 'words'>,
 ): readonly Cut[] {
-  const line = lineOf(part, words);
-  const speechMs = spokenMs(line);
-  const fitted = speechMs === undefined ? motion : fitInto(motion, motionTargetMs(line, spokenMs));
-  const leastMs = speechMs !== undefined || (part.beat?.text ?? null) === null ? REST_MS : HOLD_MS;
-  const ms = Math.max(leastMs, (speechMs ?? readingMs(words.text)) - videoMs(fitted));
-  return startingWith(line, [...fitted, { ms, frame: part.to, moves: false, words }]);
+  return [
+    ...motion.map((move) => ({ ...move, words: still.words })),
+    { ...still, moves: false, detail: motion.at(-1)?.detail },
+  ];
 }
 
-function startingWith(line: Line, cuts: readonly Cut[]): readonly Cut[] {
+function startingWith(line: Line | undefined, cuts: readonly Cut[]): readonly Cut[] {
   return cuts.filter(({ ms }) => ms > 0).map((cut, at) => (at === 0 ? { ...cut, line } : cut));
 }
 
 /**
- * The first step starts to move under the opening caption, so that nobody waits in front of empty brokers. A fault
- * waits for as long as it may. Returns the shots of the opening and those of the step.
+ * While a caption goes on over a still, the cluster need not wait. Timers can run and requests can set out, but nothing
+ * happens that the next caption has yet to tell. Returns the shots that replace the still, and the rest of the motion.
  */
-function overlapOpening(
-  script: VideoScript,
-  part: Part,
-  opening: Cut,
-  spokenMs: SpokenMs,
-): readonly [readonly Cut[], readonly Cut[]] {
-  const words = captionOf(script, part) ?? headlineAt(script, part.to);
-  const spareMs = Math.max(0, opening.ms - HOLD_MS);
-  const targetMs = spareMs + motionTargetMs(lineOf(part, words), spokenMs);
-  const motion = motionShots(script, part, words, targetMs);
-  const healthy = motion.filter(({ frame }) => frame < (script.faults[0] ?? Infinity));
-  const fairMs = Math.min(spareMs, videoMs(healthy), (videoMs(motion) * spareMs) / targetMs);
-  const earlyMs = Math.max(fairMs, opening.ms - OPENING_MS_MAX);
-  const [early, rest] = splitShots(motion, earlyMs);
-  early.push({ ms: earlyMs - videoMs(motion), frame: part.to, moves: false, words });
+function earlyStart(
+  { frames }: VideoScript,
+  motion: readonly Move[],
+  still: Cut,
+  share: number,
+): readonly [readonly Cut[], readonly Move[]] {
+  const leadIn = motion.filter(({ kind }) => kind === 'lead-in');
+  if (leadIn.length > 0) {
+    const cuts = stretched(leadIn, still.ms);
+    const { words, line } = still;
+    // A lead-in ends between two frames, so its own pause takes the rest of the time.
+    const restMs = Math.max(0, still.ms - videoMs(cuts));
+    return [
+      startingWith(
+        line,
+        cuts.map((cut) => ({ ...cut, words, ms: cut.ms + (cut === cuts.at(-1) ? restMs : 0) })),
+      ),
+      motion.slice(leadIn.length),
+    ];
+  }
+  const spareMs = (still.ms - HOLD_MS) * share;
+  const news = motion.findIndex(
+    ({ kind, frame }) =>
+      kind === 'handle' ||
+      (kind === 'change' && (frames[frame]?.importance ?? 0) > IMPORTANCE.request),
+  );
+  const leadUp = news < 0 ? motion : motion.slice(0, news);
+  const movingMs = videoMs(
+    leadUp.slice(0, leadUp.findLastIndex(({ slowdownMax }) => slowdownMax > 0) + 1),
+  );
+  const [taken, rest] = splitShots(
+    motion,
+    spareMs < HOLD_MS ? 0 : Math.min(spareMs, movingMs, videoMs(motion) / 2),
+  );
+  const early = stretched(taken, spareMs);
   return [
     [
-      { ...opening, ms: opening.ms - earlyMs },
-      ...early.map((cut) => ({ ...cut, words: opening.words })),
+      { ...still, ms: still.ms - videoMs(early) },
+      ...early.map((move) => ({ ...move, words: still.words })),
     ],
-    withStill(rest, part, words, spokenMs),
+    rest,
   ];
 }
 
@@ -295,8 +356,8 @@ function regionShots(
   const words = { ...headline, text: beat?.text ?? headline.text };
   const outcome = { id: `outcome ${from}`, label: 'outcome', text: headline.text };
   const region = { id: `region ${from}`, label: 'region', text: words.text };
-  const msOf = (line: Line): Ms => spokenMs(line) ?? readingMs(line.text);
-  const ms = Math.max(SWEEP_MS / script.frames.length, msOf(region) / (to - from));
+
+  const ms = Math.max(SWEEP_MS / script.frames.length, msOf(region, spokenMs) / (to - from));
   const crossing = Array.from({ length: to - from }, (_, at) => ({
     ms,
     frame: from + 1 + at,
@@ -304,7 +365,7 @@ function regionShots(
     words,
   }));
   return [
-    { ms: msOf(outcome), frame: from, moves: false, words: headline, line: outcome },
+    { ms: msOf(outcome, spokenMs), frame: from, moves: false, words: headline, line: outcome },
     ...startingWith(region, crossing),
   ];
 }
@@ -314,9 +375,7 @@ function regionShots(
  * important event. Null if only time passes between two steps.
  */
 function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
-  const frames = script.frames.slice(from, to + 1);
-  const importances = frames.map(({ importance }) => importance);
-  const main = frames[mostImportant(importances, { from: 0, to: frames.length }) ?? -1];
+  const main = keyEventOf(script, { from, to });
   if (beat === null && answers === null) {
     return main === undefined
       ? null
@@ -337,57 +396,25 @@ function headlineAt({ frames }: VideoScript, at: FrameIndex): TextCaption {
   return { kind: 'text', text: frame?.headline ?? frame?.sentence ?? '', at, letter: null };
 }
 
-/** The transitions to a part's frames, spread over `targetMs`, with a pause after each fault on the way. */
-function motionShots(script: VideoScript, part: Part, words: Caption, targetMs: Ms): Cut[] {
-  const from = Math.max(1, part.from);
-  const transitions = script.durations
-    .slice(from, part.to + 1)
-    .map((ms, at): readonly Span[] => script.spans?.[from + at] ?? [{ ms, kind: 'unknown' }]);
-  const msOf = spreadOver(transitions.flat(), targetMs);
-  return transitions.flatMap((spans, at) => {
-    const frame = from + at;
-    const wholeMs = totalMs(spans);
-    let doneMs = 0;
-    const shots = spans.map((span): Cut => {
-      const progress = [doneMs / wholeMs, (doneMs + span.ms) / wholeMs] as const;
-      doneMs += span.ms;
-      return { ms: msOf(span), frame, moves: true, progress, words };
-    });
-    // A network partition is several faults in a row, and gets one pause.
-    const pauses = frame < part.to && isFault(script, frame) && !isFault(script, frame + 1);
-    return pauses ? [...shots, { ms: BREATH_MS, frame, moves: false, words }] : shots;
-  });
-}
-
-function isFault({ faults }: VideoScript, frame: FrameIndex): boolean {
-  return faults[firstIndex(0, faults.length, (at) => (faults[at] ?? 0) >= frame)] === frame;
-}
-
-/** A question is read while the part that leads to it plays. Then five seconds are counted down. */
+/** A question is read while what leads to it plays. A voice leaves the choices to the eye. Then five seconds are counted down. */
 function questionShots(
-  script: VideoScript,
-  part: Part,
+  leadUp: readonly Move[],
   question: QuestionInfo,
   spokenMs: SpokenMs,
 ): readonly Cut[] {
-  const words = { kind: 'question', at: question.askedAt, left: null } as const;
-  const choices = question.choices.map(({ label }, at) => t().spokenChoice(letterOf(at), label));
-  const line = {
-    id: `question ${words.at}`,
-    label: 'question',
-    text: asSentences([question.ask, ...choices]),
-  };
-  const readMs = spokenMs(line) ?? readingMs(questionText(question));
-  const motion = fitInto(motionShots(script, part, words, readMs / 2), spokenMs(line) ?? Infinity);
-  const still = { frame: part.to, moves: false };
+  const frame = question.askedAt;
+  const words = { kind: 'question', at: frame, left: null } as const;
+  const line = { id: `question ${frame}`, label: 'question', text: question.ask };
+  const readMs = Math.max(readingMs(questionText(question)), msOf(line, spokenMs));
+  const motion = shortened(stretched(leadUp, readMs / 2), spokenMs(line) ?? Infinity);
   const pause = Array.from({ length: PAUSE_SECONDS }, (_, second) => ({
-    ...still,
+    frame,
+    moves: false,
     ms: 1_000,
     words: { ...words, left: PAUSE_SECONDS - second },
   }));
   return startingWith(line, [
-    ...motion,
-    { ...still, ms: readMs - videoMs(motion), words },
+    ...withStill(motion, { ms: readMs - videoMs(motion), frame, words }),
     ...pause,
   ]);
 }

@@ -1,3 +1,5 @@
+import type { Detail } from '../../app/drawing/parts';
+import type { Phase } from '../../engine/playback/transition';
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { StepInfo, FrameSentence, QuestionInfo, ScenarioSummary } from '../../worker/protocol';
 
@@ -21,6 +23,8 @@ export interface VideoScript {
   readonly isLesson?: boolean;
   /** What the title card says instead of the summary. The opening step's text begins with it. */
   readonly problem?: string | undefined;
+  /** The frame that shows the problem. */
+  readonly problemAt?: FrameIndex | undefined;
   readonly takeaway?: string | undefined;
   /** Where any copy of the site has this scenario, relative to its root. */
   readonly path?: string | undefined;
@@ -32,11 +36,11 @@ export interface VideoScript {
 export interface Span {
   /** Playing time on the page at normal speed. */
   readonly ms: Ms;
-  /**
-   * A message flies, a mark slides, a countdown runs, the picture pauses before an effect, or nothing is seen to happen. An
-   * `unknown` span plays as on the page.
-   */
-  readonly kind: 'flight' | 'slide' | 'countdown' | 'pause' | 'wait' | 'unknown';
+  readonly kind: Phase['kind'];
+  /** How many times slower it can play and still be seen to move; 0 if nothing moves. */
+  readonly slowdownMax: number;
+  /** What the camera moves in on. */
+  readonly detail?: Detail | undefined;
 }
 
 /** A slide as a playlist has it. */
@@ -54,14 +58,21 @@ export interface Slide {
 export type Caption =
   /** The title below the stage, for the poster and the thumbnail. */
   | { readonly kind: 'title' | 'thumbnail' }
-  /** A slide that fills the frame. `text` is its subtitle. */
-  | { readonly kind: 'card'; readonly slide: Slide; readonly text: string }
+  /** A slide that fills the frame, or stands below the stage at frame `shows`. `text` is its subtitle. */
+  | {
+      readonly kind: 'card';
+      readonly slide: Slide;
+      readonly text: string;
+      readonly shows?: FrameIndex | undefined;
+    }
   /** A step's narration or a frame's sentence, true at frame `at`. `letter` is the choice that it proves correct, or null. */
   | {
       readonly kind: 'text';
       readonly text: string;
       readonly at: FrameIndex;
       readonly letter: string | null;
+      /** A voice says the text, so the screen shows only its headline. */
+      readonly isSpoken?: true;
     }
   /** `left`: whole seconds of the pause that are left; null before and after the pause. */
   | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };
@@ -73,10 +84,12 @@ export interface Line {
   /** Names the file of a recording. */
   readonly label: string;
   readonly text: string;
+  /** How long its speech lasts; absent in a silent video. */
+  readonly spokenMs?: Ms;
 }
 
 /** A segment of the video in which one thing happens. */
-export interface Shot {
+export interface Shot extends Partial<Pick<Span, 'detail' | 'slowdownMax'>> {
   /** The duration in ms of video. */
   readonly ms: Ms;
   readonly frame: FrameIndex;
@@ -86,7 +99,7 @@ export interface Shot {
   readonly progress?: readonly [from: number, to: number];
   readonly words: Caption;
   /** The line that starts with this shot. */
-  readonly line?: Line;
+  readonly line?: Line | undefined;
   /** The name of the step that this shot belongs to. */
   readonly chapter: string;
 }

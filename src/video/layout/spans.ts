@@ -1,33 +1,37 @@
-import { PAUSE_MS } from '../../engine/playback/durations';
-import type { Phase } from '../../engine/playback/transition';
+import type { Movement } from '../../app/drawing/parts';
+import { clamp } from '../../app/ui/layout/geometry';
 import type { FrameData } from '../../worker/protocol';
 import type { Span } from './script';
 
-const SPAN_OF: Readonly<Record<Phase['kind'], Span['kind']>> = {
-  'lead-in': 'slide',
-  travel: 'flight',
-  handle: 'slide',
-  pause: 'pause',
-  wait: 'wait',
-  countdown: 'countdown',
-  change: 'slide',
-};
+/** Anything slower is not seen to move, in the stage's units per ms. */
+const SPEED_MIN = 0.02;
+const DISTANCE_MIN = 6;
+const COUNTDOWN_SLOWDOWN_MAX = 4;
+/** A check is about its result, so its values do not take long to meet. */
+const CHECKING_SLOWDOWN_MAX = 1.5;
 
-/** The transition to a frame, split by what moves. The spans add up to its playing time. */
-export function spansOf({ transition }: FrameData): readonly Span[] {
-  return merged(
-    transition.phases.map(({ kind, durationMs: ms }) => ({
-      ms,
-      kind: kind === 'change' && ms <= PAUSE_MS.afterEvent ? 'pause' : SPAN_OF[kind],
-    })),
-  );
-}
-
-function merged(spans: readonly Span[]): readonly Span[] {
-  const result: Span[] = [];
-  for (const { ms, kind } of spans) {
-    const earlier = result.at(-1)?.kind === kind ? result.pop() : undefined;
-    result.push({ ms: ms + (earlier?.ms ?? 0), kind });
-  }
-  return result;
+/** The transition to a frame, phase by phase. The spans add up to its playing time. */
+export function spansOf(
+  { transition, passage, subject }: FrameData,
+  movementIn: (phase: number) => Movement,
+): readonly Span[] {
+  const [topic] = (passage?.subject ?? subject).topics;
+  return transition.phases.map(({ kind, durationMs: ms, flights }, phase): Span => {
+    const { distance, detail } = movementIn(phase);
+    // An accepted request is routine, unless the step is about it. Its effect needs the whole stage again.
+    const isRoutine =
+      flights.some(({ check }) => check?.error === null) &&
+      (topic !== 'alterPartition' || !['handle', 'pause'].includes(kind));
+    const isChecking = flights.some(({ state }) => state === 'checking');
+    const slowdownMax =
+      kind === 'countdown'
+        ? COUNTDOWN_SLOWDOWN_MAX
+        : distance < DISTANCE_MIN
+          ? 0
+          : clamp(distance / ms / SPEED_MIN, {
+              min: 1,
+              max: isChecking ? CHECKING_SLOWDOWN_MAX : Infinity,
+            });
+    return { ms, kind, slowdownMax, ...(detail !== null && !isRoutine && { detail }) };
+  });
 }

@@ -13,10 +13,14 @@ export interface StageArea {
   readonly phone: boolean;
   /** Pixels per unit, where the smallest widescreen display is 1280 by 720 units. */
   readonly unit: number;
+  /** What stays empty around the stage and the caption, in px. */
+  readonly margin: Readonly<Record<'top' | 'right' | 'bottom' | 'left', number>>;
 }
 
 /** A vertical frame: its width in units and in a phone's pixels, and the stage's share of its height. */
 const VERTICAL = { units: 640, phoneWidth: 400, share: 0.68, shareAboveChart: 0.5 };
+/** A video app lays its tabs, its buttons and the video's title over these shares of a vertical frame. */
+const APP_CONTROLS = { top: 0.08, right: 0.12, bottom: 0.17, left: 0.03 };
 
 /** How a picture of so many px is divided. A video cannot scroll, so a vertical stage shrinks until the run fits. */
 export function stageArea(
@@ -29,15 +33,34 @@ export function stageArea(
       ...stage,
       scale: presentationScale(stage),
       unit: Math.min(width / 1280, height / 720),
+      margin: { top: 0, right: 0, bottom: 0, left: 0 },
     };
   }
-  const stageHeight = Math.round(height * (run?.tryIt ? VERTICAL.shareAboveChart : VERTICAL.share));
+  const { top, right, bottom, left } = APP_CONTROLS;
+  const free = {
+    width: Math.round(width * (1 - left - right)),
+    height: height * (1 - top - bottom),
+  };
+  const stageHeight = Math.round(
+    free.height * (run?.tryIt ? VERTICAL.shareAboveChart : VERTICAL.share),
+  );
   const needed = phoneStageHeight(run?.config.brokers.length ?? 3, run?.internals, run);
   return {
-    width,
+    width: free.width,
     height: stageHeight,
     phone: true,
-    scale: Math.min(width / VERTICAL.phoneWidth, stageHeight / needed),
-    unit: Math.min(width, (height * 9) / 16) / VERTICAL.units,
+    scale: Math.min(free.width / VERTICAL.phoneWidth, stageHeight / needed),
+    unit: Math.min(free.width, (free.height * 9) / 16) / VERTICAL.units,
+    margin: {
+      top: top * height,
+      right: right * width,
+      bottom: bottom * height,
+      left: left * width,
+    },
   };
+}
+
+/** An area's margin as a value of the CSS property `padding`. */
+export function paddingOf({ margin: { top, right, bottom, left } }: StageArea): string {
+  return [top, right, bottom, left].map((px) => `${Math.round(px)}px`).join(' ');
 }

@@ -37,6 +37,10 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
   const narrate = (text: string | null): void => {
     if (text !== null && shownTexts.has(text)) lines.push('', asMarkdown(text));
   };
+  const answer = (frame: number): void => {
+    const answered = questions.find(({ answeredAt }) => answeredAt === frame);
+    if (answered !== undefined && answers.has(frame)) lines.push('', answerOf(answered));
+  };
   /** Writes the frames up to `to` and the narration; a question comes after everything else about its frame. */
   const tell = (to: number, text: string | null): void => {
     const rows = frames.slice(next, to + 1);
@@ -45,14 +49,15 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     for (const { index, nowMs, sentence } of rows) {
       const row = asMarkdown(oneLine(sentence));
       lines.push(`- ${script.isSweep ? row : t().frame(index, milliseconds(nowMs), row)}`);
-      const answered = questions.find(({ answeredAt }) => answeredAt === index);
-      if (answered !== undefined && answers.has(index)) lines.push('', answerOf(answered));
+      answer(index);
       if (index === to) narrate(text);
       const asked = questions.find(({ askedAt }) => askedAt === index && asks.has(askedAt));
       if (asked !== undefined) lines.push('', ...questionOf(asked), '');
     }
     // The video ends before the step does, but its narration is already on screen.
-    if (to >= frames.length) narrate(text);
+    if (to < frames.length) return;
+    answer(to);
+    narrate(text);
   };
   for (const { name, frame, text } of beats) {
     const chapter = chapters.find((cue) => cue.text === name);

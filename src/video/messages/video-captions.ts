@@ -7,7 +7,6 @@ export const videoCaptions = messages('video-captions', {
   sectionChapter: (section: Value, title: Value) => `${section}: ${title}`,
   takeaway: 'Takeaway',
   openPath: (path: Value) => `Try it in isrscope: /${path}`,
-  spokenChoice: (letter: Value, label: Value) => `${letter}: ${label}`,
   courseTitle: 'The whole course',
   end: 'End',
   question: (ask: Value) => `**Question.** ${ask}`,

@@ -8,7 +8,6 @@ export const videoCaptions: Translation<typeof english> = {
   sectionChapter: (section, title) => `${section}：${title}`,
   takeaway: '要点',
   openPath: (path) => `在 isrscope 中动手试试：/${path}`,
-  spokenChoice: (letter, label) => `${letter}：${label}`,
   courseTitle: '完整教程',
   end: '结尾',
   question: (ask) => `**问题。** ${ask}`,

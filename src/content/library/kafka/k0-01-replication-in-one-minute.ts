@@ -1,7 +1,7 @@
 import { defineScenario } from '../../../lessons/scenario';
 import { kafkaCluster } from '../../../models/kafka/scenario-config';
 
-/** It is watched like a video, so it asks nothing. The last link opens in one direction, or broker 1 would step down before its proposal arrives. */
+/** It is watched like a video, so it asks nothing, and each caption is one sentence. The last link opens in one direction, or broker 1 would step down before its proposal arrives. */
 export const scenario = defineScenario({
   id: 'replication-in-one-minute',
   number: 'K0.1',
@@ -48,7 +48,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'waiting',
         name: 'Fault',
-        text: 'Broker 3 is disconnected. “b” waits for all in-sync replicas, the ISR.',
+        text: 'Broker 3 is disconnected, and “b” waits for all in-sync replicas, the ISR.',
         subject: { topics: ['network'] },
       },
     },
@@ -57,7 +57,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'Lag',
-        text: 'Broker 3 lags. When the lag passes 10 s, the leader proposes to remove broker 3 from the ISR.',
+        text: 'Once broker 3 has lagged for 10 s, the leader proposes a smaller ISR.',
         subject: { topics: ['alterPartition', 'lag'] },
       },
     },
@@ -85,7 +85,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'rejoined',
         name: 'ISR expands',
-        text: 'Broker 3 catches up. The leader proposes a larger ISR, and the controller accepts.',
+        text: 'Broker 3 catches up, the leader proposes a larger ISR, and the controller accepts.',
         subject: { topics: ['isr', 'alterPartition'] },
       },
     },
@@ -105,7 +105,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'deposed',
         name: 'Election',
-        text: 'Broker 1’s heartbeats stop arriving. After 9 s, the controller elects broker 2 in leader epoch 1.',
+        text: 'After 9 s without broker 1’s heartbeats, the controller elects broker 2 in leader epoch 1.',
         subject: { topics: ['leaderEpoch', 'controller', 'heartbeats'] },
       },
     },
@@ -124,7 +124,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'Rejection',
-        text: 'Broker 1’s requests get through again. The controller rejects the proposal, because epoch 0 is stale.',
+        text: 'When the proposal gets through, the controller rejects it, because epoch 0 is stale.',
         subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
     },

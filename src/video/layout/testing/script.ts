@@ -52,22 +52,22 @@ export const SCRIPT: VideoScript = {
   spans: [
     [],
     [
-      { ms: 700, kind: 'flight' },
-      { ms: 140, kind: 'slide' },
+      { ms: 700, kind: 'travel', slowdownMax: 16 },
+      { ms: 140, kind: 'change', slowdownMax: 4 },
     ],
-    [{ ms: 800, kind: 'pause' }],
-    [{ ms: 20, kind: 'pause' }],
+    [{ ms: 800, kind: 'pause', slowdownMax: 0 }],
+    [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
     [
-      { ms: 640, kind: 'wait' },
-      { ms: 400, kind: 'countdown' },
-      { ms: 20, kind: 'pause' },
+      { ms: 640, kind: 'wait', slowdownMax: 0 },
+      { ms: 400, kind: 'countdown', slowdownMax: 4 },
+      { ms: 20, kind: 'pause', slowdownMax: 0 },
     ],
     [
-      { ms: 1_400, kind: 'flight' },
-      { ms: 140, kind: 'slide' },
+      { ms: 1_400, kind: 'travel', slowdownMax: 16 },
+      { ms: 140, kind: 'change', slowdownMax: 4 },
     ],
-    [{ ms: 140, kind: 'slide' }],
-    [{ ms: 20, kind: 'pause' }],
+    [{ ms: 140, kind: 'change', slowdownMax: 4 }],
+    [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
   ],
   beats: [
     beat('start', 0, 0, 'Three brokers.'),

@@ -9,26 +9,26 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     start: { name: '拉取', text: 'follower 向 leader 请求新记录。' },
     fetched: { name: '复制', text: 'leader 追加“a”，两个 follower 都拉取到它。' },
     committed: { name: '提交', text: '等每个副本都有了“a”，leader 就推进高水位。' },
-    waiting: { name: '故障', text: 'broker 3 断开了。“b”要等全部同步副本（ISR）。' },
+    waiting: { name: '故障', text: 'broker 3 断开了，“b”要等全部同步副本（ISR）。' },
     proposed: {
       name: '落后',
-      text: 'broker 3 开始落后。超过 10 秒时，leader 提议把它移出 ISR。',
+      text: 'broker 3 落后超过 10 秒时，leader 提议把它移出 ISR。',
     },
     shrunk: { name: 'ISR 收缩', text: 'controller 接受提议，ISR 收缩。' },
     confirmed: { name: '提交“b”', text: 'leader 收到响应后，不再等 broker 3，提交“b”。' },
     rejoined: {
       name: 'ISR 扩张',
-      text: 'broker 3 追上了。leader 提议把它加回来，controller 接受。',
+      text: 'broker 3 追上了，leader 提议把它加回来，controller 接受。',
     },
     isolated: { name: '孤立', text: '现在 leader 被孤立，无法提交“c”。' },
     deposed: {
       name: '选举',
-      text: 'broker 1 的心跳中断。9 秒后，controller 选举 broker 2，leader epoch 为 1。',
+      text: 'broker 1 的心跳中断 9 秒后，controller 选举 broker 2，leader epoch 为 1。',
     },
     stale: { name: '过期的提议', text: 'broker 1 仍自认是 leader，提议收缩 ISR。' },
     fenced: {
       name: '拒绝',
-      text: 'broker 1 的请求又能送达了。controller 拒绝这个提议，因为 epoch 0 已经过期。',
+      text: '提议送达后，controller 拒绝了它，因为 epoch 0 已经过期。',
     },
   },
 };

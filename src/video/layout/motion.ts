@@ -1,0 +1,168 @@
+/**
+ * Fits a step's motion to its words. What moves slows down by one factor, but each part only as far as it is still seen
+ * to move, and whatever does not move is kept short. The headline says what happens, so the key event comes with it:
+ *
+ *     page    | wait    | travel | key | travel |
+ *     video   |w| travel     | key        | travel              | still |
+ *     words   | headline              | explanation                     |
+ */
+import { sort, sum } from 'd3';
+import { clamp } from '../../app/ui/layout/geometry';
+import { firstIndex } from '../../core/first-index';
+import type { FrameIndex, Ms } from '../../core/ids';
+import { IMPORTANCE, mostImportant } from '../../engine/importance';
+import type { FrameSentence } from '../../worker/protocol';
+import { splitShots, videoMs } from './frames';
+import type { Shot, Span, VideoScript } from './script';
+
+/** A shot before it has words. */
+export type Move = Omit<Shot, 'chapter' | 'words' | 'line'> & Span;
+
+/** How long the stage stands still at most within a motion, unless it shows a change or a comparison. */
+const STILL_MS_MAX = 200;
+/** The share of a speech that passes at most before its key event. */
+const KEY_SHARE_MAX = 0.9;
+const AFTER_FAULT_MS = 500;
+/** How many times faster than on the page a motion plays to keep up with its headline, and at most before it becomes a time-lapse. */
+const SPEEDUP = { brisk: 2, most: 3 };
+
+/** The transitions to the frames `from` to `to` inclusive, at the page's speed, with a pause after each fault on the way. */
+export function motionOf(
+  script: VideoScript,
+  range: { from: FrameIndex; to: FrameIndex },
+): readonly Move[] {
+  const from = Math.max(1, range.from);
+  return script.durations.slice(from, range.to + 1).flatMap((wholeMs, at) => {
+    const frame = from + at;
+    const spans = script.spans?.[frame] ?? [{ ms: wholeMs, slowdownMax: 1, kind: 'change' }];
+    let doneMs = 0;
+    const motion = spans.map((span): Move => {
+      const progress = [doneMs / wholeMs, (doneMs + span.ms) / wholeMs] as const;
+      doneMs += span.ms;
+      const mostMs =
+        span.slowdownMax > 0 || span.kind === 'change' || span.detail !== undefined
+          ? Infinity
+          : STILL_MS_MAX;
+      return { ...span, ms: Math.min(span.ms, mostMs), frame, moves: true, progress };
+    });
+    // A network partition is several faults in a row, and gets one pause.
+    if (frame < range.to && isFault(script, frame) && !isFault(script, frame + 1))
+      motion.push({ ms: AFTER_FAULT_MS, slowdownMax: 0, kind: 'pause', frame, moves: false });
+    return motion;
+  });
+}
+
+function isFault({ faults }: VideoScript, frame: FrameIndex): boolean {
+  return faults[firstIndex(0, faults.length, (at) => (faults[at] ?? 0) >= frame)] === frame;
+}
+
+/** The most important event from `from` to `to` inclusive; undefined if only time passes. */
+export function keyEventOf(
+  script: VideoScript,
+  { from, to }: { from: FrameIndex; to: FrameIndex },
+): FrameSentence | undefined {
+  const frames = script.frames.slice(from, to + 1);
+  return frames[
+    mostImportant(
+      frames.map(({ importance }) => importance),
+      { from: 0, to: frames.length },
+    ) ?? -1
+  ];
+}
+
+/** Slows a motion down until it takes `ms`, or as far as it can be. */
+export function stretched(motion: readonly Move[], ms: Ms): readonly Move[] {
+  const limitOf = (move: Move): number => Math.max(1, move.slowdownMax);
+  let [leftMs, pageMs] = [ms, videoMs(motion)];
+  let slowdown = 1;
+  for (const move of sort(motion, limitOf)) {
+    slowdown = Math.max(slowdown, leftMs / pageMs);
+    if (slowdown <= limitOf(move)) break;
+    // This part is at its limit, and the others make up for it.
+    leftMs -= move.ms * limitOf(move);
+    pageMs -= move.ms;
+  }
+  return motion.map((move) => ({ ...move, ms: move.ms * Math.min(slowdown, limitOf(move)) }));
+}
+
+/** Shortens a motion to `ms`. If that is too fast to follow, its beginning becomes a time-lapse, because it is about its end. */
+export function shortened(motion: readonly Move[], ms: Ms): readonly Move[] {
+  const wholeMs = videoMs(motion);
+  if (wholeMs <= ms) return motion;
+  if (wholeMs <= ms * SPEEDUP.most) return scaled(motion, ms);
+  const [lapse, end] = splitShots(motion, wholeMs - ms);
+  return [...scaled(lapse, ms / 2), ...scaled(end, ms / 2)];
+}
+
+export function scaled<One extends Pick<Shot, 'ms'>>(
+  shots: readonly One[],
+  ms: Ms,
+): readonly One[] {
+  const factor = ms / videoMs(shots);
+  return shots.map((shot) => ({ ...shot, ms: shot.ms * factor }));
+}
+
+/** All times count from the first word. */
+interface Speech {
+  readonly headlineMs: Ms;
+  readonly wholeMs: Ms;
+  /** When the motion should end, and when it must. */
+  readonly targetMs: Ms;
+  readonly latestMs: Ms;
+  /** How far a routine event may fall behind its headline: from 0, not at all, to 1, for an even speed. At 1, any other event may wait for the headline's end. */
+  readonly slack: number;
+}
+
+/** A voice cannot wait, so the key event comes before the speech ends.  */
+export function timedTo(
+  speech: Speech,
+  motion: readonly Move[],
+  key: Pick<FrameSentence, 'index' | 'importance'> | undefined,
+): readonly Move[] {
+  const { headlineMs, wholeMs, targetMs, latestMs, slack } = speech;
+  const fitted = (some: readonly Move[], least: Ms, most: Ms) =>
+    shortened(stretched(some, least), most);
+  if (key === undefined || motion.length === 0) return fitted(motion, targetMs, wholeMs);
+  // The event is a comparison on the way, or else its change. Either shows once half of it has played.
+  const change = motion.findLastIndex(({ frame, moves }) => frame <= key.index && moves);
+  const comparison = motion.findIndex(
+    ({ detail, kind }) => detail !== undefined && kind === 'handle',
+  );
+  const at = comparison < 0 ? change : Math.min(change, comparison);
+  const keyMsIn = (some: readonly Move[]): Ms =>
+    videoMs(some.slice(0, at + 1)) - (some[at]?.ms ?? 0) / 2;
+  const even = stretched(motion, targetMs);
+  const evenMs = Math.min(
+    wholeMs * KEY_SHARE_MAX,
+    keyMsIn(even) * Math.min(1, latestMs / videoMs(even)),
+  );
+  const isRoutine = key.importance < IMPORTANCE.proposal;
+  // A comparison begins early, so that its result comes with the headline too.
+  const share = at < change ? 1 / 3 : slack < 1 ? 1 / 2 : 1;
+  const soonMs = Math.min(
+    evenMs,
+    isRoutine
+      ? Math.max(headlineMs, keyMsIn(motion))
+      : Math.max(headlineMs * share, keyMsIn(motion) / SPEEDUP.brisk),
+  );
+  const keyMs =
+    headlineMs >= wholeMs && at === change
+      ? evenMs
+      : soonMs + (isRoutine ? slack : 0) * (evenMs - soonMs);
+  const [before, after] = splitShots(motion, keyMsIn(motion));
+  const approach = fitted(before, keyMs, keyMs);
+  const doneMs = videoMs(approach);
+  const rest = stretched(after, targetMs - doneMs);
+  const untilKey = rest.filter(({ frame }) => frame <= key.index);
+  const timed = [...approach, ...shortened(untilKey, wholeMs - doneMs)];
+  return [...timed, ...shortened(rest.slice(untilKey.length), latestMs - videoMs(timed))];
+}
+
+/** Cards and questions aside, the share of a video in which nothing on the stage moves for half a second or more. */
+export function frozenShareOf(shots: readonly Shot[]): number {
+  const captioned = shots.filter(({ words }) => words.kind === 'text');
+  const stills = [0];
+  for (const { ms, slowdownMax = 0 } of captioned)
+    stills.push(slowdownMax > 0 ? 0 : ms + (stills.pop() ?? 0));
+  return sum(stills.filter((ms) => ms >= 500)) / videoMs(captioned);
+}
