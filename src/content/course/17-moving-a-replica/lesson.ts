@@ -110,7 +110,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'left over',
         name: 'The throttle is still set',
-        text: 'The move is over, but the throttle is still set. If you forget it, it slows any replica of this partition that has to catch up later, such as after a restart.',
+        text: 'The move is over, but the throttle is still set. It would slow any replica of this partition that has to catch up later.',
         subject: { topics: ['throttle'] },
       },
     },
@@ -120,7 +120,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'verified',
         name: 'The throttle is removed',
-        text: 'The operator verifies the reassignment, which removes the throttle. The command is kafka-reassign-partitions.sh with --verify. It removes nothing while a reassignment is in progress.',
+        text: 'The operator verifies the reassignment, which removes the throttle. kafka-reassign-partitions.sh --verify does that only once the move is complete.',
         subject: { topics: ['throttle'] },
       },
     },
