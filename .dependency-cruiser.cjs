@@ -235,7 +235,7 @@ const TABLE = [
   {
     name: 'feature',
     path: src('app/features', 'present', 'video'),
-    except: any([FEATURE_LAYOUT, src('video/encoder')]),
+    except: any([FEATURE_LAYOUT, src('video/encoder', 'video/recorder')]),
     may: FEATURE,
     types: [PROTOCOL],
   },
@@ -255,7 +255,19 @@ const TABLE = [
   {
     name: 'video-encoder',
     path: src('video/encoder'),
-    may: [src('rpc'), npm('mediabunny'), npm('gifenc')],
+    may: [src('rpc'), npm('mediabunny'), npm('gifenc'), '^src/video/layout/size[.]ts$'],
+  },
+  {
+    name: 'video-recorder',
+    path: src('video/recorder'),
+    may: [
+      src('i18n', 'files', 'video/(encoder|layout|messages)'),
+      '^src/site/document[.]ts$',
+      npm('mediabunny'),
+    ],
+    // Playwright is optional in the installed package, so only scripts/record/site.mjs loads it.
+    types: [PROTOCOL, npm('playwright'), '^src/(cli/subcommand|video/recording[.]svelte)[.]ts$'],
+    node: true,
   },
   {
     name: 'shell',
@@ -417,6 +429,12 @@ module.exports = {
       severity: 'error',
       from: { path: '^src/', pathNot: any([TEST, src('cli'), '/oracle/']) },
       to: { path: '^src/models/[^/]+/oracle/' },
+    },
+    {
+      name: 'recorder-stays-out-of-the-page',
+      severity: 'error',
+      from: { path: '^src/', pathNot: any([TEST, src('video/recorder')]) },
+      to: { path: src('video/recorder') },
     },
     {
       name: 'nothing-imports-tests',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { recordingName } from '../scripts/record/speech/recordings';
+import { recordingName } from '../src/video/recorder/speech/recordings';
 import { linesOf } from '../src/video/layout/captions';
-import { shotsOf } from '../src/video/layout/plan';
+import { shotsOf } from '../src/video/layout/pacing';
 import { scriptOfRun } from '../src/video/script-of-run';
 import { sweepOf } from '../src/video/try-sweep';
 import { Session } from '../src/app/run/session.svelte';

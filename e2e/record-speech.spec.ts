@@ -111,7 +111,17 @@ test('recordings are named in the script, reported if missing, and read as peopl
   const tone = (seconds: number, ...options: string[]): Buffer =>
     run('ffmpeg', '-f', 'lavfi', '-i', `sine=d=${seconds}`, ...options);
   tone(3, '-ac', '2', '-ar', '96000', '-c:a', 'pcm_s24le', join(folder, '01-title.wav'));
-  tone(2, '-ar', '8000', '-c:a', 'pcm_f32le', join(folder, '02-start.wav'));
+  // The silence around this one is trimmed, apart from 0.15 s.
+  tone(
+    1.85,
+    '-af',
+    'adelay=2000,apad=pad_dur=2',
+    '-ar',
+    '8000',
+    '-c:a',
+    'pcm_f32le',
+    join(folder, '02-start.wav'),
+  );
   const missing = await record(out, args);
   expect(missing.code).toBe(1);
   expect(missing.text).toMatch(/missing.*\n.*03-a.wav\n.*04-b.wav\n.*05-closing.wav/);
@@ -143,4 +153,16 @@ test('a failing speech program is reported before any frame is rendered', async 
   expect(code).toBe(1);
   expect(text).toContain('The speech program “espeak-ng” failed');
   expect(existsSync(out)).toBe(false);
+});
+
+test('AAC is read, and the command that is given for a lossless M4A makes it readable', async () => {
+  const args = [saved('writes.json', LESSON), '--audio', folder, '--seconds', '3', ...SMALL];
+  const tone = ['-f', 'lavfi', '-i', 'sine=d=2'];
+  run('ffmpeg', ...tone, join(folder, '01.aac'));
+  run('ffmpeg', ...tone, '-c:a', 'alac', join(folder, '02.m4a'));
+  const { code, text } = await record(out, args);
+  expect(code).toBe(1);
+  expect(text).toMatch(/02.m4a has no sound.*Apple Lossless/);
+  run('ffmpeg', ...(/ffmpeg (-i) "(.+)" "(.+)"/.exec(text)?.slice(1) ?? []));
+  expectSuccess(await record(out, args));
 });

@@ -166,7 +166,11 @@ test('part of a run exports as a video that plays, seeks and shows the page’s 
   const download = page.waitForEvent('download');
   await save.click();
   expect((await download).suggestedFilename()).toBe('shrink-recover-fence-8-9.webm');
-  await expect(dialog.getByRole('link', { name: 'Save captions' })).toBeVisible();
+  await expect(dialog.getByRole('link')).toHaveText(
+    ['video', 'captions', 'chapters', 'chapter list', 'thumbnail', 'poster'].map(
+      (file) => `Save ${file}`,
+    ),
+  );
   await dialog.getByRole('button', { name: 'Close', exact: true }).last().click();
   // The caption is the page's sentence for this frame.
   expect(current[0]?.text.length).toBeGreaterThan(20);

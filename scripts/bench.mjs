@@ -53,8 +53,8 @@ const USAGE = `npm run bench -- [options]
   --logs          measure only the log reader, against release 0.3.0; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
-  --recorder      measure only the recorder's memory for the whole course against one lesson; needs espeak-ng.
-                  With --against and a built checkout, measure its CPU time per second of video instead
+  --recorder      measure only the recorder's CPU time per moving second, and its memory against the video's length;
+                  needs espeak-ng. With --against, DIR is another checkout that is built
   --against DIR   compare the page with another build of it in DIR; can be repeated.
                   With --check, DIR is another checkout, and only the default table is measured`;
 

@@ -1,4 +1,4 @@
-/** `--recorder`: the cost of a second of video against other checkouts, and the memory of the course against one lesson. */
+/** `--recorder`: what a moving second of video costs, and whether memory grows with the length. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,6 +7,8 @@ import { join, resolve } from 'node:path';
 /** CPU time and memory are those of Node, the browser and the speech program together, and null without /proc. */
 interface Sample {
   readonly videoSeconds: number;
+  /** Frames that differ from the one before; 0 if the checkout does not report them. */
+  readonly framesDrawn: number;
   readonly cpuSeconds: number | null;
   readonly memoryBytes: number | null;
 }
@@ -22,14 +24,15 @@ interface Task {
 const LESSON = 'leader-failover';
 const VOICE = ['--voice', 'espeak-ng --stdin -w {out}'];
 
-/** The head and the rows. With other checkouts it compares the cost, and otherwise the memory. */
+/** The head and the rows. Other checkouts take the place of the longer recordings. */
 export function recorderTable({ root, pageDir, against, isTiny }: Task): string[][] {
+  const fps = isTiny ? 1 : 30;
   const sample = (args: readonly string[], checkout?: string): Sample => {
     console.error(`Recording ${args.join(' ')} in ${checkout ?? 'this checkout'}`);
     const out = mkdtempSync(join(tmpdir(), 'isrscope-bench-'));
     const site =
       checkout === undefined ? [root, pageDir] : [resolve(checkout), resolve(checkout, 'dist')];
-    const size = isTiny ? ['--size', '320x180', '--fps', '1'] : [];
+    const size = ['--size', isTiny ? '320x180' : '1280x720', '--fps', String(fps)];
     try {
       const program = [
         join(root, 'scripts/bench/recorder-sample.mjs'),
@@ -45,30 +48,28 @@ export function recorderTable({ root, pageDir, against, isTiny }: Task): string[
       rmSync(out, { recursive: true, force: true });
     }
   };
-  if (against.length === 0) {
-    const megabytes = ({ memoryBytes }: Sample): number => (memoryBytes ?? NaN) / 1e6;
-    return tableOf('Peak memory, MB', [
-      ['One lesson with a voice', megabytes(sample([LESSON, ...VOICE]))],
-      ['The joined course with a voice', megabytes(sample(['--course', '--join', ...VOICE]))],
-    ]);
-  }
-  const cost = ({ cpuSeconds, videoSeconds }: Sample): number =>
-    ((cpuSeconds ?? NaN) * 1_000) / videoSeconds;
-  return tableOf('CPU ms per second of video', [
-    ...against.map((checkout) => [checkout, cost(sample([LESSON], checkout))] as const),
-    ['This checkout', cost(sample([LESSON]))],
-    ['This checkout with a voice', cost(sample([LESSON, ...VOICE]))],
-  ]);
-}
-
-function tableOf(figure: string, rows: readonly (readonly [string, number])[]): string[][] {
-  const first = rows[0]?.[1] ?? NaN;
+  const row = (name: string, args: readonly string[], checkout?: string): string[] => {
+    const { videoSeconds, framesDrawn, cpuSeconds, memoryBytes } = sample(args, checkout);
+    const [moving, cpuMs] = [framesDrawn / fps || NaN, (cpuSeconds ?? NaN) * 1_000];
+    const megabytes = (memoryBytes ?? NaN) / 1e6;
+    const figures = [videoSeconds, moving, cpuMs / videoSeconds, cpuMs / moving, megabytes];
+    return [name, ...figures.map((value) => (Number.isNaN(value) ? 'unknown' : value.toFixed(0)))];
+  };
   return [
-    ['Recording', figure, 'Ratio'],
-    ...rows.map(([name, value]) =>
-      Number.isNaN(value)
-        ? [name, 'needs Linux', '']
-        : [name, value.toFixed(0), `${(value / first).toFixed(2)}x`],
-    ),
+    [
+      'Recording',
+      'Video, s',
+      'Moving, s',
+      'CPU ms per second',
+      'CPU ms per moving second',
+      'Peak memory, MB',
+    ],
+    row('One lesson', [LESSON]),
+    ...(against.length > 0
+      ? against.map((checkout) => row(`One lesson in ${checkout}`, [LESSON], checkout))
+      : [
+          row('One lesson at a third of the pace', [LESSON, '--pace', '0.33']),
+          row('One lesson with a voice', [LESSON, ...VOICE]),
+        ]),
   ];
 }

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { version } from '../../package.json';
 import { main } from '../../src/cli/main.ts';
+import { importTypeScript } from './typescript.mjs';
 
 const folder = dirname(fileURLToPath(import.meta.url));
 const page = join(folder, '../page');
@@ -18,7 +19,8 @@ void main(process.argv.slice(2), {
     return recorderOf({
       root: process.cwd(),
       page,
-      mediabunny: join(folder, 'mediabunny.min.mjs'),
+      encoder: join(folder, 'encoder.js'),
+      importTypeScript,
     });
   },
 });

@@ -1,5 +1,5 @@
 // Builds lib/, which is all that the npm package contains: the page, the library and the command line, with their dependencies bundled.
-import { chmodSync, copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -21,11 +21,24 @@ export async function buildPackage() {
     join(lib, 'cli'),
   );
   chmodSync(join(lib, 'cli/isrscope.js'), 0o755);
-  // The recorder loads this file into the browser. Its licence notice is at its top.
-  copyFileSync(
-    join(root, 'node_modules/mediabunny/dist/bundles/mediabunny.min.mjs'),
-    join(lib, 'cli/mediabunny.min.mjs'),
-  );
+  await buildEncoder(join(lib, 'cli'));
+}
+
+/** Adds encoder.js to a folder. The recorder loads it into the browser, so it can record any build of the page. */
+export async function buildEncoder(outDir) {
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    build: {
+      outDir,
+      emptyOutDir: false,
+      copyPublicDir: false,
+      license: { fileName: 'encoder.LICENSES.md' },
+      lib: { entry: 'src/video/recorder/in-browser.ts', formats: ['es'], fileName: 'encoder' },
+      rolldownOptions: { output: { codeSplitting: false } },
+    },
+  });
 }
 
 export async function buildPage(outDir) {
@@ -38,7 +51,6 @@ export async function buildCommandLine(entries, outDir) {
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [bundleTypeScriptImports()],
     ssr: { noExternal: true, external: ['playwright', 'vite'] },
     build: {
       ssr: true,
@@ -57,22 +69,4 @@ export async function buildCommandLine(entries, outDir) {
   });
   // The cache in a checkout is below node_modules, where the project's own module type does not apply.
   writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }\n');
-}
-
-/** The recorder compiles the project's TypeScript as it runs. In the package, those modules are bundled instead. */
-function bundleTypeScriptImports() {
-  return {
-    name: 'bundle-typescript-imports',
-    enforce: 'pre',
-    resolveId: (id) =>
-      id.endsWith('../typescript.mjs') ? resolve(root, 'scripts/package/typescript.mjs') : null,
-    transform: {
-      filter: { id: /scripts[\\/]record[\\/]/ },
-      handler: (code) =>
-        code.replace(
-          /importTypeScript\(\s*'([^']+)',?\s*\)/g,
-          (_call, file) => `import(${JSON.stringify(resolve(root, file))})`,
-        ),
-    },
-  };
 }

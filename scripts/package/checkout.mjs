@@ -28,7 +28,21 @@ export async function runInCheckout(args) {
         console.error('Building the page ...');
         await (await import('./build.mjs')).buildPage(outDir);
       }),
-    loadRecorder: async () => (await import('../record/recorder.mjs')).recorderOf({ root }),
+    async loadRecorder() {
+      const folder = await recorderFolder();
+      const { recorderOf } = await import(pathToFileURL(join(folder, 'recorder.js')).href);
+      const importTypeScript = async (file) =>
+        (await import('../typescript.mjs')).importTypeScript(file);
+      return recorderOf({ root, encoder: join(folder, 'encoder.js'), importTypeScript });
+    },
+  });
+}
+
+export function recorderFolder() {
+  return cached('recorder', async (outDir) => {
+    const { buildCommandLine, buildEncoder } = await import('./build.mjs');
+    await buildCommandLine({ recorder: 'scripts/record/recorder.mjs' }, outDir);
+    await buildEncoder(outDir);
   });
 }
 

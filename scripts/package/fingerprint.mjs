@@ -9,6 +9,8 @@ const SOURCES = [
   'docs',
   'vite',
   'scripts/package',
+  'scripts/record',
+  'scripts/browsers.mjs',
   'index.html',
   'vite.config.ts',
   'svelte.config.js',

@@ -2,9 +2,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { PNG } from 'pngjs';
-import { importTypeScript } from '../typescript.mjs';
-import { openStage } from './stage.mjs';
-import { scenariosOf } from './video.mjs';
+import { compareImages } from './compare-images.ts';
+import { openStage } from '../../src/video/recorder/stage.ts';
+import { scenariosOf } from '../../src/video/recorder/record.ts';
 
 const LIST = 'references.json';
 const DEFAULT_FOLDER = 'e2e/pictures';
@@ -22,9 +22,9 @@ export async function checkScreenshots(site, options, signal) {
     LIST,
   );
   const listed = JSON.parse(readFileSync(listFile, 'utf8'));
-  const stage = await openStage(site, { ...SIZE, theme: 'light' });
+  const stage = await openStage(site, { ...SIZE, theme: 'light', lang: 'en' });
   try {
-    const ids = scenariosOf(await stage.catalogue(), options);
+    const ids = scenariosOf(await stage.scenarios(), options);
     const unlisted = ids.filter(
       (id) => options.scenarios.includes(id) && !listed.some(({ scenario }) => scenario === id),
     );
@@ -47,7 +47,7 @@ export async function checkScreenshots(site, options, signal) {
       console.log(`Screenshots written to ${options.pictures}: ${screenshots.length}`);
       return [];
     }
-    const differences = await compareAll(screenshots, folder, resolve(site.root, REPORTS));
+    const differences = compareAll(screenshots, folder, resolve(site.root, REPORTS));
     console.log(`Screenshots compared: ${screenshots.length}, different: ${differences.length}`);
     return [
       ...unlisted.map(
@@ -68,9 +68,9 @@ async function newReference(stage, id) {
 
 async function screenshotOf(stage, { name, scenario, position, level = 'basic', theme = 'light' }) {
   try {
-    await stage.setTheme(theme);
+    await stage.page.emulateMedia({ colorScheme: theme });
     await stage.open(scenario);
-    return Buffer.from(await stage.stageOnly({ position, level }), 'base64');
+    return await stage.stageOnly({ position, level });
   } catch (error) {
     throw new Error(`${name} (${scenario}, position ${position}): ${error.message}`, {
       cause: error,
@@ -78,8 +78,7 @@ async function screenshotOf(stage, { name, scenario, position, level = 'basic', 
   }
 }
 
-async function compareAll(screenshots, folder, reports) {
-  const { compareImages } = await importTypeScript('scripts/record/compare-images.ts');
+function compareAll(screenshots, folder, reports) {
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   return screenshots.flatMap(({ name, png }) => {

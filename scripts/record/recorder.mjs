@@ -2,19 +2,19 @@
 import { resolve } from 'node:path';
 import { checkScreenshots } from './check.mjs';
 import { recordLive } from './live/record-live.mjs';
-import { OPTIONS_HELP, optionsOf } from './options.mjs';
+import { OPTIONS_HELP, optionsOf } from '../../src/video/recorder/options.ts';
 import { openSite } from './site.mjs';
-import { recordScenarios } from './video.mjs';
+import { recordScenarios } from '../../src/video/recorder/record.ts';
 
 /**
- * The Recorder of src/cli/subcommand.ts. `root` is the checkout, or else the user's folder. An installed package also
- * gives the paths of its built `page` and of `mediabunny`.
+ * The Recorder of src/cli/subcommand.ts. `root` is the checkout, or else the user's folder. `encoder` is the bundle of
+ * in-browser.ts, and `importTypeScript` loads a user's tour. An installed package also gives its built `page`.
  */
 export function recorderOf(paths) {
   return { OPTIONS_HELP, record: (args, resolveNames) => record(paths, args, resolveNames) };
 }
 
-async function record({ root, page, mediabunny }, args, resolveNames) {
+async function record({ root, page, encoder, importTypeScript }, args, resolveNames) {
   let options;
   try {
     options = optionsOf(args);
@@ -26,28 +26,26 @@ async function record({ root, page, mediabunny }, args, resolveNames) {
   // Ctrl+C abandons the current video and deletes its file.
   const stop = new AbortController();
   try {
-    const { subjects: named, playlist } = await resolveNames(options.scenarios);
-    if (options.join && !options.course && playlist === null)
+    const names = await resolveNames(options.scenarios);
+    if (options.join && !options.course && names.playlist === null)
       throw new Error(
         `--join needs --course or one playlist, and “${options.scenarios[0]}” is not a playlist`,
       );
-    options.playlist = playlist;
-    options.scenarios = named.filter((one) => typeof one === 'string');
-    options.runs = named.filter((one) => typeof one !== 'string');
-    if (options.check && options.runs.some((one) => one.tryAt))
-      throw new Error('--check takes no Try it');
-    if (options.check && options.runs.length > 0) throw new Error('--check takes no run files');
+    const files = options.check ? names.subjects.filter((one) => typeof one !== 'string') : [];
+    if (files.some((one) => one.tryAt)) throw new Error('--check takes no Try it');
+    if (files.length > 0) throw new Error('--check takes no run files');
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
     const built = options.built === undefined ? page : resolve(options.built);
-    site = await openSite(root, built, mediabunny);
+    site = await openSite(root, built, encoder);
     if (options.live.length > 0) {
-      await recordLive(site, options, stop.signal);
+      await recordLive({ site, options, signal: stop.signal }, importTypeScript);
       return 0;
     }
     if (!options.check) {
-      await recordScenarios(site, options, stop.signal);
+      await recordScenarios(site, options, names, stop.signal);
       return 0;
     }
+    options.scenarios = names.subjects;
     const differences = await checkScreenshots(site, options, stop.signal);
     for (const line of differences) console.error(line);
     if (differences.length === 0) return 0;

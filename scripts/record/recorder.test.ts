@@ -2,53 +2,52 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { SCRIPT } from '../../src/video/layout/testing/script';
+import { optionsOf } from '../../src/video/recorder/options';
+import { recordScenarios } from '../../src/video/recorder/record';
+import type { Site } from '../../src/video/recorder/stage';
 
 const fixture = (name: string) =>
   readFileSync(new URL(`fixtures/${name}.png`, import.meta.url), 'base64');
 
-const { picture, encoder } = vi.hoisted(() => ({
-  picture: vi.fn<(shown: { position: number }) => string>(),
-  encoder: { add: () => Promise.resolve(), finish: vi.fn(), cancel: vi.fn() },
-}));
-vi.mock('./encoder.mjs', () => ({ openEncoder: () => encoder }));
-// A plan of one video frame for each of four frames.
-vi.mock('../typescript.mjs', () => ({
-  importTypeScript: async () => ({
-    ...(await import('./compare-images')),
-    loadLanguage: () => null,
-    choose: () => undefined,
-    siteUrlOf: () => null,
-    shotsOf: () => [],
-    beginningOf: () => [],
-    bitrateOf: () => 1,
-    stillsOf: () => [0, 1, 2, 3].map((position) => ({ shown: { position }, count: 1 })),
-  }),
-}));
-// A stage without a browser, whose last frame differs from the others.
-vi.mock('./stage.mjs', () => ({
-  openStage: () => ({
+const show = vi.fn<(shown: { position: number }) => void>();
+const writer = { start: vi.fn(), frame: vi.fn(), stop: vi.fn() };
+
+/** A Playwright handle to an object in this process. */
+function handleOf(target: unknown): object {
+  type Use = (target: unknown, given: unknown) => unknown;
+  const evaluate = (use: Use, given: unknown) => Promise.resolve().then(() => use(target, given));
+  return {
+    evaluate,
+    evaluateHandle: (use: Use, given: unknown) => evaluate(use, given).then(handleOf),
+  };
+}
+
+/** A page without a browser, on whose stage the first frame differs from the others. */
+function newPage(): object {
+  let position = 0;
+  const recording = {
     catalogue: () => ({ chapters: [{ scenarios: [{ id: 'two-clocks' }] }] }),
-    open: () => ({ scenario: { id: 'two-clocks' }, questions: [], frames: [{}, {}] }),
-    stageOnly: ({ position }: { position: number }) =>
-      fixture(position === 1 ? 'reference' : 'tick-missing'),
-    setTheme: () => undefined,
-    picture,
-    front: () => undefined,
-    close: () => Promise.resolve(),
-  }),
-}));
+    open: (id: string) => ({ ...SCRIPT, scenario: { ...SCRIPT.scenario, id } }),
+    showStage: (view: { position: number }) => ({ position } = view),
+    show,
+  };
+  const send = () => ({ data: fixture(position === 0 ? 'tick-missing' : 'reference') });
+  const ignored = 'on goto route evaluate exposeFunction emulateMedia waitForSelector close';
+  return {
+    ...Object.fromEntries(ignored.split(' ').map((name) => [name, vi.fn()])),
+    context: () => ({ close: vi.fn() }),
+    send,
+    waitForFunction: () => Promise.resolve(handleOf(recording)),
+    evaluateHandle: () => handleOf({ openWriter: () => writer }),
+  };
+}
+const newContext = () => ({ newPage, newCDPSession: (page: object) => page });
+const site = { browser: { newPage, newContext } } as unknown as Site;
 
 // The scripts have no type declarations.
-const { optionsOf } = (await import(new URL('options.mjs', import.meta.url).href)) as {
-  optionsOf: (args: string[]) => object;
-};
 const { checkScreenshots } = (await import(new URL('check.mjs', import.meta.url).href)) as {
   checkScreenshots: (site: object, options: object, signal: AbortSignal) => Promise<string[]>;
-};
-
-// The query gives this file its own copy, which sees the mocks.
-const { recordScenarios } = (await import(new URL('video.mjs?mocked', import.meta.url).href)) as {
-  recordScenarios: (site: object, options: object, signal: AbortSignal) => Promise<unknown>;
 };
 
 let root: string;
@@ -67,20 +66,20 @@ test.each([
   [
     'a failure names scenario, video frame and frame',
     false,
-    'two-clocks, video frame 2 of 4 (frame 2 of the run): broken',
+    /^two-clocks, video frame [1-9]\d* of \d+ \(frame 2 of the run\): broken$/,
   ],
   ['a stop ends the recording', true, 'stopped'],
 ])('%s, and leaves no file behind', async (_, isStopped, message) => {
   const stop = new AbortController();
-  picture.mockImplementation(({ position }) => {
-    if (position === 2 && !isStopped) throw new Error('broken');
-    if (position === 2) stop.abort(new Error('stopped'));
-    return '';
+  show.mockImplementation(({ position }) => {
+    if (position > 1 && !isStopped) throw new Error('broken');
+    if (position > 1) stop.abort(new Error('stopped'));
   });
   const options = optionsOf(['two-clocks', '--out', root]);
-  await expect(recordScenarios({}, options, stop.signal)).rejects.toThrow(message);
-  expect(encoder.cancel).toHaveBeenCalledOnce();
-  expect(encoder.finish).not.toHaveBeenCalled();
+  const names = { subjects: ['two-clocks'], playlist: null };
+  await expect(recordScenarios(site, options, names, stop.signal)).rejects.toThrow(message);
+  expect(writer.frame).toHaveBeenCalled();
+  expect(writer.stop).not.toHaveBeenCalled();
   expect(readdirSync(root)).toEqual([]);
 });
 
@@ -88,7 +87,7 @@ test('--update adds a reference for a scenario that has none, and a difference i
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const check = (...more: string[]) =>
     checkScreenshots(
-      { root },
+      { ...site, root },
       optionsOf(['two-clocks', '--check', '--pictures', root, ...more]),
       new AbortController().signal,
     );

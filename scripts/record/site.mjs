@@ -2,9 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { requireChromium } from '../browsers.mjs';
-import { importTypeScript } from '../typescript.mjs';
-
-const MEDIABUNNY = 'node_modules/mediabunny/dist/bundles/mediabunny.min.mjs';
+import { serveFolder } from '../../src/cli/static-server.ts';
 
 const BROWSER = {
   // Without the first, some frames differ by a few pixels from run to run; the others make letters the same anywhere.
@@ -22,9 +20,9 @@ const BROWSER = {
 
 /**
  * Serves the page and starts the browser. The page is built to a folder of its own first; `folder` names one that is
- * built already. Returns `url`, `browser`, `root`, the path of `mediabunny`, and `close`.
+ * built already. Returns a Site with `root` and `close`.
  */
-export async function openSite(root, folder = undefined, mediabunny = resolve(root, MEDIABUNNY)) {
+export async function openSite(root, folder, encoder) {
   const { chromium } = await importPlaywright();
   // Before the build, so that a missing browser is reported at once.
   const executablePath = requireChromium();
@@ -39,7 +37,6 @@ export async function openSite(root, folder = undefined, mediabunny = resolve(ro
     });
   }
   if (!existsSync(resolve(outDir, 'index.html'))) throw new Error(`${outDir} has no built page`);
-  const { serveFolder } = await importTypeScript('src/cli/static-server.ts');
   const server = await serveFolder(outDir, 0);
   const browser = await openBrowser(chromium, executablePath).catch(async (error) => {
     await server.close();
@@ -48,7 +45,7 @@ export async function openSite(root, folder = undefined, mediabunny = resolve(ro
   return {
     root,
     url: server.url,
-    mediabunny,
+    encoder,
     browser,
     close: async () => {
       await browser.close();

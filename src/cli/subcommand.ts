@@ -21,7 +21,7 @@ export interface Installation {
   readonly version: string;
   /** The folder with the built page. A checkout builds it first if it is out of date. */
   pageFolder(): Promise<string>;
-  /** Loads the video recorder, which is in scripts/record. */
+  /** Loads the video recorder, whose entry is scripts/record/recorder.mjs. */
   loadRecorder(): Promise<Recorder>;
   /** The bundle of check.worker.ts. Without it, `check` searches in the main thread. */
   readonly checkWorker?: string;

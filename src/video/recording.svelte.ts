@@ -1,78 +1,50 @@
 import { tick } from 'svelte';
 import type { Source } from '../files/read-file';
-import type { Catalogue, ComparisonInfo } from '../worker/protocol';
+import type { Catalogue } from '../worker/protocol';
+import { stageColumns } from '../app/drawing/layout';
 import { parseRoute } from '../app/ui/routes/route';
-import { ComparedMoments, type ComparedMoment } from '../app/features/compare/compared-moments';
-import { columnsFor, slideLayout } from '../app/features/compare/layout/slide';
 import { sourceOf } from '../app/ui/routes/comparison-route';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
-import { scriptOfComparison } from './script-of-comparison';
-import { scriptOfRun } from './script-of-run';
-import { sweepOf, type TrySweep } from './try-sweep';
+import { comparisonSubject, contentLoader, runSubject } from './subject';
+import type { FrameContent, VideoSubject } from './subject';
 import type { DetailLevel } from '../app/run/detail.svelte';
 import type { Session } from '../app/run/session.svelte';
 
-/**
- * The page as a recorder drives it: what is shown follows from the run and the {@link VideoFrameState} it was given last, and
- * from no clock.
- */
+/** The page as a recorder drives it. What it shows follows from the last call, and from no clock. */
 export class Recording {
-  shown = $state.raw<VideoFrameState>({ position: 0, words: { kind: 'title' } });
-  /** The level at which the stage is shown alone; null for a whole video frame. */
-  stageLevel = $state<DetailLevel | null>(null);
-  script = $state.raw<VideoScript | null>(null);
-  /** The comparison that is shown instead of the run. */
-  comparison = $state.raw<{ info: ComparisonInfo; moments: ComparedMoments } | null>(null);
-  comparedMoment = $state.raw<ComparedMoment | null>(null);
-  /** The Try it that is shown instead of the run. */
-  sweep = $state.raw<TrySweep | null>(null);
+  readonly size = { width: innerWidth, height: innerHeight };
+  /** A video frame, or the level at which the stage is shown alone. */
+  shown = $state.raw<FrameContent | DetailLevel>();
+  private load: ReturnType<typeof contentLoader> | undefined;
 
-  /** `fit` requests as many offsets as the stage can show now. */
-  constructor(
-    private readonly session: Session,
-    private readonly fit: () => Promise<unknown>,
-  ) {}
+  constructor(private readonly session: Session) {}
 
   /** The scenarios that can be recorded. */
   async catalogue(): Promise<Catalogue> {
     return (await this.session.request({ type: 'catalogue' })).catalogue;
   }
 
-  /**
-   * Opens a scenario's original run by id, or a file, and returns its video script. With `tryAt`, such as `try`, it opens
-   * the lesson's Try it instead. Throws if the worker rejects it.
-   */
-  async open(
-    subject: string | (Source & { isLesson?: true }),
-    tryAt?: string,
-  ): Promise<VideoScript> {
+  /** Opens a scenario by id, or a file. With `tryAt`, such as `try`, it opens the lesson's Try it instead. */
+  async open(what: string | (Source & { isLesson?: true }), tryAt?: string): Promise<VideoScript> {
     const { session } = this;
-    this.comparison = null;
-    this.sweep = null;
-    if (typeof subject !== 'string' && subject.isLesson) {
-      const { text, name } = subject;
+    if (typeof what !== 'string' && what.isLesson) {
+      const { text, name } = what;
       const { id } = await session.request({ type: 'addLesson', text, name, keep: false });
       return await this.open(id, tryAt);
     }
     const isOpen = await session.open(
-      typeof subject === 'string'
-        ? { type: 'openScenario', scenarioId: subject, at: tryAt ?? 0 }
-        : { type: 'importRun', text: subject.text, name: subject.name },
+      typeof what === 'string'
+        ? { type: 'openScenario', scenarioId: what, at: tryAt ?? 0 }
+        : { type: 'importRun', text: what.text, name: what.name },
     );
-    if (isOpen && session.run?.tryIt) this.sweep = await sweepOf(session, session.run);
-    const script = isOpen ? (this.sweep?.script ?? (await scriptOfRun(session))) : null;
-    if (script === null) {
+    if (!isOpen || session.run === null)
       throw new Error(session.failure?.sentence ?? session.failure?.reason ?? 'no run is open');
-    }
-    await this.fit();
-    this.script = script;
-    return script;
+    return await this.begin(runSubject(session, session.run, null));
   }
 
   /** Opens the comparison that a URL hash names, such as `kips/lost-record`. Throws if there is none. */
   async openComparison(hash: string): Promise<VideoScript> {
-    const { session } = this;
     const route = parseRoute(hash);
     const source = route.kind === 'learn' ? sourceOf(route.place) : null;
     if (source === null) {
@@ -80,42 +52,33 @@ export class Recording {
         `“${hash}” is not a comparison; use kips/ID, versus/ID or compare/SCENARIO~SETTING=VALUE`,
       );
     }
-    const { comparison: info } = await session.request({ type: 'openComparison', source });
-    const { stage } = slideLayout({ width: innerWidth, height: innerHeight });
-    this.comparedMoment = null;
-    this.comparison = {
-      info,
-      moments: new ComparedMoments(session, { source, info }, columnsFor(info, stage)),
-    };
-    this.script = await scriptOfComparison(session, source, info);
-    return this.script;
+    const { comparison } = await this.session.request({ type: 'openComparison', source });
+    return await this.begin(comparisonSubject(this.session, source, comparison));
   }
 
   /** Shows a video frame and resolves once it is in the document. Throws if the run has no such position. */
   async show(shown: VideoFrameState): Promise<void> {
-    if (this.comparison !== null)
-      this.comparedMoment = await this.comparison.moments.at(shown.position);
-    else if (this.sweep === null) await this.seek(shown.position, null);
-    this.shown = shown;
+    // A talk's slide can come before anything is open.
+    this.shown = (await this.load?.(shown)) ?? { ...this.size, scenario: null, shown };
     await tick();
     await Promise.allSettled([...document.images].map((image) => image.decode()));
   }
 
   /** Like `show`, but the stage fills the window, at the scale that the page gives it. */
   async showStage({ position, level }: { position: number; level: DetailLevel }): Promise<void> {
-    await this.seek(position, level);
-    await tick();
-  }
-
-  private async seek(position: number, stageLevel: DetailLevel | null): Promise<void> {
     const { session } = this;
-    if (stageLevel !== this.stageLevel) {
-      this.stageLevel = stageLevel;
-      await this.fit();
-    }
+    this.shown = level;
+    await session.fit((brokers) => stageColumns({ ...this.size, brokers }));
     await session.seek(position);
     if (session.position !== position)
       throw new Error(session.failure?.reason ?? `there is no frame ${position}`);
+    await tick();
+  }
+
+  private async begin(subject: VideoSubject): Promise<VideoScript> {
+    const script = await subject.script(this.size);
+    this.load = contentLoader(subject, script, this.size);
+    return script;
   }
 }
 

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { scenarios } from '../content/catalogue';
 import { Session } from '../app/run/session.svelte';
 import { realSimulator } from '../app/run/testing/real-simulator';
-import { chaptersOf, cuesOf, shotsOf, stillsOf, transcriptOf } from './layout/plan';
+import { chaptersOf, cuesOf } from './layout/captions';
+import { stillsOf } from './layout/frames';
+import { shotsOf } from './layout/pacing';
+import { transcriptOf } from './layout/transcript';
 import { sweepOf } from './try-sweep';
 
 async function opened(at: string) {

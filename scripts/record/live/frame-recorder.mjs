@@ -13,12 +13,11 @@ export class FrameRecorder {
     pointer: { x: 640, y: 400, isDown: false },
     ring: null,
   };
-  /** Texts with the frames at which they stand: `from` inclusive, `to` exclusive, `to` null while it stands. */
+  /** Texts as cues, whose `toMs` is null while they are shown. */
   captions = [];
   chapters = [];
   /** The picture that is not encoded yet, and for how many frames it stands. */
   last = null;
-  pending = Promise.resolve();
 
   constructor({ screen, fps, add, told, signal, maxFrames }) {
     Object.assign(this, { screen, fps, add, told, signal, maxFrames });
@@ -45,7 +44,7 @@ export class FrameRecorder {
     const isNew = await this.screen.show({ ...this.shown, ms, acted: acted || this.last === null });
     if (isNew) {
       const png = await this.screen.picture();
-      await this.flush();
+      if (this.last !== null) await this.add(this.last.png, this.last.count);
       this.last = { png, count: 1 };
     } else {
       this.last.count += 1;
@@ -61,32 +60,20 @@ export class FrameRecorder {
   /** Shows a text from here on, in `captions` or `chapters`, until the next one there. */
   tell(list, text) {
     this.endText(list);
-    this[list].push({ from: this.frames, to: null, text });
+    this[list].push({ fromMs: this.ms, toMs: null, text });
     this.shown = { ...this.shown, [list === 'captions' ? 'caption' : 'chapter']: text };
   }
 
   endText(list) {
     const last = this[list].at(-1);
-    if (last !== undefined) last.to ??= this.frames;
+    if (last !== undefined) last.toMs ??= this.ms;
   }
 
   /** Encodes what is not encoded yet; answers the last picture. */
   async finish() {
     for (const list of ['captions', 'chapters']) this.endText(list);
-    const { png } = this.last;
-    await this.flush();
-    await this.pending;
-    return png;
-  }
-
-  /** Hands the last picture to the encoder, once the one before it is done; the next is drawn meanwhile. */
-  async flush() {
-    await this.pending;
-    if (this.last === null) return;
-    this.pending = this.add(this.last.png, this.last.count);
-    // It is awaited with the next picture, which a failure may leave out.
-    this.pending.catch(() => undefined);
-    this.last = null;
+    await this.add(this.last.png, this.last.count);
+    return this.last.png;
   }
 }
 

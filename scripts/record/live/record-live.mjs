@@ -1,12 +1,13 @@
 // Records what a person does on the page, as a script tells it, and all that belongs to a film.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { importTypeScript } from '../../typescript.mjs';
-import { openEncoder } from '../encoder.mjs';
-import { addToGallery } from '../gallery.mjs';
-import { openGif } from '../gif.mjs';
-import { liveProgressOf } from '../progress.mjs';
+import { asMarkdown } from '../../../src/video/layout/file-text.ts';
+import { readingMs } from '../../../src/video/layout/pacing.ts';
+import { clock } from '../../../src/video/layout/transcript.ts';
+import { publish } from '../../../src/video/recorder/gallery.ts';
+import { reporterOf } from '../../../src/video/recorder/progress.ts';
+import { writeVideoFile } from '../../../src/video/recorder/video-file.ts';
 import { VideoIsFull, FrameRecorder } from './frame-recorder.mjs';
 import { openScreen } from './screen.mjs';
 import { checkCaption, Tour } from './tour.mjs';
@@ -20,20 +21,16 @@ const LAST_MS = 1_500;
  * Records the scripts that the options name, one after the other. Throws with script, step and video frame when one
  * fails; nothing of its film is left then.
  */
-export async function recordLive(site, options, signal) {
-  const plan = await importTypeScript('src/video/layout/plan.ts');
-  const out = resolve(options.out);
-  mkdirSync(out, { recursive: true });
-  for (const file of options.live) {
+export async function recordLive(job, importTypeScript) {
+  mkdirSync(job.options.out, { recursive: true });
+  for (const file of job.options.live) {
     const id = basename(file).replace(/\.\w+$/, '');
-    const script = await scriptOf(file);
-    const entry = await filmOne({ site, plan, options, out, signal, id, script });
-    addToGallery(out, entry, null);
+    await recordTour(job, id, await scriptOf(file, importTypeScript));
   }
 }
 
 /** The script of a file: title, summary, the address at which it starts, and what is done. Throws when it is none. */
-async function scriptOf(file) {
+async function scriptOf(file, importTypeScript) {
   const module = file.endsWith('.ts')
     ? await importTypeScript(resolve(file))
     : await import(pathToFileURL(resolve(file)).href);
@@ -47,92 +44,41 @@ async function scriptOf(file) {
   return { title, summary, start, run };
 }
 
-async function filmOne({ site, plan, options, out, signal, id, script }) {
-  const file = `${out}/${id}.${options.format}`;
+async function recordTour({ site, options, signal }, id, script) {
+  const { fps, pace } = options;
+  const file = `${options.out}/${id}.${options.format}`;
   const screen = await openScreen(site, options, { start: script.start, signal }).catch((error) => {
-    if (signal.aborted) throw error;
     throw new Error(`${id}: ${error.message}`, { cause: error });
   });
-  const encoder =
-    options.format === 'gif'
-      ? await openGif({ ...options, file })
-      : await openEncoder(site, { ...options, file, bitrate: plan.bitrateOf(options) });
-  const progress = liveProgressOf(id, options.fps);
-  const started = performance.now();
-  const reel = new FrameRecorder({
-    screen,
-    fps: options.fps,
-    add: encoder.add,
-    told: progress.at,
-    signal,
-    maxFrames:
-      options.seconds === null ? Infinity : Math.max(1, Math.round(options.seconds * options.fps)),
+  const progress = reporterOf(id, (at) => [at / fps, `frame ${at}, ${Math.round(at / fps)} s`]);
+  const maxFrames = Math.max(1, Math.round(options.seconds * fps));
+  let companions;
+  const video = await writeVideoFile({ site, options, signal, file }, async (add) => {
+    const reel = new FrameRecorder({ screen, fps, add, told: progress.at, signal, maxFrames });
+    companions = await perform(id, script, reel, new Tour(reel, { pace, readingMs }));
   });
-  const tour = new Tour(reel, { pace: options.pace, readingMs: plan.readingMs });
-  try {
-    await screen.front();
-    const last = await perform({ reel, tour, script, plan });
-    const bytes = await encoder.finish();
-    const seconds = (performance.now() - started) / 1_000;
-    progress.done(
-      `${(reel.ms / 1_000).toFixed(1)} s of video in ${seconds.toFixed(1)} s, ${(bytes / 1e6).toFixed(1)} MB`,
-    );
-    for (const ending of ['png', 'thumbnail.png'])
-      writeFileSync(`${out}/${id}.${ending}`, Buffer.from(tour.poster ?? last, 'base64'));
-  } catch (error) {
-    await encoder.cancel();
-    if (signal.aborted) throw error;
-    const { number, text } = tour.step;
-    const [why] = error.message.split('\n');
-    throw new Error(`${id}, step ${number} (${text}), video frame ${reel.frames}: ${why}`, {
-      cause: error,
-    });
-  } finally {
-    await screen.close().catch(() => undefined);
-  }
-  const { captions, chapters } = cuesOf(reel);
-  writeFileSync(`${out}/${id}.vtt`, plan.vttOf(captions));
-  writeFileSync(`${out}/${id}.chapters.vtt`, plan.vttOf(chapters));
-  writeFileSync(`${out}/${id}.chapters.txt`, plan.chapterListOf(chapters));
-  writeFileSync(
-    `${out}/${id}.md`,
-    transcriptOfTour(script, tour.log, (frame) => plan.clock(msOf(reel, frame)), plan.asMarkdown),
-  );
-  return {
-    file: `${id}.${options.format}`,
-    id,
-    number: '',
-    title: script.title,
-    summary: script.summary,
-    modelTitle: 'The page',
-    width: options.width,
-    height: options.height,
-    length: plan.clock(reel.ms),
-    chapters: chapters.map(({ fromMs, text }) => ({ seconds: fromMs / 1_000, label: text })),
-  };
+  await screen.close();
+  progress.done(video.summary);
+  publish(options, { ...script, id, modelTitle: 'The page' }, companions);
 }
 
-/** The title, what the script does, and a moment to look at the end; answers the last picture. */
-async function perform({ reel, tour, script, plan }) {
-  const title = `${script.title}. ${script.summary}`;
+/** Records the title, what the script does, and a moment to look at the end. Returns the video's Companions. */
+async function perform(id, script, reel, tour) {
   try {
     reel.tell('chapters', script.title);
     reel.tell('captions', script.summary);
-    await tour.stand(Math.max(TITLE_MS, plan.readingMs(title)));
+    await tour.stand(Math.max(TITLE_MS, readingMs(`${script.title}. ${script.summary}`)));
     await script.run(tour);
     await tour.stand(LAST_MS);
-  } catch (error) {
-    if (!(error instanceof VideoIsFull)) throw error;
+  } catch (cause) {
+    const where = `${id}, step ${tour.step.number} (${tour.step.text}), video frame ${reel.frames}`;
+    if (!(cause instanceof VideoIsFull))
+      throw new Error(`${where}: ${cause.message.split('\n')[0]}`, { cause });
   }
-  return await reel.finish();
-}
-
-function cuesOf(reel) {
-  const cues = (list) =>
-    list.map(({ from, to, text }) => ({ fromMs: msOf(reel, from), toMs: msOf(reel, to), text }));
-  return { captions: cues(reel.captions), chapters: cues(reel.chapters) };
-}
-
-function msOf({ fps }, frame) {
-  return (frame * 1_000) / fps;
+  const last = await reel.finish();
+  const poster = tour.poster ?? last;
+  const { captions, chapters, fps } = reel;
+  const timeOf = (frame) => clock((frame * 1_000) / fps);
+  const transcript = transcriptOfTour(script, tour.log, timeOf, asMarkdown);
+  return { captions, chapters, transcript, poster, thumbnail: poster };
 }

@@ -1,5 +1,5 @@
 // The page that is recorded live, in a browser whose clock stands still unless the recorder moves it.
-import { waitForFonts } from '../fonts.mjs';
+import { openPage, waitForFonts } from '../../../src/video/recorder/stage.ts';
 import { HARNESS, styleHarness, forgetChanges, LAYOUT, showHarness } from './harness.mjs';
 import { inTime } from './limit.mjs';
 import { watchDocument } from './watch.mjs';
@@ -17,29 +17,26 @@ const CALM_TIMES = 2;
  * rest, then or later, and the signal's reason when that is aborted.
  */
 export async function openScreen(site, { width, theme }, { start, signal }) {
-  const context = await site.browser.newContext({
+  const options = {
     viewport: { width: LAYOUT.width, height: LAYOUT.height },
     deviceScaleFactor: width / LAYOUT.width,
     colorScheme: theme,
     reducedMotion: 'no-preference',
-    serviceWorkers: 'block',
-    locale: 'en-GB',
-    timezoneId: 'UTC',
     permissions: ['clipboard-read', 'clipboard-write'],
+  };
+  // Once a page exists, its clock would pass BEGIN before it is paused.
+  const { page, cdp, problems, capture } = await openPage(site, options, async (context) => {
+    await context.addInitScript(watchDocument);
+    await context.clock.install({ time: BEGIN });
+    await context.clock.pauseAt(BEGIN);
   });
-  await context.addInitScript(watchDocument);
-  await context.clock.install({ time: BEGIN });
-  await context.clock.pauseAt(BEGIN);
-  const page = await context.newPage();
-  const problems = [];
-  page.on('pageerror', (error) => problems.push(error.message));
+  const context = page.context();
   await page.route('**/booth/', (route) =>
     route.fulfill({ contentType: 'text/html', body: HARNESS }),
   );
   await page.goto(`${site.url}booth/`);
   // From here on the browser tells of requests in the order in which the page makes them.
   await page.unroute('**/booth/');
-  const cdp = await context.newCDPSession(page);
   /** Addresses of what is being fetched. The end of a worker's program is told to nobody. */
   const underWay = new Map();
   /** Whether something was asked for since the page was at rest: it may be here, and not run yet. */
@@ -106,12 +103,7 @@ export async function openScreen(site, { width, theme }, { start, signal }) {
       if (problem !== undefined) throw new Error(problem);
       return isNew;
     },
-    /** The picture as PNG, base64. */
-    picture: async () => {
-      const options = { format: 'png', optimizeForSpeed: true };
-      return (await cdp.send('Page.captureScreenshot', options)).data;
-    },
-    front: () => page.bringToFront(),
+    picture: capture,
     close: () => context.close(),
   };
 }

@@ -1,73 +1,82 @@
+import * as media from 'mediabunny';
+import { bitrateOf } from '../layout/size';
 import {
-  BufferTarget,
-  Mp4OutputFormat,
-  Output,
-  Quality,
-  VideoSample,
-  VideoSampleSource,
-  WebMOutputFormat,
-  canEncodeVideo,
-  type VideoCodec,
-} from 'mediabunny';
-import type { VideoOptions, Writer } from './protocol';
+  SAMPLE_RATE,
+  type Sink,
+  type VideoFormat,
+  type VideoOptions,
+  type Writer,
+} from './protocol';
 
 /** Seconds between frames from which a player can start. */
 const KEY_FRAME_INTERVAL = 5;
-
-/** In the order in which they are tried: VP9 draws letters better than VP8. */
-const CODECS: Readonly<Record<'webm' | 'mp4', readonly VideoCodec[]>> = {
-  webm: ['vp9', 'vp8'],
-  mp4: ['avc'],
+/** The first that the browser has is used. VP9 gives the same bytes every time, but editors expect H.264 in an MP4. */
+const CODECS: Record<'webm' | 'mp4', { video: media.VideoCodec[]; audio: media.AudioCodec[] }> = {
+  webm: { video: ['vp9', 'vp8'], audio: ['opus'] },
+  mp4: { video: ['avc', 'vp9'], audio: ['aac', 'opus'] },
 };
+const MONO = { numberOfChannels: 1, sampleRate: SAMPLE_RATE };
 
-/**
- * Begins a video. Throws when the browser has no encoder for it. `onEncoded` is called as each frame leaves the encoder,
- * which in Firefox can be long after `add` has resolved.
- */
-export async function beginMovie(options: VideoOptions, onEncoded: () => void): Promise<Writer> {
-  const { width, height, fps } = options;
-  const quality = new Quality({ bitrate: options.bitrate, bitrateMode: 'variable' });
-  const format = options.format === 'mp4' ? 'mp4' : 'webm';
-  const codec = await firstThat(CODECS[format], (one) =>
-    canEncodeVideo(one, { width, height, quality }),
-  );
-  if (codec === null) throw new Error(`it has no encoder for ${width}x${height} as ${format}`);
-  const target = new BufferTarget();
-  const output = new Output({
-    format: format === 'mp4' ? new Mp4OutputFormat() : new WebMOutputFormat(),
-    target,
+/** An empty WebM or MP4 file. */
+export function containerOf(format: VideoFormat, sink: Sink): media.Output {
+  const stream = new WritableStream<media.StreamTargetChunk>({
+    async write({ data, position }) {
+      await sink.write(data, position);
+    },
   });
-  const source = new VideoSampleSource({
+  const mp4 = new media.Mp4OutputFormat({ fastStart: sink.isInMemory ? 'in-memory' : false });
+  return new media.Output({
+    format: format === 'mp4' ? mp4 : new media.WebMOutputFormat(),
+    target: new media.StreamTarget(stream, { chunked: true, chunkSize: 2 ** 20 }),
+  });
+}
+
+/** A WebM or an MP4, whose `stop` returns the codec of its sound. Throws if the browser has no encoder for it. */
+export async function movieWriter(options: VideoOptions, sink: Sink): Promise<Writer<ImageBitmap>> {
+  const { format, width, height, fps } = options;
+  const codecs = CODECS[format === 'mp4' ? 'mp4' : 'webm'];
+  const quality = new media.Quality({ bitrate: bitrateOf(options), bitrateMode: 'variable' });
+  const codec = await media.getFirstEncodableVideoCodec(codecs.video, { width, height, quality });
+  if (codec === null) throw new Error(`there is no encoder for ${width}x${height} as ${format}`);
+  const output = containerOf(format, sink);
+  const video = new media.VideoSampleSource({
     codec,
     quality,
     keyFrameInterval: KEY_FRAME_INTERVAL,
-    onEncodedPacket: onEncoded,
+    onEncodedPacket: () => sink.onEncoded?.(1),
   });
-  output.addVideoTrack(source, { frameRate: fps });
-  await output.start();
+  output.addVideoTrack(video, { frameRate: fps });
+  const audio = options.hasSound ? await addAudio(output, codecs.audio) : null;
   let index = 0;
   return {
-    add: async (picture, count) => {
-      for (let nth = 0; nth < count; nth += 1) {
-        const sample = new VideoSample(picture, { timestamp: index / fps, duration: 1 / fps });
-        await source.add(sample);
-        sample.close();
-        index += 1;
+    start: () => output.start(),
+    async frame(image, count, data) {
+      if (audio !== null && data !== undefined) {
+        const sound = new media.AudioSample({
+          ...MONO,
+          format: 's16',
+          data,
+          timestamp: index / fps,
+        });
+        await audio.source.add(sound);
+        sound.close();
       }
-      picture.close();
+      for (const end = index + count; index < end; index += 1) {
+        const sample = new media.VideoSample(image, { timestamp: index / fps, duration: 1 / fps });
+        await video.add(sample);
+        sample.close();
+      }
+      image.close();
     },
-    finish: async () => {
-      await output.finalize();
-      if (target.buffer === null) throw new Error('it wrote no file');
-      return target.buffer;
-    },
+    stop: () => output.finalize().then(() => audio?.codec),
   };
 }
 
-async function firstThat<Item>(
-  items: readonly Item[],
-  holds: (item: Item) => Promise<boolean>,
-): Promise<Item | null> {
-  for (const item of items) if (await holds(item)) return item;
-  return null;
+async function addAudio(output: media.Output, codecs: media.AudioCodec[]) {
+  const quality = new media.Quality({ bitrate: 96_000 });
+  const codec = await media.getFirstEncodableAudioCodec(codecs, { ...MONO, quality });
+  if (codec === null) throw new Error(`there is no encoder for ${codecs.join(' or ')}`);
+  const source = new media.AudioSampleSource({ codec, quality });
+  output.addAudioTrack(source);
+  return { codec, source };
 }

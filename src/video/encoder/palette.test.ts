@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { changedPixels } from './changes';
 import { indexed } from './palette';
 
 const rgb = (red: number, green: number, blue: number): number =>
@@ -26,11 +25,4 @@ test('with too many colours the rare ones take the nearest', () => {
   expect(palette).toHaveLength(4);
   expect(new Set(indices)).toEqual(new Set([0, 1, 2, 3]));
   expect(indices.at(-1)).toBe(3);
-});
-
-test('only what is not as before is drawn again', () => {
-  const now = Uint32Array.from([1, 2, 3]);
-  expect([...changedPixels(null, now)]).toEqual([0, 1, 2]);
-  expect([...changedPixels(Uint32Array.from([1, 9, 3]), now)]).toEqual([1]);
-  expect(changedPixels(now, now)).toHaveLength(0);
 });

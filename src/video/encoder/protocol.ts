@@ -1,38 +1,51 @@
 import type { Call } from '../../rpc/call';
 
-/** What a file can be. */
 export type VideoFormat = 'webm' | 'mp4' | 'gif';
 
-/** How a file is made. */
+/** Sound has one channel, with this many 16-bit samples a second. */
+export const SAMPLE_RATE = 48_000;
+
 export interface VideoOptions {
   readonly format: VideoFormat;
   /** Size in px; even numbers. */
   readonly width: number;
   readonly height: number;
-  /** Frames a second. */
   readonly fps: number;
-  /** Bits a second that a video may take; a GIF knows none. */
-  readonly bitrate: number;
+  readonly hasSound?: boolean;
 }
 
-/** The encoder handles its calls one at a time, in order. */
+/** Writes one video. Each call must wait for the one before it. */
+export interface Writer<Image, Result = unknown> {
+  start(): Promise<unknown>;
+  /** Takes over an image that lasts `count` video frames, with their sound. */
+  frame(image: Image, count: number, sound?: Uint8Array): Promise<unknown>;
+  stop(): Promise<Result>;
+}
+
+/** Where a writer's output goes. */
+export interface Sink {
+  /** A writer may go back to an earlier position, to fill in a header. */
+  readonly write: (data: Uint8Array, position: number) => unknown;
+  /** Called as frames leave the codec, which in Firefox can be long after `frame` has resolved. */
+  readonly onEncoded?: (frames: number) => void;
+  /** The whole file is in memory anyway, so an MP4 can begin with its index. */
+  readonly isInMemory?: true;
+}
+
+/** A {@link Writer} in a worker. */
 export interface EncoderCalls {
-  begin: Call<VideoOptions, unknown>;
-  /** A picture that stands for `count` frames; it belongs to the encoder then. */
-  add: Call<{ readonly picture: ImageBitmap; readonly count: number }, unknown>;
-  finish: Call<null, ArrayBuffer>;
+  start: Call<VideoOptions, unknown>;
+  frame: Call<{ readonly image: ImageBitmap; readonly count: number }, unknown>;
+  stop: Call<null, ArrayBuffer>;
 }
 
-/** The encoder has finished `frames` more frames. A codec works in the background, so this can come between calls. */
+/** The worker has encoded `frames` more frames. */
 export interface Encoded {
   readonly type: 'encoded';
   readonly frames: number;
 }
 
-/** A file that grows picture by picture. */
-export interface Writer {
-  /** Takes a picture over and closes it. */
-  readonly add: (picture: ImageBitmap, count: number) => Promise<void>;
-  /** The whole file. */
-  readonly finish: () => Promise<ArrayBuffer>;
-}
+/** Draws a video's images in order, and awaits `add` for each, with the number of video frames that it lasts. */
+export type FrameSource<Image> = (
+  add: (image: Image, count: number) => Promise<void>,
+) => Promise<void>;

@@ -16,7 +16,7 @@
   import { Exporter } from './exporter.svelte';
   import type { RequestedRange, ExportPlan } from './plan';
   import { supportOf } from './support';
-  import type { VideoSubject } from './subject';
+  import type { VideoSubject } from '../subject';
 
   const { subject: given, onclose }: { subject: VideoSubject; onclose: () => void } = $props();
   /** The subject that wrote the script also paints it. */
@@ -32,7 +32,9 @@
     readonly script: VideoScript;
     readonly support: Awaited<ReturnType<typeof supportOf>>;
   }> {
-    const [script, support] = await Promise.all([subject.script(closed.signal), supportOf()]);
+    // Every size that the form offers has this shape.
+    const size = { width: 1_280, height: 720 };
+    const [script, support] = await Promise.all([subject.script(size, closed.signal), supportOf()]);
     choices = withSupportedFormat(choices, support);
     return { script, support };
   }

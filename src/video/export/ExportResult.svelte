@@ -10,13 +10,6 @@
   }
   const { phase, onagain, onclose }: Props = $props();
 
-  const names = $derived([
-    t().videoFile,
-    t().captionsFile,
-    t().chaptersFile,
-    t().chapterListFile,
-    t().thumbnailFile,
-  ]);
   const video = $derived(phase.files[0]);
 
   /** The button that was pressed last is gone. */
@@ -32,19 +25,16 @@
     <img class="card flush" src={video.url} alt={t().gifPreviewName} />
   {:else}
     <video class="card flush" src={video.url} controls muted aria-label={t().videoPreviewName}>
-      {#each phase.files.slice(1, 3) as { url, name }, at (name)}
-        <track
-          kind={at === 0 ? 'captions' : 'chapters'}
-          src={url}
-          srclang="en"
-          label={names[at + 1] ?? name}
-        />
+      {#each phase.files as { kind, url } (kind)}
+        {#if kind === 'captions' || kind === 'chapters'}
+          <track {kind} src={url} srclang="en" label={t()[`${kind}File`]} />
+        {/if}
       {/each}
     </video>
   {/if}
 {/if}
 <ul class="stack">
-  {#each phase.files as { name, url, bytes }, at (name)}
+  {#each phase.files as { kind, name, url, bytes }, at (name)}
     <li class="option">
       <a
         class="button"
@@ -53,7 +43,7 @@
         download={name}
         {@attach focusedIf(at === 0)}
       >
-        {t().saveButton(phase.isGif ? t().gif : (names[at] ?? ''))}
+        {t().saveButton(phase.isGif ? t().gif : t()[`${kind}File`])}
       </a>
       <span class="fine">{name}, {bytesText(bytes)}</span>
     </li>

@@ -1,34 +1,19 @@
 // A page cannot take screenshots of itself, so each frame is serialized into an SVG foreignObject with its styles and
 // fonts. The SVG must be a data: URL, because Chromium taints the canvas for a blob: URL.
 
-import { flushSync, mount, unmount, type Component } from 'svelte';
+import { flushSync, mount, unmount } from 'svelte';
 import { stylesheetText } from '../../app/ui/stylesheet';
 import { writableAsXml } from '../../app/ui/xml';
-import type { Caption } from '../layout/script';
+import type { Size } from '../layout/size';
+import type { FrameContent } from '../subject';
+import SubjectFrame from '../SubjectFrame.svelte';
 import { collectGarbageSoon } from './collect-garbage';
-
-/** What a drawing is made for. */
-export interface RenderOptions {
-  /** Size of a picture in px. */
-  readonly width: number;
-  readonly height: number;
-  readonly theme: 'light' | 'dark';
-}
 
 /** The stage is laid out for at least so many px; smaller pictures are scaled down. */
 const SMALLEST_WIDTH = 960;
 
 /** Size in px for which a picture of some size is laid out: it has the same form. */
-export function layoutSize({
-  width,
-  height,
-}: {
-  readonly width: number;
-  readonly height: number;
-}): {
-  readonly width: number;
-  readonly height: number;
-} {
+export function layoutSize({ width, height }: Size): Size {
   const times = Math.max(1, SMALLEST_WIDTH / width);
   return { width: width * times, height: height * times };
 }
@@ -37,19 +22,16 @@ export function layoutSize({
  * Renders video frames. The component is mounted invisibly and the browser paints it onto a canvas with the page's
  * own styles, so there is no second drawing path.
  */
-export class FrameRenderer<Props extends object> {
+export class FrameRenderer {
   private readonly host = document.createElement('div');
   private readonly canvas: OffscreenCanvas;
   private readonly context: OffscreenCanvasRenderingContext2D;
   private component: Record<string, unknown> | null = null;
-  private props = $state.raw<Props>();
+  private content = $state.raw<FrameContent>();
   private head = '';
 
   /** Throws when the browser gives no canvas. */
-  constructor(
-    private readonly frame: Component<Props>,
-    private readonly options: RenderOptions,
-  ) {
+  constructor(private readonly options: Size & { readonly theme: 'light' | 'dark' }) {
     const { width, height, theme } = options;
     this.canvas = new OffscreenCanvas(width, height);
     const context = this.canvas.getContext('2d', { alpha: false });
@@ -61,16 +43,14 @@ export class FrameRenderer<Props extends object> {
     document.body.append(this.host);
   }
 
-  /** The picture of the component with these props; it belongs to the caller, who closes it. Throws when the browser cannot paint it. */
-  async picture(props: Props, { kind }: Caption): Promise<ImageBitmap> {
+  /** Paints a video frame, and returns the canvas, which the next frame reuses. Throws if the browser cannot. */
+  async paint(content: FrameContent): Promise<OffscreenCanvas> {
     // A card measures its text to fit it. No other frame needs a layout in this document.
-    this.host.hidden = kind !== 'card';
+    this.host.hidden = content.shown.words.kind !== 'card';
     const { width, height } = this.options;
-    this.props = props;
-    this.component ??= mount(this.frame, {
-      target: this.host,
-      props: new Proxy({ ...props }, { get: (_, name) => Reflect.get(this.props ?? props, name) }),
-    });
+    this.content = content;
+    const props = Object.defineProperty({ content }, 'content', { get: () => this.content });
+    this.component ??= mount(SubjectFrame, { target: this.host, props });
     flushSync();
     if (this.head === '') this.head = await this.begin();
     const image = new Image(width, height);
@@ -78,7 +58,7 @@ export class FrameRenderer<Props extends object> {
     await image.decode();
     this.context.drawImage(image, 0, 0, width, height);
     collectGarbageSoon();
-    return this.canvas.transferToImageBitmap();
+    return this.canvas;
   }
 
   /** Takes away what was put into the document. */

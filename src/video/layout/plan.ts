@@ -1,7 +1,98 @@
-/** Everything that turns a script into a video, for both the export dialog and `npm run record`. */
-export { chapterListOf, chaptersOf, cuesOf, vttOf } from './captions';
-export { asMarkdown, printable } from './file-text';
-export { readingMs, shotsOf } from './pacing';
-export { beginningOf, videoMs, stillsOf, posterOf, thumbnailOf } from './frames';
-export { bitrateOf } from './size';
-export { clock, transcriptOf } from './transcript';
+/** What the export dialog and the recorder make of a video's shots: its images, and the files that go with it. */
+import type { Ms } from '../../core/ids';
+import { isolate } from '../../i18n/user-text';
+import type { FrameSource } from '../encoder/protocol';
+import { videoCaptions as t } from '../messages/video-captions';
+import { chapterListOf, chaptersOf, cuesOf, vttOf, type Cue } from './captions';
+import { asMarkdown } from './file-text';
+import { posterOf, stillsOf, thumbnailOf, type VideoFrameState } from './frames';
+import type { Shot, VideoScript } from './script';
+import { clock, transcriptOf } from './transcript';
+
+/** The source of a video's frames, and how many it has: `total`, of which `drawn` differ from the one before. */
+export function framesOf<Image>(
+  shots: readonly Shot[],
+  fps: number,
+  draw: (shown: VideoFrameState, frame: number) => Promise<Image>,
+) {
+  const stills = stillsOf(shots, fps);
+  const source: FrameSource<Image> = async (add) => {
+    let frame = 0;
+    for (const { shown, count } of stills) {
+      await add(await draw(shown, frame), count);
+      frame += count;
+    }
+  };
+  return { source, drawn: stills.length, total: stills.reduce((sum, { count }) => sum + count, 0) };
+}
+
+export interface Companions<Png> {
+  readonly captions: readonly Cue[];
+  readonly chapters: readonly Cue[];
+  readonly transcript: string;
+  readonly poster: Png;
+  readonly thumbnail: Png;
+}
+
+export async function companionsOf<Png>(
+  script: VideoScript,
+  shots: readonly Shot[],
+  draw: (shown: VideoFrameState) => Promise<Png>,
+): Promise<Companions<Png>> {
+  return {
+    captions: cuesOf(script, shots),
+    chapters: chaptersOf(shots),
+    transcript: transcriptOf(script, shots),
+    poster: await draw(posterOf(script, shots)),
+    thumbnail: await draw(thumbnailOf(script, shots)),
+  };
+}
+
+/** Each file's kind, the ending of its name, its media type and its content. */
+export function companionFiles<Png>(video: Companions<Png>) {
+  return [
+    ['captions', 'vtt', 'text/vtt', vttOf(video.captions)],
+    ['chapters', 'chapters.vtt', 'text/vtt', vttOf(video.chapters)],
+    ['chapterList', 'chapters.txt', 'text/plain', chapterListOf(video.chapters)],
+    ['thumbnail', 'thumbnail.png', 'image/png', video.thumbnail],
+    ['poster', 'png', 'image/png', video.poster],
+    ['transcript', 'md', 'text/markdown', video.transcript],
+  ] as const;
+}
+
+/** One of the videos in a joined video. */
+export interface JoinedPart {
+  /** Null for a playlist's slide. */
+  readonly script: VideoScript | null;
+  readonly shots: readonly Shot[];
+  /** The length of its file, which is that of its shots rounded to whole video frames. */
+  readonly ms: Ms;
+  /** The title of the playlist's section that it belongs to. */
+  readonly section?: string | null;
+}
+
+/** The captions, chapters and transcript of videos that play one after another. */
+export function joinedTextsOf(title: string, parts: readonly JoinedPart[]) {
+  const captions: Cue[] = [];
+  const chapters: Cue[] = [];
+  const transcripts = [`# ${asMarkdown(isolate(title))}\n`];
+  for (const { script, shots, ms, section = null } of parts) {
+    const fromMs = chapters.at(-1)?.toMs ?? 0;
+    const name =
+      script === null
+        ? (shots[0]?.chapter ?? '')
+        : `${script.scenario.number} ${script.scenario.title}`.trim();
+    const text = section === null ? name : t().sectionChapter(section, name);
+    chapters.push({ fromMs, toMs: fromMs + ms, text });
+    const cues = cuesOf(script ?? { questions: [] }, shots);
+    for (const cue of cues) {
+      captions.push({ ...cue, fromMs: fromMs + cue.fromMs, toMs: fromMs + Math.min(ms, cue.toMs) });
+    }
+    transcripts.push(
+      script === null
+        ? `## ${asMarkdown(isolate(name))} (${clock(fromMs)})\n\n${asMarkdown(cues[0]?.text ?? '')}\n`
+        : transcriptOf(script, shots, fromMs),
+    );
+  }
+  return { captions, chapters, transcript: transcripts.join('\n') };
+}

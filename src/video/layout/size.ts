@@ -1,6 +1,8 @@
-import type { VideoFormat } from '../encoder/protocol';
+import type { VideoOptions } from '../encoder/protocol';
 import { videoMs } from './frames';
 import type { Shot } from './script';
+
+export type Size = Pick<VideoOptions, 'width' | 'height'>;
 
 /** Bits a second of 1280x720 at 30 frames a second; larger and faster videos get more. */
 const BITRATE = 1_500_000;
@@ -12,25 +14,12 @@ const TAKEN = { webm: { moving: 0.95, still: 0.2 }, mp4: { moving: 0.4, still: 0
 const GIF = { first: 55_000, change: 5_500 };
 
 /** Bits a second that a video of so many px and frames a second may take. */
-export function bitrateOf(video: {
-  readonly width: number;
-  readonly height: number;
-  readonly fps: number;
-}): number {
-  const { width, height, fps } = video;
+export function bitrateOf({ width, height, fps }: VideoOptions): number {
   return Math.round(BITRATE * ((width * height) / PIXELS) ** 0.75 * (fps / 30) ** 0.5);
 }
 
 /** The estimated size of a video in bytes. It matched measured videos of several scenarios within a factor of two. */
-export function estimatedBytes(
-  shots: readonly Shot[],
-  file: {
-    readonly format: VideoFormat;
-    readonly width: number;
-    readonly height: number;
-    readonly fps: number;
-  },
-): number {
+export function estimatedBytes(shots: readonly Shot[], file: VideoOptions): number {
   const { format, width, height, fps } = file;
   const movingMs = videoMs(shots.filter(({ moves }) => moves));
   if (format !== 'gif') {

@@ -64,4 +64,6 @@ export const video = messages('video', {
   chaptersFile: 'chapters',
   chapterListFile: 'chapter list',
   thumbnailFile: 'thumbnail',
+  posterFile: 'poster',
+  transcriptFile: 'transcript',
 });

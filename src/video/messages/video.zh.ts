@@ -58,4 +58,6 @@ export const video: Translation<typeof english> = {
   chaptersFile: '章节',
   chapterListFile: '章节列表',
   thumbnailFile: '缩略图',
+  posterFile: '封面',
+  transcriptFile: '文字稿',
 };

@@ -1,17 +1,16 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { join } from 'node:path';
+import * as media from 'mediabunny';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { beginningOf } from '../../src/video/layout/frames';
-import { shotsOf } from '../../src/video/layout/pacing';
-import { SCRIPT } from '../../src/video/layout/testing/script';
-import { writeJoinedVideo, type Join } from './join';
-import type { JoinTask } from './join-videos';
-
-// The library warns if two of its builds are loaded, so the test uses the recorder's.
-const BUNDLE = resolve('node_modules/mediabunny/dist/bundles/mediabunny.min.mjs');
-const media = (await import(pathToFileURL(BUNDLE).href)) as JoinTask['media'];
+import { beginningOf } from '../layout/frames';
+import { shotsOf } from '../layout/pacing';
+import { SCRIPT } from '../layout/testing/script';
+import { joinedTextsOf } from '../layout/plan';
+import { publish } from './gallery';
+import { joinVideos } from './join';
+import { optionsOf } from './options';
+import { writeWhole } from './video-file';
 
 const FPS = 3;
 const FRAMES = 13;
@@ -28,7 +27,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Writes a video whose packets end in `mark`, and its poster. */
+/** Writes a video whose packets end in `mark`. */
 async function writePart(id: string, mark: number, section: string | null) {
   const target = new media.BufferTarget();
   const output = new media.Output({ format: new media.WebMOutputFormat(), target });
@@ -42,7 +41,6 @@ async function writePart(id: string, mark: number, section: string | null) {
   }
   await output.finalize();
   writeFileSync(join(folder, `${id}.webm`), new Uint8Array(target.buffer ?? new ArrayBuffer(0)));
-  writeFileSync(join(folder, `${id}.png`), id);
   const script = { ...SCRIPT, scenario: { ...SCRIPT.scenario, number: String(mark), title: id } };
   const shots = beginningOf(shotsOf(script, 1), 4_400);
   return {
@@ -55,26 +53,19 @@ async function writePart(id: string, mark: number, section: string | null) {
   };
 }
 
-async function joinOf(): Promise<Join> {
-  return {
-    id: 'all',
-    title: 'The <course>',
-    folder,
-    thumbnail: new Uint8Array(),
-    parts: [await writePart('one', 1, null), await writePart('two', 2, 'Faults')],
-    format: 'webm',
-    fps: FPS,
-    mediabunny: BUNDLE,
-    signal: new AbortController().signal,
-    onProgress: () => undefined,
-  };
+async function joinTwo(onFrame: (copied: number) => void = () => undefined) {
+  const parts = [await writePart('one', 1, null), await writePart('two', 2, 'Faults')];
+  const files = parts.map(({ file }) => file);
+  await writeWhole(join(folder, 'all.webm'), (sink) =>
+    joinVideos(files, { format: 'webm', fps: FPS }, sink, onFrame),
+  );
+  return parts;
 }
 
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
 test('a joined video has every frame of its parts in order, and the same bytes every time', async () => {
-  const task = await joinOf();
-  await writeJoinedVideo(task);
+  await joinTwo();
   const bytes = readFileSync(join(folder, 'all.webm'));
   const input = new media.Input({ source: new media.BufferSource(bytes), formats: [media.WEBM] });
   const [track] = await input.getVideoTracks();
@@ -84,13 +75,17 @@ test('a joined video has every frame of its parts in order, and the same bytes e
     packets.push([data.at(-1), Math.round(timestamp * FPS)]);
   }
   expect(packets).toEqual(Array.from({ length: 2 * FRAMES }, (_, at) => [at < FRAMES ? 1 : 2, at]));
-  await writeJoinedVideo(task);
+  await joinTwo();
   expect(readFileSync(join(folder, 'all.webm')).equals(bytes)).toBe(true);
 });
 
 test('its chapters, captions and transcript count from its start', async () => {
-  const { entry } = await writeJoinedVideo(await joinOf());
-  expect(entry.chapters.map(({ label }) => label)).toEqual(['1 one', 'Faults: 2 two']);
+  const texts = joinedTextsOf('The <course>', await joinTwo());
+  const companions = { ...texts, poster: Buffer.of(), thumbnail: Buffer.of() };
+  publish(optionsOf(['--out', folder]), { id: 'all', title: '', summary: '' }, companions);
+  expect(JSON.parse(read('films.json'))).toMatchObject([
+    { chapters: [{ label: '1 one' }, { label: 'Faults: 2 two' }] },
+  ]);
   expect(read('all.chapters.vtt')).toContain('00:00:04.333 --> 00:00:08.667\nFaults: 2 two');
   expect(read('all.vtt')).toContain(
     '00:00:03.000 --> 00:00:04.333\nThree brokers.\n\n00:00:04.333 --> 00:00:07.333\ntwo. What a video does.',
@@ -105,11 +100,10 @@ test('its chapters, captions and transcript count from its start', async () => {
 });
 
 test('a stopped join leaves only the parts', async () => {
-  const stop = new AbortController();
-  const onProgress = (frames: number): void => {
-    if (frames > FRAMES) stop.abort(new Error('stopped'));
-  };
-  const task = { ...(await joinOf()), signal: stop.signal, onProgress };
-  await expect(writeJoinedVideo(task)).rejects.toThrow('stopped');
-  expect(readdirSync(folder).sort()).toEqual(['one.png', 'one.webm', 'two.png', 'two.webm']);
+  const stopped = joinTwo((copied) => {
+    expect(readdirSync(folder)).not.toContain('all.webm');
+    if (copied > FRAMES) throw new Error('stopped');
+  });
+  await expect(stopped).rejects.toThrow('stopped');
+  expect(readdirSync(folder).sort()).toEqual(['one.webm', 'two.webm']);
 });

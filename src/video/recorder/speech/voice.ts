@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { rmSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { printable } from '../../../src/video/layout/file-text';
+import { printable } from '../../layout/file-text';
 
 const TIMEOUT_MINUTES = 2;
 /** How much of the end of the program's error output is reported, in characters. */
@@ -37,6 +37,8 @@ export async function speak(
   rmSync(file, { force: true });
   const child = spawn(program, args, {
     stdio: ['pipe', 'ignore', 'pipe'],
+    // Python on Windows would read the text in the system's code page.
+    env: { ...process.env, PYTHONUTF8: '1' },
     signal,
     killSignal: 'SIGKILL',
   });

@@ -1,35 +1,59 @@
-// The gallery: one page that plays every film of a folder, with captions and chapters. Needs nothing but the folder.
+// The gallery: one page that plays every video of a folder, with captions and chapters. Needs nothing but the folder.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { printable } from '../layout/file-text';
+import { companionFiles, type Companions } from '../layout/plan';
+import { clock } from '../layout/transcript';
+import type { RecordOptions } from './options';
 
-const LIST = 'films.json';
+type About = Record<'id' | 'title' | 'summary', string> & { number?: string; modelTitle?: string };
+type Entry = ReturnType<typeof entryOf>;
 
 /**
- * Adds a film to the folder's list, or replaces it, and writes index.html. `order`: ids of all scenarios, in whose order
- * their films come; null when the film is of none, which comes first.
+ * Writes a video's companion files, and adds it to the folder's gallery or replaces it there. The videos whose ids are
+ * in `order` come last, in that order. Without an order, this video comes first.
  */
-export function addToGallery(folder, film, order) {
-  const list = `${folder}/${LIST}`;
-  const known = existsSync(list) ? JSON.parse(readFileSync(list, 'utf8')) : [];
+export function publish(
+  options: RecordOptions,
+  about: About,
+  companions: Companions<Buffer>,
+  order?: readonly string[],
+): void {
+  const folder = options.out;
+  for (const [, ending, , content] of companionFiles(companions))
+    writeFileSync(`${folder}/${about.id}.${ending}`, content);
+  const video = entryOf(options, about, companions);
+  const list = `${folder}/films.json`;
+  const known = existsSync(list) ? (JSON.parse(readFileSync(list, 'utf8')) as Entry[]) : [];
   // What somebody has taken away in part cannot be played; both tracks are read below.
   const others = known.filter(
     ({ id, file }) =>
-      file !== film.file &&
+      file !== video.file &&
       [file, `${id}.vtt`, `${id}.chapters.vtt`].every((name) => existsSync(`${folder}/${name}`)),
   );
-  const films =
-    order === null
-      ? [film, ...others]
-      : [...others, film].sort((one, other) => placeOf(one, order) - placeOf(other, order));
-  writeFileSync(list, `${JSON.stringify(films, null, 2)}\n`);
-  writeFileSync(`${folder}/index.html`, galleryOf(folder, films));
+  const videos = order
+    ? [...others, video].sort((one, other) => order.indexOf(one.id) - order.indexOf(other.id))
+    : [video, ...others];
+  writeFileSync(list, `${JSON.stringify(videos, null, 2)}\n`);
+  writeFileSync(`${folder}/index.html`, galleryOf(folder, videos));
 }
 
-/** Scenarios come in their order, everything else before them. */
-function placeOf({ id }, order) {
-  return order.indexOf(id);
+function entryOf(options: RecordOptions, about: About, { chapters }: Companions<Buffer>) {
+  return {
+    file: `${about.id}.${options.format}`,
+    id: about.id,
+    number: about.number ?? '',
+    title: printable(about.title),
+    summary: printable(about.summary),
+    modelTitle: printable(about.modelTitle ?? ''),
+    language: options.lang,
+    width: options.width,
+    height: options.height,
+    length: clock(chapters.at(-1)?.toMs ?? 0),
+    chapters: chapters.map((cue) => ({ seconds: cue.fromMs / 1_000, label: printable(cue.text) })),
+  };
 }
 
-function galleryOf(folder, films) {
+function galleryOf(folder: string, videos: readonly Entry[]) {
   return `<!doctype html>
 <html lang="en">
   <head>
@@ -41,9 +65,9 @@ function galleryOf(folder, films) {
   </head>
   <body>
     <main>
-      <h1>isrscope: ${films.length === 1 ? '1 video' : `${films.length} videos`}</h1>
+      <h1>isrscope: ${videos.length === 1 ? '1 video' : `${videos.length} videos`}</h1>
       <p>Turn captions on or off in each player. Click a chapter to jump to it.</p>
-${films.map((film) => filmOf(folder, film)).join('\n')}
+${videos.map((video) => articleOf(folder, video)).join('\n')}
     </main>
     <script>${SCRIPT}</script>
   </body>
@@ -51,14 +75,14 @@ ${films.map((film) => filmOf(folder, film)).join('\n')}
 `;
 }
 
-function filmOf(folder, film) {
-  const { id, file, number, title, summary, modelTitle, length, chapters } = film;
+function articleOf(folder: string, video: Entry) {
+  const { id, file, number, title, summary, modelTitle, length, chapters } = video;
   const name = html(`${number} ${title}`.trim());
   const key = html(file.replaceAll('.', '-'));
   return `      <article aria-labelledby="${key}">
         <h2 id="${key}">${name}</h2>
         <p>${html([modelTitle, length].filter(Boolean).join(' · '))}. ${html(summary)}</p>
-        ${file.endsWith('.gif') ? pictureOf(film, name) : videoOf(folder, film, name)}
+        ${file.endsWith('.gif') ? pictureOf(video, name) : videoOf(folder, video, name)}
         <ol aria-label="Chapters of ${name}"${file.endsWith('.gif') ? ' hidden' : ''}>
 ${chapters.map(chapterOf).join('\n')}
         </ol>
@@ -66,31 +90,36 @@ ${chapters.map(chapterOf).join('\n')}
       </article>`;
 }
 
-function videoOf(folder, { id, file, width, height, language = 'en' }, name) {
+function videoOf(folder: string, { id, file, width, height, language }: Entry, name: string) {
   const base = html(id);
   return `<video controls preload="none" width="${width}" height="${height}" poster="${base}.png" aria-label="${name}">
           <source src="${html(file)}" type="video/${file.endsWith('.mp4') ? 'mp4' : 'webm'}" />
-          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="${html(language)}" label="${language === 'zh' ? '中文' : 'English'}" />
-          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="${html(language)}" label="Chapters" />
+          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="${language === 'zh' ? 'zh' : 'en'}" label="${language === 'zh' ? '中文' : 'English'}" />
+          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="${language === 'zh' ? 'zh' : 'en'}" label="Chapters" />
         </video>`;
 }
 
 /** A track as a data: address: a page that is opened as a file may not read its neighbours' texts. */
-function trackOf(file) {
+function trackOf(file: string) {
   return `data:text/vtt;base64,${readFileSync(file, 'base64')}`;
 }
 
-function pictureOf({ file, width, height }, name) {
+function pictureOf({ file, width, height }: Entry, name: string) {
   return `<img src="${html(file)}" width="${width}" height="${height}" loading="lazy" alt="Animation: ${name}" />`;
 }
 
-function chapterOf({ seconds, label }) {
+function chapterOf({ seconds, label }: Entry['chapters'][number]) {
   return `          <li><button type="button" data-at="${seconds.toFixed(3)}">${html(label)}</button></li>`;
 }
 
-function html(text) {
-  const entities = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-  return String(text).replace(/[&<>"\p{Cc}]/gu, (letter) => entities[letter] ?? '\ufffd');
+function html(text: string) {
+  const entities: Record<string, string> = {
+    '&': '&amp;',
+    '<': '&lt;',
+    '>': '&gt;',
+    '"': '&quot;',
+  };
+  return text.replace(/[&<>"\p{Cc}]/gu, (letter) => entities[letter] ?? '\ufffd');
 }
 
 const SCRIPT = `

@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../src/content/catalogue';
-import { COURSE } from '../../src/content/course/order';
-
-// The scripts have no type declarations.
-const { optionsOf } = (await import(new URL('options.mjs', import.meta.url).href)) as {
-  optionsOf: (args: string[]) => object;
-};
-const { scenariosOf } = (await import(new URL('video.mjs', import.meta.url).href)) as {
-  scenariosOf: (catalogue: object, options: object) => string[];
-};
-const catalogue = { chapters: [{ scenarios }] };
+import { scenarios } from '../../content/catalogue';
+import { COURSE } from '../../content/course/order';
+import { optionsOf } from './options';
+import { scenariosOf } from './record';
 
 test('--course selects the lessons of both parts in order', () => {
-  expect(scenariosOf(catalogue, optionsOf(['--course']))).toEqual(COURSE);
-  expect(scenariosOf(catalogue, optionsOf([]))).toHaveLength(scenarios.length);
+  expect(scenariosOf(scenarios, optionsOf(['--course']))).toEqual(COURSE);
+  expect(scenariosOf(scenarios, optionsOf([]))).toHaveLength(scenarios.length);
 });
 
 test.each([

@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findRecording } from './recordings';
+import { trimSilence } from './soundtrack';
 import { spokenForm } from './spoken-forms';
 import { speak, wordsOf } from './voice';
 
@@ -61,4 +62,37 @@ test('a recording is found in another format or by its number, but not under ano
   expect(
     ['01-title.wav', '02-start.wav', '03-crash.wav'].map((name) => findRecording([folder], name)),
   ).toEqual([join(folder, '01-Title.M4A'), join(folder, '2.wav'), undefined]);
+});
+
+test.each([
+  [['01.aac'], '01.aac'],
+  [['01-title.caf'], '01-title.caf'],
+  [['01-title'], '01-title'],
+  [['01-title.wav.m4a'], '01-title.wav.m4a'],
+  [['01.aup3', '01.txt', '01.mp3'], '01.mp3'],
+])('among %j, the recording is %s', (files, found) => {
+  const own = mkdtempSync(join(folder, 'audio-'));
+  mkdirSync(join(own, '01'));
+  for (const file of files) writeFileSync(join(own, file), '');
+  expect(findRecording([own], '01-title.wav')).toBe(join(own, found));
+});
+
+test('Python is told to read UTF-8', async () => {
+  await speak(node('fs.writeFileSync(process.argv[1], process.env.PYTHONUTF8)'), '', out, signal);
+  expect(readFileSync(out, 'utf8')).toBe('1');
+});
+
+// Each number is the amplitude of half a second.
+test.each([
+  ['silence at both ends', [0, 0, 9_000, 0], 650],
+  ['the noise of a room', [150, 9_000, 150], 650],
+  ['a quiet voice', [2, 150, 2], 650],
+  ['a pause in the middle', [0, 9_000, 0, 1_000], 1_550],
+  ['one loud noise', [...Array<number>(30).fill(300), 30_000], 15_500],
+  ['only silence', [0, 0], 1_000],
+])('a clip with %s is trimmed to its sound', (_, amplitudes, ms) => {
+  const clip = new Int16Array(amplitudes.length * 24_000).map(
+    (__, at) => (amplitudes[Math.floor(at / 24_000)] ?? 0) * Math.sin(at),
+  );
+  expect(trimSilence(clip).length / 48).toBe(ms);
 });

@@ -2,8 +2,8 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-const FORMATS = ['webm', 'mp4', 'gif'];
-const SIZES = ['1280x720', '1920x1080', '3840x2160'];
+const FORMATS = ['webm', 'mp4', 'gif'] as const;
+const SIZES = ['1280x720', '1920x1080', '3840x2160'] as const;
 
 export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
   --join            with --course or one playlist: also joins the videos and slides into one, with a chapter for each
@@ -12,11 +12,13 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                       Piper       "python3 -m piper -m en_US-lessac-medium -f {out}", after pip install piper-tts
                                   and python3 -m piper.download_voices en_US-lessac-medium
                       macOS       "say -o {out} --data-format=LEF32@22050"
-                    It runs without a shell, has 2 minutes for each caption, and gets spoken forms such as
-                    "I S R" and "acks equals all". A step lasts as long as its speech, and a much longer motion
-                    is fast-forwarded. An MP4 has AAC if the browser can encode it, or Opus
+                    Check a voice's licence before you publish: those of macOS and Lessac may restrict it.
+                    The program runs without a shell and with PYTHONUTF8=1, has 2 minutes for each caption, and
+                    gets spoken forms such as "I S R" and "acks equals all". A step's movement is fitted to its
+                    speech. An MP4 has AAC if the browser can encode it, or Opus
   --audio DIR       takes your own recordings, under the names that --script prints or their numbers alone:
-                    WAV, FLAC, MP3, M4A or Ogg, each up to 50 MB and 5 minutes
+                    WAV, FLAC, MP3, AAC, M4A (not lossless) or Ogg, each up to 50 MB and 5 minutes.
+                    Silence at both ends is trimmed
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form
   --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
   --vertical        the phone's layout at 1080x1920, or at a portrait --size; adds .vertical to the ID
@@ -36,8 +38,10 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --seconds N       only the first N seconds of each video
   --built DIR       records the page that is built there instead of building it`;
 
+export type RecordOptions = ReturnType<typeof optionsOf>;
+
 /** The options in `args`. Throws with a sentence for the first that is wrong. */
-export function optionsOf(args) {
+export function optionsOf(args: string[]) {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
@@ -81,7 +85,7 @@ export function optionsOf(args) {
     throw new Error('--join needs --format webm or mp4, because a GIF has no chapters');
   if (isLive && (values.check || values.model !== undefined || positionals.length > 0))
     throw new Error('--live names what is recorded: no scenario, model or check goes with it');
-  const added = ['voice', 'audio', 'script', 'link', 'vertical', 'lang'].find(
+  const added = (['voice', 'audio', 'script', 'link', 'vertical', 'lang'] as const).find(
     (name) => values[name],
   );
   if (added !== undefined && (isLive || values.check))
@@ -108,7 +112,6 @@ export function optionsOf(args) {
   return {
     ...values,
     scenarios: positionals,
-    runs: [],
     hasSound,
     lang,
     link: values.link === undefined ? undefined : webLink(values.link),
@@ -120,11 +123,13 @@ export function optionsOf(args) {
     height: even('height', number('height', height, leastHeight, mostHeight)),
     fps: number('fps', values.fps, 1, 60),
     pace: number('pace', values.pace, 0.1, 20),
-    seconds: values.seconds === undefined ? null : number('seconds', values.seconds, 0.1, 36_000),
+    seconds:
+      values.seconds === undefined ? Infinity : number('seconds', values.seconds, 0.1, 36_000),
   };
 }
 
-function checkSound({ voice, audio, format, script }) {
+function checkSound(values: { voice?: string; audio?: string; format: string; script: boolean }) {
+  const { voice, audio, format, script } = values;
   if (voice !== undefined && audio !== undefined)
     throw new Error('--voice and --audio cannot be combined; choose one');
   if (format === 'gif') throw new Error('a GIF has no sound; use --format webm or mp4');
@@ -138,24 +143,28 @@ function checkSound({ voice, audio, format, script }) {
     );
 }
 
-function webLink(text) {
+function webLink(text: string) {
   if (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text)) return text;
   throw new Error(`--link is “${text}”; it must be a URL such as https://example.org/kafka`);
 }
 
-function oneOf(name, value, allowed) {
-  if (allowed.includes(value)) return value;
+function oneOf<const One extends string>(
+  name: string,
+  value: string,
+  allowed: readonly One[],
+): One {
+  if (allowed.includes(value as One)) return value as One;
   throw new Error(`--${name} is “${value}”; it can be ${allowed.join(', ')}`);
 }
 
-function number(name, text, least, most) {
+function number(name: string, text: string | undefined, least: number, most: number) {
   const value = Number(text);
   if (text !== undefined && text !== '' && value >= least && value <= most) return value;
   throw new Error(`${name} is “${text ?? ''}”; it is a number from ${least} to ${most}`);
 }
 
 /** Encoders halve the colour in both directions. */
-function even(name, value) {
+function even(name: string, value: number) {
   if (value % 2 === 0) return value;
   throw new Error(`${name} is ${value}; it has to be even`);
 }

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import ComparisonSlide from '../app/features/compare/ComparisonSlide.svelte';
+  import type { FrameContent } from './subject';
+  import VideoFrame from './VideoFrame.svelte';
+
+  /** One video frame of any subject. */
+  const { content }: { content: FrameContent } = $props();
+  const { run, moment, charted, compared, shown, scenario, width, height } = $derived(content);
+  const showsTitle = $derived(shown.words.kind === 'title' || shown.words.kind === 'thumbnail');
+</script>
+
+{#if compared === undefined || shown.words.kind === 'card'}
+  <VideoFrame
+    run={run ?? null}
+    moment={moment ?? null}
+    {charted}
+    {shown}
+    {scenario}
+    {width}
+    {height}
+  />
+{:else}
+  <ComparisonSlide {...compared} {showsTitle} {width} {height} />
+{/if}

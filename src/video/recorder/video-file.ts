@@ -1,0 +1,77 @@
+/** Encodes screenshots in a page of its own, and writes the video to disk while it grows. */
+import { open, rename, rm, stat } from 'node:fs/promises';
+import type { JSHandle, Page } from 'playwright';
+import { writeVideo } from '../encoder/frame-loop';
+import type { FrameSource, Sink, VideoOptions, Writer } from '../encoder/protocol';
+import type * as InBrowser from './in-browser';
+import type { Site } from './stage';
+
+export type Codecs = JSHandle<typeof InBrowser>;
+
+/** Runs `use` with in-browser.ts in a new page, whose memory is freed afterwards. */
+export async function withCodecs(site: Site, use: (codecs: Codecs, page: Page) => Promise<void>) {
+  const page = await site.browser.newPage();
+  try {
+    // WebCodecs needs a secure context, which the server's origin is and an empty page is not.
+    await page.route('**/encoder/', (route) => route.fulfill({ contentType: 'text/html' }));
+    await page.route('**/encoder.js', (route) => route.fulfill({ path: site.encoder }));
+    await page.goto(`${site.url}encoder/`);
+    await use(await page.evaluateHandle<typeof InBrowser>("import('/encoder.js')"), page);
+  } finally {
+    await page.close();
+  }
+}
+
+/** Returns the file's size in bytes. It gets its name only once `fill` has succeeded, and is removed otherwise. */
+export async function writeWhole(file: string, fill: (sink: Sink) => Promise<void>) {
+  const partial = `${file}.part`;
+  const handle = await open(partial, 'w');
+  const write: Sink['write'] = (data, position) => handle.write(data, 0, data.length, position);
+  try {
+    await fill({ write }).finally(() => handle.close());
+    await rename(partial, file);
+    return (await stat(file)).size;
+  } finally {
+    await rm(partial, { force: true });
+  }
+}
+
+interface VideoTask {
+  readonly site: Site;
+  readonly options: VideoOptions;
+  readonly signal: AbortSignal;
+  readonly file: string;
+  /** The samples of the video frames `from` inclusive to `to` exclusive. */
+  readonly sound?: ((from: number, to: number) => Buffer) | undefined;
+}
+
+/** Encodes PNG images. Returns the video's length, the codec of its sound, and a summary for the user. */
+export async function writeVideoFile(task: VideoTask, source: FrameSource<Buffer>) {
+  const { format, width, height, fps } = task.options;
+  const options = { format, width, height, fps, hasSound: task.sound !== undefined };
+  const started = performance.now();
+  let frames = 0;
+  let audioCodec: unknown;
+  const bytes = await writeWhole(task.file, ({ write }) =>
+    withCodecs(task.site, async (codecs, page) => {
+      await page.exposeFunction('isrscopeWrite', async (data: string, position: number) => {
+        await write(Buffer.from(data, 'base64'), position);
+      });
+      const remote = await codecs.evaluateHandle((it, given) => it.openWriter(given), options);
+      const writer: Writer<Buffer> = {
+        start: () => remote.evaluate((it) => it.start()),
+        frame(png, count) {
+          const sound = task.sound?.(frames, frames + count).toString('base64');
+          frames += count;
+          const args = [png.toString('base64'), count, sound] as const;
+          return remote.evaluate((it, given) => it.frame(...given), args);
+        },
+        stop: () => remote.evaluate((it) => it.stop()),
+      };
+      audioCodec = await writeVideo(source, writer, task.signal);
+    }),
+  );
+  const seconds = (performance.now() - started) / 1_000;
+  const summary = `${(frames / fps).toFixed(1)} s of video in ${seconds.toFixed(1)} s, ${(bytes / 1e6).toFixed(1)} MB`;
+  return { ms: (frames * 1_000) / fps, audioCodec, summary };
+}
