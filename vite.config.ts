@@ -6,6 +6,7 @@ import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
 import { buildProgress } from './vite/progress.ts';
+import { showcase } from './vite/showcase.ts';
 import { site, siteOnRequest } from './vite/site.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
@@ -66,6 +67,7 @@ export default defineConfig({
     licences(),
     site(CONTENT_SECURITY_POLICY, progress.onRendered),
     siteOnRequest(),
+    showcase(),
     offline(),
     buildStamp(),
     progress.plugin,

@@ -6,8 +6,8 @@ import type { Plugin } from 'vite';
 const SERVICE_WORKER = 'sw.js';
 /** Files that a user may add to `public/`, which hosts read but do not serve. */
 const HOST_SETTINGS = ['_headers', '_redirects'];
-/** The service worker keeps only the essay and visited articles. The previews and the sitemap are for other sites. */
-const NOT_PRECACHED = /^(zh\/)?(learn|messages)\/|^sitemap\.xml$/;
+/** The service worker keeps only the essay and visited articles. The previews and the sitemap are for other sites, and videos are too large. */
+const NOT_PRECACHED = /^(zh\/)?(learn|messages)\/|^videos\/|^sitemap\.xml$/;
 
 /** Builds the service worker to `sw.js` and, when all else is written, tells it the files of this version. */
 export function offline(): Plugin {

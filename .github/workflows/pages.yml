@@ -20,7 +20,7 @@ jobs:
     runs-on: ubuntu-latest
     # The reference screenshots are those of Debian's Chromium, which the tests install.
     container: node:24-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 75
     permissions:
       contents: read
       # configure-pages asks for the site's URL.
@@ -29,11 +29,21 @@ jobs:
       - uses: actions/checkout@v7
       - id: pages
         uses: actions/configure-pages@v6
-      # This builds dist, so the page that is published is the one that was tested.
-      - run: .ci/run
+      # For canonical links, previews, the sitemap and the video's closing card. base_url has no trailing slash.
+      - run: echo "SITE_URL=$BASE_URL/" >> "$GITHUB_ENV"
         env:
-          # For canonical links, previews and the sitemap. base_url has no trailing slash.
-          SITE_URL: ${{ steps.pages.outputs.base_url }}/
+          BASE_URL: ${{ steps.pages.outputs.base_url }}
+      # This also builds dist and installs the browser.
+      - run: .ci/run
+      - name: Record the showcase
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends fonts-noto-cjk
+          for lang in en zh; do
+            npm run record -- replication-in-one-minute --lang "$lang" --built dist --out public/videos
+          done
+      # Teach offers the video only in a build that has it. The sources are those that were tested.
+      - run: npm run build
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

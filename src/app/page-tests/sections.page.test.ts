@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   button,
   byRole,
@@ -82,4 +82,15 @@ test.each([
 ])('“%s” first finds %s', async (query, target) => {
   await open(`#/library?q=${encodeURIComponent(query)}`);
   expect(targetsIn(await find('search-results'))[0]).toBe(target);
+});
+
+test.each([
+  ['', undefined],
+  ['zh=videos/one.zh', undefined],
+  ['en=videos/one&zh=videos/one.zh', 'videos/one.webm'],
+])('in a build with the recordings “%s”, Teach offers %s', async (recorded, video) => {
+  vi.stubEnv('SHOWCASE', recorded);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await open('#/teach');
+  expect(document.querySelector('video')?.getAttribute('src')).toBe(video);
 });

@@ -11,6 +11,7 @@
   import MyLessons from '../library/MyLessons.svelte';
   import { OwnLessonList } from '../library/own-lessons.svelte';
   import { teach as t } from './messages/teach';
+  import Showcase from './Showcase.svelte';
 
   /** `onopen` leaves this page for the open run. */
   const { onopen }: { onopen: () => void } = $props();
@@ -69,4 +70,5 @@
     </SketchCard>
   {/each}
 </ul>
+<Showcase />
 <MyLessons list={own} />

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { pageLanguage } from '../../ui/language.svelte';
+  import { teach as t } from './messages/teach';
+
+  /** The path of each recording that this build has, by language and without an extension (vite/showcase.ts). */
+  const recorded = new URLSearchParams(import.meta.env['SHOWCASE'] as string | undefined);
+  const language = $derived(recorded.has(pageLanguage.current) ? pageLanguage.current : 'en');
+  const path = $derived(recorded.get(language));
+</script>
+
+<!-- The video is not kept for offline use. -->
+{#if path !== null && navigator.onLine}
+  <section class="stack" aria-labelledby="showcase">
+    <h2 id="showcase">{t().showcase}</h2>
+    {#key path}
+      <video
+        class="card flush"
+        src="{path}.webm"
+        poster="{path}.thumbnail.png"
+        preload="none"
+        controls
+        playsinline
+        aria-labelledby="showcase"
+      >
+        <track kind="captions" src="{path}.vtt" srclang={language} />
+      </video>
+    {/key}
+    <p class="inline">
+      <a class="button" href="{path}.webm" download>{t().showcaseVideo}</a>
+      <a class="button" href="{path}.md" download>{t().showcaseTranscript}</a>
+    </p>
+  </section>
+{/if}
+
+<style>
+  section {
+    max-width: 800px;
+    margin-block: var(--space-6);
+  }
+  h2,
+  p {
+    margin: 0;
+  }
+  video {
+    width: 100%;
+    aspect-ratio: 16 / 9;
+  }
+</style>

@@ -1,0 +1,27 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Plugin } from 'vite';
+
+const VIDEO = 'videos/replication-in-one-minute';
+const ENDINGS = ['webm', 'thumbnail.png', 'vtt', 'md'];
+
+/** The recordings in a public folder that have every file that Teach links to, as a query string by language. */
+export function showcaseIn(folder: string): string {
+  const recorded = Object.entries({ en: VIDEO, zh: `${VIDEO}.zh` }).filter(([, path]) =>
+    ENDINGS.every((ending) => existsSync(resolve(folder, `${path}.${ending}`))),
+  );
+  return new URLSearchParams(recorded).toString();
+}
+
+/**
+ * Tells Teach what `npm run record -- replication-in-one-minute --out public/videos` has made. If the page asked the
+ * host instead, every site without the video would log a failed request.
+ */
+export function showcase(): Plugin {
+  return {
+    name: 'showcase',
+    config: ({ root = '.' }) => ({
+      define: { 'import.meta.env.SHOWCASE': JSON.stringify(showcaseIn(resolve(root, 'public'))) },
+    }),
+  };
+}
