@@ -34,6 +34,7 @@
 
 <style>
   section {
+    container-type: inline-size;
     max-width: 800px;
     margin-block: var(--space-6);
   }
@@ -43,6 +44,8 @@
   }
   video {
     width: 100%;
-    aspect-ratio: 16 / 9;
+    /* The browser's controls get room below the picture, where they cover no caption. */
+    height: calc(100cqw * 9 / 16 + 72px);
+    object-position: top;
   }
 </style>
