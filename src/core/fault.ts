@@ -16,3 +16,10 @@ export interface FaultKind {
   /** An operator's request, whose first event does not say what it asks for. */
   readonly isRequest?: true;
 }
+
+/** An entry of a model's list of faults, at one place of one cluster. */
+export interface PossibleFault<Obstacle extends string = string> extends FaultKind {
+  readonly command: Command;
+  /** Why it would change nothing now; null if it applies. */
+  readonly obstacle: Obstacle | null;
+}

@@ -373,6 +373,20 @@ export function brokerOf<L>(
   return view.brokers.find((broker) => broker.brokerId === brokerId);
 }
 
+/** Whether a process exists, even if it is paused. */
+export function isUp(state: BrokerView['state'] | undefined): boolean {
+  return state === 'running' || state === 'paused';
+}
+
+/** One direction of a link; undefined while it is healthy. */
+export function linkOf(
+  { links }: ClusterView<unknown>,
+  from: EndPoint,
+  to: EndPoint,
+): LinkView | undefined {
+  return links.find((link) => link.from === from && link.to === to);
+}
+
 /** The leader that is registered and knows it; null if there is none. */
 export function establishedLeader(view: ClusterView): BrokerView | null {
   const { leader, leaderEpoch } = view.partition;

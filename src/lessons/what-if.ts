@@ -1,8 +1,9 @@
 /** The questions that an audience can ask, and the commands that each stands for. */
 import type { Command } from '../core/command';
 import type { NodeId } from '../core/ids';
-import { CLUSTER_TIME_MAX_MS } from '../core/limits';
-import { brokerOf, type BrokerView, type ClusterView } from '../core/view';
+import type { PossibleFault } from '../core/fault';
+import { brokerOf, isUp, type BrokerView, type ClusterView } from '../core/view';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../models';
 
 export const WHAT_IF_FAULTS = [
   'crash',
@@ -48,54 +49,48 @@ export function faultsFor(
   if (!targetsIn(view).includes(target)) return {};
   if (target === 'cluster')
     return {
-      crash: [{ type: 'restartCluster', how: 'crash' }],
-      shutdown: [{ type: 'restartCluster', how: 'clean' }],
+      crash: possible(MINIKAFKA_FAULTS.restart('crash')),
+      shutdown: possible(MINIKAFKA_FAULTS.restart('clean')),
     };
   const found = target === 'controller' ? undefined : brokerOf(view, target);
   if (found === undefined) return processFaults(target, view.controller?.state, view);
   const { brokerId: broker, state, logDirs = [] } = found;
-  const { leader, isr } = view.partition;
   if (!view.capabilities.network)
     return {
-      promotion: when(broker !== leader, { type: 'promote', broker }),
-      removal: when(broker !== leader && isr.includes(broker), { type: 'removeFromIsr', broker }),
-      recovery: when(!isr.includes(broker), { type: 'rejoin', broker }),
+      promotion: possible(MINIKAFKA_FAULTS.promotion(view, broker)),
+      removal: possible(MINIKAFKA_FAULTS.removal(view, broker)),
+      recovery: possible(MINIKAFKA_FAULTS.rejoin(view, broker)),
     };
 
   const { crash, recovery, ...others } = processFaults(broker, state, view);
   const isRunning = state === 'running';
-  const dir = hasSeveralPartitions ? logDirs.length - 1 : (found.logDir ?? 0);
-  const disk = { broker, ...(dir > 0 && { dir }) };
+  const diskAt = (dir: number) => ({ broker, ...(dir > 0 && { dir }) });
+  const disk = diskAt(hasSeveralPartitions ? logDirs.length - 1 : (found.logDir ?? 0));
   const hasDisk =
     isRunning && logDirs.every(({ fault, isOffline }) => fault === null && !isOffline);
-  // The leader may take one and a half times the limit to remove a follower.
-  const delayMs = Math.min(CLUSTER_TIME_MAX_MS, 2 * view.settings.replicaLagTimeMaxMs);
-  const zone = view.zones?.find(({ brokers }) => brokers.includes(broker))?.name;
-  const repairs = logDirs.flatMap((each, at) =>
-    when(each.fault !== null || each.delayMs > 0, {
-      type: 'repairLogDir',
-      broker,
-      ...(at > 0 && { dir: at }),
-    }),
+  const zone = view.zones?.find(({ brokers }) => brokers.includes(broker));
+  const repairs = logDirs.flatMap(({ fault, delayMs }, at) =>
+    when(fault !== null || delayMs > 0, ...faults.slowDisk(view, diskAt(at)).repair),
   );
-  const peer = leader ?? broker;
+  const peer = view.partition.leader ?? broker;
   return {
     ...others,
     crash,
-    shutdown: when(isRunning, { type: 'shutdown', broker }),
-    ...(!hasSeveralPartitions && {
-      leaderLink: when(isRunning && peer !== broker, {
-        type: 'disconnect',
-        node: broker,
-        peer,
-        holds: true,
-      }),
-    }),
-    ...(zone !== undefined && { zone: when(isRunning, { type: 'failZone', zone }) }),
-    slowDisk: when(hasDisk, { type: 'slowLogDir', ...disk, delayMs }),
-    fullDisk: when(hasDisk, { type: 'fillLogDir', ...disk }),
-    failedDisk: when(hasDisk, { type: 'failLogDir', ...disk }),
-    emptyDisk: [...crash, ...repairs, { type: 'loseLog', broker }, { type: 'start', node: broker }],
+    shutdown: possible(faults.shutdown(view, broker)),
+    leaderLink: when(
+      !hasSeveralPartitions && isRunning && peer !== broker,
+      faults.disconnection(view, broker, peer).command,
+    ),
+    ...(zone !== undefined && { zone: when(isRunning, faults.zoneFailure(zone).command) }),
+    slowDisk: when(hasDisk, faults.slowDisk(view, disk).command),
+    fullDisk: when(hasDisk, faults.fullDisk(view, disk).command),
+    failedDisk: when(hasDisk, faults.failedDisk(view, disk).command),
+    emptyDisk: [
+      ...crash,
+      ...repairs,
+      faults.lostLog(view, broker).command,
+      ...faults.crash(view, broker).repair,
+    ],
     // An offline log directory comes back only with a restart, so a running broker is offered no repair.
     recovery:
       isRunning && logDirs.some(({ isOffline }) => isOffline)
@@ -104,23 +99,29 @@ export function faultsFor(
   };
 }
 
-function processFaults(node: NodeId, state: BrokerView['state'] | undefined, { links }: View) {
-  const isUp = state === 'running' || state === 'paused';
-  const hasBadLink = links.some(
+function processFaults(node: NodeId, state: BrokerView['state'] | undefined, view: View) {
+  const crash = faults.crash(view, node);
+  const pause = faults.pause(view, node);
+  const isolation = faults.isolation(view, node);
+  const hasBadLink = view.links.some(
     ({ from, to, byZone }) => !byZone && (from === node || to === node),
   );
   return {
-    crash: when(isUp, { type: 'crash', node }),
-    pause: when(state === 'running', { type: 'pause', node }),
-    isolation: when(state === 'running', { type: 'disconnect', node, holds: true }),
+    crash: possible(crash),
+    pause: possible(pause),
+    isolation: when(state === 'running', isolation.command),
     recovery: [
-      ...when(hasBadLink, { type: 'reconnect', node }),
-      ...when(state === 'paused', { type: 'resume', node }),
-      ...when(!isUp, { type: 'start', node }),
+      ...when(hasBadLink, ...isolation.repair),
+      ...when(state === 'paused', ...pause.repair),
+      ...when(!isUp(state), ...crash.repair),
     ],
   };
 }
 
-function when(applies: boolean, command: Command): readonly Command[] {
-  return applies ? [command] : [];
+function possible({ command, obstacle }: PossibleFault): readonly Command[] {
+  return when(obstacle === null, command);
+}
+
+function when(applies: boolean, ...commands: readonly Command[]): readonly Command[] {
+  return applies ? commands : [];
 }

@@ -6,6 +6,8 @@ import { withTarget, type Target } from './common/target';
 import { kafkaDefinition } from './kafka/definition';
 import { miniKafkaDefinition } from './minikafka/definition';
 
+export { KAFKA_FAULTS, stallingDelayMs } from './kafka/faults';
+export { MINIKAFKA_FAULTS } from './minikafka/faults';
 export { followTopic } from './kafka/topics/follow-topic';
 
 /** The table of models. The rules of each are in `ID/model.ts`, which only the worker loads (load.ts). */

@@ -1,6 +1,11 @@
+/** The faults that the sandbox, the experiments and the what-ifs can cause, and what repairs each. */
 import type { Command, CommandOf } from '../../core/command';
-import type { FaultKind, FaultRules } from '../../core/fault';
-import type { BrokerId, EndPoint, NodeId } from '../../core/ids';
+import type { FaultKind, FaultRules, PossibleFault } from '../../core/fault';
+import type { BrokerId, EndPoint, Ms, NodeId } from '../../core/ids';
+import { CLUSTER_TIME_MAX_MS } from '../../core/limits';
+import { isUp, linkOf, brokerOf, type ClusterView } from '../../core/view';
+import { losesMessages } from '../../core/link';
+import type { ZoneView } from '../../core/zone-view';
 import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
 
@@ -11,7 +16,116 @@ const REQUEST: FaultKind = { repair: [], isRequest: true };
 
 export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers, partsOf };
 
+type View = ClusterView<unknown>;
+
+interface Disk {
+  readonly broker: BrokerId;
+  readonly dir?: number;
+}
+
+export const KAFKA_FAULTS = {
+  crash: (view: View, node: NodeId) =>
+    fault({ type: 'crash', node }, !isUp(stateOf(view, node)) && 'needsUp'),
+  shutdown: (view: View, broker: BrokerId) =>
+    fault({ type: 'shutdown', broker }, stateOf(view, broker) !== 'running' && 'needsRunning'),
+  pause: (view: View, node: NodeId) =>
+    fault({ type: 'pause', node }, stateOf(view, node) !== 'running' && 'needsRunning'),
+
+  isolation: (view: View, node: NodeId) =>
+    fault(
+      { type: 'disconnect', node, holds: true },
+      [...view.brokers.map(({ brokerId }) => brokerId), 'controller' as const].every(
+        (peer) => peer === node || isDisconnected(view, node, peer),
+      ) && 'isIsolated',
+    ),
+  disconnection: (view: View, node: NodeId, peer: EndPoint) =>
+    fault(
+      { type: 'disconnect', node, peer, holds: true },
+      isDisconnected(view, node, peer) && 'isDisconnected',
+    ),
+  droppedConnection: (view: View, node: NodeId, peer: EndPoint) =>
+    fault(
+      { type: 'disconnect', node, peer },
+      [linkOf(view, node, peer), linkOf(view, peer, node)].every(losesMessages) && 'isDisconnected',
+    ),
+  allConnectionsDropped: (node: NodeId) => fault({ type: 'disconnect', node }),
+  droppedMessages: (view: View, from: EndPoint, to: EndPoint) =>
+    fault(
+      { type: 'setLink', from, to, state: 'cut' },
+      losesMessages(linkOf(view, from, to)) && 'isDisconnected',
+    ),
+  heldMessages: (view: View, from: EndPoint, to: EndPoint) =>
+    fault(
+      { type: 'setLink', from, to, state: 'held' },
+      linkOf(view, from, to)?.state === 'held' && 'isHeld',
+    ),
+  slowLink: (from: EndPoint, to: EndPoint, delayMs: Ms) =>
+    fault({ type: 'setLink', from, to, state: 'open', delayMs }),
+
+  zoneFailure: ({ name: zone, down }: ZoneView) =>
+    fault({ type: 'failZone', zone }, down === 'all' && 'zoneIsDown'),
+  zonePartition: ({ name: zone, partitioned }: ZoneView) =>
+    fault({ type: 'partitionZone', zone, holds: true }, partitioned && 'zoneIsPartitioned'),
+  droppedZoneConnections: ({ name: zone, partitioned }: ZoneView) =>
+    fault({ type: 'partitionZone', zone }, partitioned && 'zoneIsPartitioned'),
+  voterCrash: (voter: number) => fault({ type: 'crashVoter', voter }),
+
+  slowDisk: (view: View, disk: Disk, delayMs = stallingDelayMs(view)) =>
+    fault({ type: 'slowLogDir', ...disk, delayMs }, diskObstacle(view, disk)),
+  fullDisk: (view: View, disk: Disk) =>
+    fault({ type: 'fillLogDir', ...disk }, diskObstacle(view, disk)),
+  failedDisk: (view: View, disk: Disk) =>
+    fault({ type: 'failLogDir', ...disk }, diskObstacle(view, disk)),
+  failedFetcher(view: View, broker: BrokerId) {
+    const { state, internals } = brokerOf(view, broker) ?? {};
+    const isFetching =
+      state === 'running' && internals?.role === 'follower' && !internals.fetchFailed;
+    return fault({ type: 'failFetcherPartition', broker }, !isFetching && 'needsFetcher');
+  },
+  lostLog: (view: View, broker: BrokerId) =>
+    fault({ type: 'loseLog', broker }, isUp(stateOf(view, broker)) && 'needsDown'),
+  lostMarker: (view: View, broker: BrokerId) =>
+    fault({ type: 'loseCleanShutdownFile', broker }, isUp(stateOf(view, broker)) && 'needsDown'),
+};
+
+/** A disk this slow takes a follower out of the ISR, for which the leader may need one and a half times the limit. */
+export function stallingDelayMs({ settings }: View): Ms {
+  return Math.min(CLUSTER_TIME_MAX_MS, 2 * settings.replicaLagTimeMaxMs);
+}
+
+function fault<Obstacle extends string = never>(
+  command: Command,
+  obstacle: Obstacle | false = false,
+): PossibleFault<Obstacle> {
+  return {
+    command,
+    repair: kindOf(command)?.repair ?? [],
+    obstacle: obstacle === false ? null : obstacle,
+  };
+}
+
+function stateOf(view: View, node: NodeId) {
+  return (node === 'controller' ? view.controller : brokerOf(view, node))?.state;
+}
+
+function isDisconnected(view: View, one: EndPoint, other: EndPoint): boolean {
+  return linkOf(view, one, other)?.state === 'cut' && linkOf(view, other, one)?.state === 'cut';
+}
+
+function diskObstacle(view: View, { broker, dir = 0 }: Disk) {
+  const logDir = brokerOf(view, broker)?.logDirs?.[dir];
+  if (logDir?.fault) return logDir.fault === 'full' ? 'isFull' : 'hasFailed';
+  return logDir?.isOffline === true && 'awaitsRestart';
+}
+
 function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
+  return command.type === 'alterConfig'
+    ? { ...REQUEST, repair: [{ ...command, value: configuredValue(command, config) }] }
+    : kindOf(command);
+}
+
+/** The repair follows from the command, because a run stores only that. */
+function kindOf(command: Command): FaultKind | null {
   switch (command.type) {
     case 'crash':
       return repairedBy({ type: 'start', node: command.node });
@@ -49,8 +163,6 @@ function faultOf(command: Command, config: KafkaConfig): FaultKind | null {
     case 'loseLog':
     case 'loseCleanShutdownFile':
       return repairedBy();
-    case 'alterConfig':
-      return { ...REQUEST, repair: [{ ...command, value: configuredValue(command, config) }] };
     case 'electLeader':
     case 'reassign':
     case 'cancelReassignment':
@@ -67,7 +179,7 @@ function repairedBy(...repair: readonly Command[]): FaultKind {
   return { repair };
 }
 
-function diskRepair({ broker, dir }: { broker: BrokerId; dir?: number }): Command {
+function diskRepair({ broker, dir }: Disk): Command {
   return { type: 'repairLogDir', broker, ...(dir !== undefined && { dir }) };
 }
 

@@ -5,7 +5,7 @@ import type { Command } from '../../core/command';
 import { EXPERIMENTS, type Experiment } from '../../core/experiment';
 import { brokerOf } from '../../core/view';
 import { defined } from '../../core/testing/defined';
-import { experimentCommands } from '../../engine/experiments';
+import { experimentCommands } from '../runs/experiments';
 import type { TrackHandle } from '../../engine/track-handle';
 import { newRunSettings } from '../../models/kafka/defaults';
 import { kafkaDefinition } from '../../models/kafka/definition';

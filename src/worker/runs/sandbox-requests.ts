@@ -1,4 +1,4 @@
-import { experimentCommands } from '../../engine/experiments';
+import { experimentCommands } from './experiments';
 import { forkAt } from '../../engine/fork';
 import type { ActiveRun } from './open-run';
 import { checkFrame } from '../validation/check-frame';

@@ -4,7 +4,7 @@ import { EXPERIMENTS } from '../../core/experiment';
 import type { ClusterConfig } from '../../core/model';
 import { isUnderReplicated } from '../../core/partition-health';
 import { defined } from '../../core/testing/defined';
-import { experimentCommands } from '../../engine/experiments';
+import { experimentCommands } from './experiments';
 import { overviewOf } from '../../engine/overview';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import { groupAround } from '../../engine/partitions/frame-group';

@@ -1,25 +1,25 @@
 import type { LogDirView } from '../../../core/log-dir-view';
-import type { BrokerView, ClusterView } from '../../../core/view';
+import { isUp, type BrokerView, type ClusterView } from '../../../core/view';
 import { listed, paragraph, roundedDuration } from '../../../i18n/words';
+import { KAFKA_FAULTS as faults, stallingDelayMs } from '../../../models';
 import type { WholeCluster } from '../../../worker/protocol';
-import { commandItem, formItem, isUp, submenu, unless, type MenuItem } from './menu-item';
+import { faultItem, formItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 
 type Log = { readonly endOffset: number };
 type Broker = BrokerView<Log>;
-type View = Pick<ClusterView<Log>, 'settings'>;
+type View = ClusterView<Log>;
 
 const HEALTHY: LogDirView = { fault: null, delayMs: 0, isOffline: false };
 /** Slow enough to see each write wait. With Kafka's defaults, the follower still stays in the ISR. */
 const SLOW_MS = 5_000;
-const STALL_MAX_MS = 600_000;
 
 /** The submenus for a broker's disks. Each of two log directories has its own, which says what it holds. */
 export function diskMenus(broker: Broker, view: View, cluster?: WholeCluster): readonly MenuItem[] {
   const { logDirs = [HEALTHY] } = broker;
   if (logDirs.length === 1) {
     const [only = HEALTHY] = logDirs;
-    const items = [...logDirItems(broker, only, {}, view), ...replicaItems(broker)];
+    const items = [...logDirItems(broker, only, {}, view), ...replicaItems(broker, view)];
     return [described(submenu(t().diskFaults, items), nextStep(only))];
   }
   return [
@@ -29,7 +29,7 @@ export function diskMenus(broker: Broker, view: View, cluster?: WholeCluster): r
         ...nextStep(state),
       ]),
     ),
-    submenu(t().otherDiskFaults, replicaItems(broker)),
+    submenu(t().otherDiskFaults, replicaItems(broker, view)),
   ];
 }
 
@@ -57,52 +57,41 @@ function logDirItems(
   { brokerId: broker, state }: Broker,
   { fault, delayMs, isOffline }: LogDirView,
   which: { readonly dir?: number },
-  { settings }: View,
+  view: View,
 ): readonly MenuItem[] {
   const target = { broker, ...which };
-  const repair = commandItem(t().repairDisk, { type: 'repairLogDir', ...target });
+  const failure = faults.failedDisk(view, target);
+  const repair = repairItem(t().repairDisk, failure);
   if (fault !== null) return [repair];
   if (isOffline) {
+    const shutdown = faults.shutdown(view, broker);
     return [
       isUp(state)
-        ? commandItem(
-            t().shutDownToRestart,
-            { type: 'shutdown', broker },
-            unless(state === 'running', t().needsRunning),
-          )
-        : commandItem(t().restartBroker, { type: 'start', node: broker }),
+        ? faultItem(t().shutDownToRestart, shutdown)
+        : repairItem(t().restartBroker, shutdown),
     ];
   }
-  // The leader may take one and a half times the limit to remove a follower.
-  const stallMs = Math.min(STALL_MAX_MS, 2 * settings.replicaLagTimeMaxMs);
-  const slowDown = [...new Set([SLOW_MS, Math.max(SLOW_MS, stallMs)])].map((ms) =>
-    commandItem(t().slowDisk(roundedDuration(ms)), { type: 'slowLogDir', ...target, delayMs: ms }),
+  const slowDown = [...new Set([SLOW_MS, Math.max(SLOW_MS, stallingDelayMs(view))])].map((ms) =>
+    faultItem(t().slowDisk(roundedDuration(ms)), faults.slowDisk(view, target, ms)),
   );
   return [
-    commandItem(t().fillDisk, { type: 'fillLogDir', ...target }),
-    commandItem(t().failDisk, { type: 'failLogDir', ...target }),
+    faultItem(t().fillDisk, faults.fullDisk(view, target)),
+    faultItem(t().failDisk, failure),
     ...(delayMs === 0 ? slowDown : [repair]),
   ];
 }
 
-function replicaItems(found: Broker): readonly MenuItem[] {
-  const { brokerId: broker, state, highWatermark, log, internals } = found;
-  const needsDown = unless(!isUp(state), t().needsDown);
-  const isFetching =
-    state === 'running' && internals?.role === 'follower' && !internals.fetchFailed;
+function replicaItems(found: Broker, view: View): readonly MenuItem[] {
+  const { brokerId: broker, state, highWatermark, log } = found;
   // A power failure is most likely to take the records that are not committed yet, or else the last one.
   const keep = Math.min(highWatermark, Math.max(0, log.endOffset - 1));
   return [
-    commandItem(
-      t().failFetcherPartition,
-      { type: 'failFetcherPartition', broker },
-      unless(isFetching, t().needsFetcher),
-    ),
+    faultItem(t().failFetcherPartition, faults.failedFetcher(view, broker)),
     {
       ...formItem(t().crashAndLoseRecords, 'crash', { node: broker, keep }),
       unavailable: unless(isUp(state), t().needsUp) ?? unless(log.endOffset > 0, t().needsRecords),
     },
-    commandItem(t().deleteLog, { type: 'loseLog', broker }, needsDown),
-    commandItem(t().deleteMarker, { type: 'loseCleanShutdownFile', broker }, needsDown),
+    faultItem(t().deleteLog, faults.lostLog(view, broker)),
+    faultItem(t().deleteMarker, faults.lostMarker(view, broker)),
   ];
 }

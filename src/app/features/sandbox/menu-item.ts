@@ -1,6 +1,7 @@
 import type { Command, CommandType } from '../../../core/command';
-import type { BrokerView } from '../../../core/view';
+import type { KAFKA_FAULTS } from '../../../models';
 import type { FieldValues } from '../../../models/common/command-definition';
+import { actionMenu as t } from './messages/action-menu';
 
 /** What choosing an item does. */
 type MenuAction =
@@ -23,6 +24,22 @@ export function commandItem(label: string, command: Command, unavailable?: strin
   return { label, action: { kind: 'command', command }, unavailable };
 }
 
+type Fault = ReturnType<(typeof KAFKA_FAULTS)[keyof typeof KAFKA_FAULTS]>;
+
+export function faultItem(label: string, { command, obstacle }: Fault): MenuItem {
+  return commandItem(label, command, obstacle === null ? undefined : t()[obstacle]);
+}
+
+/** The first step of a fault's repair. */
+export function repairItem(
+  label: string,
+  { command, repair: [first] }: Fault,
+  unavailable?: string,
+): MenuItem {
+  if (first === undefined) throw new Error(`${command.type} has no repair`);
+  return commandItem(label, first, unavailable);
+}
+
 export function formItem(label: string, type: CommandType, fields: object = {}): MenuItem {
   const values = Object.fromEntries(Object.entries(fields).map(([name, at]) => [name, `${at}`]));
   return { label, action: { kind: 'form', type, values } };
@@ -34,10 +51,6 @@ export function callItem(label: string, call: () => void): MenuItem {
 
 export function submenu(label: string, items: readonly MenuItem[]): MenuItem {
   return { label, action: { kind: 'submenu', items } };
-}
-
-export function isUp(state: BrokerView['state']): boolean {
-  return state === 'running' || state === 'paused';
 }
 
 export function unless(isAvailable: boolean, reason: string): string | undefined {

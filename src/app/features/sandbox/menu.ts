@@ -1,9 +1,10 @@
 import type { CommandType } from '../../../core/command';
 import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
-import { losesMessages } from '../../../core/link';
 import type { Selection } from '../../../core/model';
 import {
   brokerOf,
+  isUp,
+  linkOf,
   type BrokerView,
   type ClusterView,
   type LinkView,
@@ -11,10 +12,19 @@ import {
 } from '../../../core/view';
 import { lacksQuorum } from '../../../core/zone-view';
 import { capitalized, messageNamed, nodeNamed } from '../../../i18n/words';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../../../models';
 import { nextRecordValue } from '../../../models/common/commands';
 import type { WholeCluster } from '../../../worker/protocol';
 import { diskMenus } from './disk-menu';
-import { commandItem, formItem, isUp, submenu, unless, type MenuItem } from './menu-item';
+import {
+  commandItem,
+  faultItem,
+  formItem,
+  repairItem,
+  submenu,
+  unless,
+  type MenuItem,
+} from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 import { isReassigning } from './reassignment';
 import { voterMenus, zoneMenus } from './zone-menu';
@@ -43,7 +53,7 @@ export function menuOf(
       if (broker === undefined) return { title, items: [] };
       return view.capabilities.network
         ? { title, items: brokerItems(broker, view, nextRecordValue(produced, view), cluster) }
-        : { title, items: miniKafkaBrokerItems(broker) };
+        : { title, items: miniKafkaBrokerItems(broker.brokerId, view) };
     }
     case 'controller':
       return { title: endName('controller'), items: controllerItems(view, cluster) };
@@ -92,12 +102,12 @@ function endName(end: EndPoint): string {
   return end === 'controller' ? t().controller : capitalized(nodeNamed(end));
 }
 
-function miniKafkaBrokerItems({ brokerId: broker }: View['brokers'][number]): readonly MenuItem[] {
+function miniKafkaBrokerItems(broker: BrokerId, view: View): readonly MenuItem[] {
   // The model's rejections are part of what it teaches, so none of these is ever disabled.
   return [
-    commandItem(t().promote, { type: 'promote', broker }),
-    commandItem(t().removeFromIsr, { type: 'removeFromIsr', broker }),
-    commandItem(t().rejoin, { type: 'rejoin', broker }),
+    commandItem(t().promote, MINIKAFKA_FAULTS.promotion(view, broker).command),
+    commandItem(t().removeFromIsr, MINIKAFKA_FAULTS.removal(view, broker).command),
+    commandItem(t().rejoin, MINIKAFKA_FAULTS.rejoin(view, broker).command),
   ];
 }
 
@@ -108,11 +118,10 @@ function brokerItems(
   cluster: WholeCluster | undefined,
 ): readonly MenuItem[] {
   const { brokerId: broker, state } = found;
-  const needsUp = unless(isUp(state), t().needsUp);
   return [
-    commandItem(t().crash(nodeNamed(broker)), { type: 'crash', node: broker }, needsUp),
-    commandItem(t().shutDown, { type: 'shutdown', broker }, needsRunning(state)),
-    ...pauseAndRestart(broker, state),
+    faultItem(t().crash(nodeNamed(broker)), faults.crash(view, broker)),
+    faultItem(t().shutDown, faults.shutdown(view, broker)),
+    ...pauseAndRestart(broker, state, view),
     ...networkItems(broker, view),
     ...zoneMenus(view, (zone) => zone.brokers.includes(broker)),
     ...diskMenus(found, view, cluster),
@@ -120,16 +129,17 @@ function brokerItems(
   ];
 }
 
-function needsRunning(state: BrokerView['state']): string | undefined {
-  return unless(state === 'running', t().needsRunning);
-}
-
-function pauseAndRestart(node: NodeId, state: BrokerView['state']): readonly MenuItem[] {
+function pauseAndRestart(
+  node: NodeId,
+  state: BrokerView['state'],
+  view: View,
+): readonly MenuItem[] {
+  const pause = faults.pause(view, node);
   return [
-    commandItem(t().pause, { type: 'pause', node }, needsRunning(state)),
+    faultItem(t().pause, pause),
     state === 'paused'
-      ? commandItem(t().resume, { type: 'resume', node })
-      : commandItem(t().restart, { type: 'start', node }, unless(!isUp(state), t().needsDown)),
+      ? repairItem(t().resume, pause)
+      : repairItem(t().restart, faults.crash(view, node), unless(!isUp(state), t().needsDown)),
   ];
 }
 
@@ -138,12 +148,8 @@ function controllerItems(view: View, cluster: WholeCluster | undefined): readonl
   const node = 'controller';
   const { state } = view.controller;
   return [
-    commandItem(
-      t().crash(nodeNamed(node)),
-      { type: 'crash', node },
-      unless(isUp(state), t().needsUp),
-    ),
-    ...pauseAndRestart(node, state).map((item) =>
+    faultItem(t().crash(nodeNamed(node)), faults.crash(view, node)),
+    ...pauseAndRestart(node, state, view).map((item) =>
       lacksQuorum(view) ? { ...item, unavailable: t().needsQuorum } : item,
     ),
     ...networkItems(node, view),
@@ -184,17 +190,13 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
   const nodes: NodeId[] = [...view.brokers.map(({ brokerId }) => brokerId), 'controller'];
   const others = nodes.filter((other) => other !== node);
   const peers: EndPoint[] = [...others, 'client'];
-  const isIsolated = others.every((other) => isDisconnected(view, node, other));
-  const faults = view.links.filter(({ from, to }) => from === node || to === node);
+  const isolation = faults.isolation(view, node);
+  const badLinks = view.links.filter(({ from, to }) => from === node || to === node);
   const { leader } = view.partition;
   return [
-    commandItem(
-      t().isolate,
-      { type: 'disconnect', node, holds: true },
-      unless(!isIsolated, t().isIsolated),
-    ),
+    faultItem(t().isolate, isolation),
     submenu(t().disconnectFrom, [
-      ...peers.map((peer) => disconnectItem(endName(peer), node, peer, view)),
+      ...peers.map((peer) => faultItem(endName(peer), faults.disconnection(view, node, peer))),
       formItem(t().dropConnectionForm, 'disconnect', { node, holds: 'false' }),
       formItem(t().oneDirection, 'setLink', {
         state: 'held',
@@ -202,31 +204,18 @@ function networkItems(node: NodeId, view: View): readonly MenuItem[] {
         to: others.find((other) => other === leader) ?? others[0],
       }),
     ]),
-    commandItem(t().reconnectAll, { type: 'reconnect', node }, needsOwnFault(faults)),
+    repairItem(t().reconnectAll, isolation, needsOwnFault(badLinks)),
   ];
-}
-
-function disconnectItem(label: string, node: NodeId, peer: EndPoint, view: View): MenuItem {
-  const unavailable = unless(!isDisconnected(view, node, peer), t().isDisconnected);
-  return commandItem(label, { type: 'disconnect', node, peer, holds: true }, unavailable);
-}
-
-function faultOf({ links }: View, from: EndPoint, to: EndPoint): LinkView | undefined {
-  return links.find((link) => link.from === from && link.to === to);
 }
 
 /** Restoring a link does not end a zone partition. */
 function needsOwnFault(links: readonly (LinkView | undefined)[]): string | undefined {
-  const faults = links.filter((link) => link !== undefined);
-  if (faults.length === 0) return t().needsFault;
+  const bad = links.filter((link) => link !== undefined);
+  if (bad.length === 0) return t().needsFault;
   return unless(
-    faults.some(({ byZone }) => byZone !== true),
+    bad.some(({ byZone }) => byZone !== true),
     t().needsZoneReconnected,
   );
-}
-
-function isDisconnected(view: View, one: EndPoint, other: EndPoint): boolean {
-  return faultOf(view, one, other)?.state === 'cut' && faultOf(view, other, one)?.state === 'cut';
 }
 
 function linkItems(
@@ -235,36 +224,28 @@ function linkItems(
 ): readonly MenuItem[] {
   const [node, peer] = from === 'client' ? [to, from] : [from, to];
   if (node === 'client' || !view.capabilities.network) return [];
-  const faults = [faultOf(view, from, to), faultOf(view, to, from)];
+  const links = [linkOf(view, from, to), linkOf(view, to, from)];
+  const disconnection = faults.disconnection(view, node, peer);
   return [
-    disconnectItem(t().disconnect, node, peer, view),
-    commandItem(
-      t().dropConnection,
-      { type: 'disconnect', node, peer },
-      unless(!faults.every(losesMessages), t().isDisconnected),
-    ),
-    commandItem(t().reconnect, { type: 'reconnect', node, peer }, needsOwnFault(faults)),
+    faultItem(t().disconnect, disconnection),
+    faultItem(t().dropConnection, faults.droppedConnection(view, node, peer)),
+    repairItem(t().reconnect, disconnection, needsOwnFault(links)),
     directionMenu(from, to, view),
     directionMenu(to, from, view),
   ];
 }
 
 function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
-  const fault = faultOf(view, from, to);
-  const link = { type: 'setLink', from, to } as const;
+  const delayMs = 1_000;
   return submenu(t().onlyDirection(nodeNamed(from), nodeNamed(to)), [
-    commandItem(
-      t().dropMessages,
-      { ...link, state: 'cut' },
-      unless(!losesMessages(fault), t().isDisconnected),
+    faultItem(t().dropMessages, faults.droppedMessages(view, from, to)),
+    faultItem(t().holdMessages, faults.heldMessages(view, from, to)),
+    formItem(t().addDelay, 'setLink', { from, to, state: 'open', delayMs }),
+    repairItem(
+      t().reconnect,
+      faults.slowLink(from, to, delayMs),
+      needsOwnFault([linkOf(view, from, to)]),
     ),
-    commandItem(
-      t().holdMessages,
-      { ...link, state: 'held' },
-      unless(fault?.state !== 'held', t().isHeld),
-    ),
-    formItem(t().addDelay, 'setLink', { from, to, state: 'open', delayMs: 1_000 }),
-    commandItem(t().reconnect, { ...link, state: 'open', delayMs: null }, needsOwnFault([fault])),
   ]);
 }
 

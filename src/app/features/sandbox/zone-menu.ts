@@ -1,6 +1,7 @@
 import type { ClusterView } from '../../../core/view';
 import type { ZoneView } from '../../../core/zone-view';
-import { commandItem, submenu, unless, type MenuItem } from './menu-item';
+import { KAFKA_FAULTS as faults } from '../../../models';
+import { faultItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 
 type View = Pick<ClusterView, 'zones' | 'quorum'>;
@@ -10,37 +11,16 @@ export function zoneMenus(
   { zones = [] }: View,
   matches: (zone: ZoneView) => boolean,
 ): readonly MenuItem[] {
-  return zones
-    .filter(matches)
-    .map(({ name: zone, down, partitioned }) =>
-      submenu(t().zone(zone), [
-        commandItem(
-          t().failZone,
-          { type: 'failZone', zone },
-          unless(down !== 'all', t().zoneIsDown),
-        ),
-        commandItem(
-          t().restoreZone,
-          { type: 'restoreZone', zone },
-          unless(down !== 'none', t().zoneIsUp),
-        ),
-        commandItem(
-          t().partitionZone,
-          { type: 'partitionZone', zone, holds: true },
-          unless(!partitioned, t().zoneIsPartitioned),
-        ),
-        commandItem(
-          t().dropZoneConnections,
-          { type: 'partitionZone', zone },
-          unless(!partitioned, t().zoneIsPartitioned),
-        ),
-        commandItem(
-          t().healZone,
-          { type: 'healZone', zone },
-          unless(partitioned, t().zoneIsConnected),
-        ),
-      ]),
-    );
+  return zones.filter(matches).map((zone) => {
+    const [failure, partition] = [faults.zoneFailure(zone), faults.zonePartition(zone)];
+    return submenu(t().zone(zone.name), [
+      faultItem(t().failZone, failure),
+      repairItem(t().restoreZone, failure, unless(zone.down !== 'none', t().zoneIsUp)),
+      faultItem(t().partitionZone, partition),
+      faultItem(t().dropZoneConnections, faults.droppedZoneConnections(zone)),
+      repairItem(t().healZone, partition, unless(zone.partitioned, t().zoneIsConnected)),
+    ]);
+  });
 }
 
 /** A submenu that crashes or starts each dedicated voter; none if there is no such voter. */
@@ -48,8 +28,10 @@ export function voterMenus({ quorum }: View): readonly MenuItem[] {
   const items = (quorum?.voters ?? [])
     .filter(({ broker }) => broker === null)
     .map(({ id: voter, zone, state }) => {
-      const type = state === 'down' ? 'startVoter' : 'crashVoter';
-      return commandItem(t()[type](voter, zone ?? ''), { type, voter });
+      const crash = faults.voterCrash(voter);
+      return state === 'down'
+        ? repairItem(t().startVoter(voter, zone ?? ''), crash)
+        : faultItem(t().crashVoter(voter, zone ?? ''), crash);
     });
   return items.length === 0 ? [] : [submenu(t().voters, items)];
 }

@@ -1,12 +1,12 @@
-import type { ProducedRecordState } from '../core/clients-view';
-import type { Command } from '../core/command';
-import { experimentsOf, obstacleTo, type Experiment } from '../core/experiment';
-import type { BrokerId, Ms } from '../core/ids';
-import { CLUSTER_TIME_MAX_MS } from '../core/limits';
-import { logDirOf } from '../core/log-dir-view';
-import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '../core/view';
-import { eachPartition } from './partitions/each-partition';
-import type { TrackHandle } from './track-handle';
+import type { ProducedRecordState } from '../../core/clients-view';
+import type { Command } from '../../core/command';
+import { experimentsOf, obstacleTo, type Experiment } from '../../core/experiment';
+import type { BrokerId, Ms } from '../../core/ids';
+import type { PossibleFault } from '../../core/fault';
+import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '../../core/view';
+import { eachPartition } from '../../engine/partitions/each-partition';
+import type { TrackHandle } from '../../engine/track-handle';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../../models';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
 
@@ -30,6 +30,11 @@ class Script {
 
   give(...commands: readonly Command[]): void {
     for (const command of commands) this.track.perform(command);
+  }
+
+  cause(fault: PossibleFault): PossibleFault {
+    this.give(fault.command);
+    return fault;
   }
 
   wait(ms: Ms): void {
@@ -128,23 +133,17 @@ function awaitRecovery(script: Script): void {
 }
 
 /** Leaves the cluster whole, so that the next experiment can follow. */
-function restartAfterFailover(script: Script, leader: BrokerId): void {
+function repairAfterFailover(script: Script, leader: BrokerId, { repair }: PossibleFault): void {
   script.waitUntil(({ partition }) => partition.leader !== leader);
   script.wait(HOLD_MS);
-  script.give({ type: 'start', node: leader });
+  script.give(...repair);
   script.waitUntilInSync(leader);
 }
 
-/** The directory with a broker's replica, as a command names it; null if it is not healthy. */
-function healthyLogDir(
-  { view }: Script,
-  broker: BrokerId,
-): { broker: BrokerId; dir?: number } | null {
-  const found = brokerOf(view, broker);
-  if (found === undefined) return null;
-  const { fault = null, isOffline = false } = logDirOf(found) ?? {};
-  if (fault !== null || isOffline) return null;
-  return { broker, ...(found.logDir !== undefined && { dir: found.logDir }) };
+/** The directory with a broker's replica, as a command names it. */
+function diskOf({ view }: Script, broker: BrokerId) {
+  const dir = brokerOf(view, broker)?.logDir;
+  return { broker, ...(dir !== undefined && { dir }) };
 }
 
 /** The experiments of a model without a network, whose every call is a command. `follower` is in the ISR. */
@@ -152,7 +151,7 @@ const CALL_SCRIPTS: Partial<Record<Experiment, (script: Script, follower: Broker
   worstMomentCrash(script, follower) {
     script.give(
       { type: 'produce', acks: '1', values: ['x'] },
-      { type: 'promote', broker: follower },
+      MINIKAFKA_FAULTS.promotion(script.view, follower).command,
     );
   },
 
@@ -172,15 +171,15 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     const start = endOf(script.view);
     if (!script.waitUntil((view) => endOf(view) > start)) return false;
     // The leader has just appended a record. The crash takes the fetch responses with it, but not the producer's.
-    script.give({ type: 'disconnect', node: leader });
+    const dropped = script.cause(faults.allConnectionsDropped(leader));
     const responses = script.view.messages.filter(
       ({ from, to }) => from === leader && to === 'client',
     );
     const { nowMs } = script.view;
     const lastMs = Math.max(nowMs, ...responses.map(({ dueMs }) => dueMs ?? nowMs));
     if (lastMs > nowMs) script.wait(lastMs - nowMs);
-    script.give({ type: 'reconnect', node: leader }, { type: 'crash', node: leader });
-    restartAfterFailover(script, leader);
+    script.give(...dropped.repair);
+    repairAfterFailover(script, leader, script.cause(faults.crash(script.view, leader)));
     return true;
   },
 
@@ -188,9 +187,9 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     return script.holders.every((broker, index) => {
       const stateIn = (view: ClusterView) => brokerOf(view, broker)?.state;
       if (index > 0) script.wait(HOLD_MS);
-      script.give({ type: 'shutdown', broker });
+      const { repair } = script.cause(faults.shutdown(script.view, broker));
       if (!script.waitUntil((view) => stateIn(view) === 'stopped')) return false;
-      script.give({ type: 'start', node: broker });
+      script.give(...repair);
       return script.waitUntilInSync(broker);
     });
   },
@@ -198,58 +197,52 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
   slowFollower(script, leader) {
     const follower = script.view.partition.isr.findLast((broker) => broker !== leader);
     if (follower === undefined) return false;
-    const link = { type: 'setLink', from: leader, to: follower, state: 'open' } as const;
-    script.give({ ...link, delayMs: SLOW_LINK_MS });
+    const { repair } = script.cause(faults.slowLink(leader, follower, SLOW_LINK_MS));
     script.wait(SLOW_FOR_MS);
-    script.give({ ...link, delayMs: null });
+    script.give(...repair);
     return true;
   },
 
   isolatedLeader(script, leader) {
-    script.give({ type: 'disconnect', node: leader, holds: true });
-    script.waitUntil(({ partition }) => partition.leader !== leader);
-    script.wait(HOLD_MS);
-    script.give({ type: 'reconnect', node: leader });
-    script.waitUntilInSync(leader);
+    repairAfterFailover(script, leader, script.cause(faults.isolation(script.view, leader)));
     return true;
   },
 
   lostDisk(script, leader) {
-    script.give({ type: 'crash', node: leader }, { type: 'loseLog', broker: leader });
-    restartAfterFailover(script, leader);
+    const crash = script.cause(faults.crash(script.view, leader));
+    script.cause(faults.lostLog(script.view, leader));
+    repairAfterFailover(script, leader, crash);
     return true;
   },
 
   fullDisk(script, leader) {
-    const logDir = healthyLogDir(script, leader);
-    if (logDir === null) return false;
+    const full = faults.fullDisk(script.view, diskOf(script, leader));
+    if (full.obstacle !== null) return false;
     const stateIn = (view: ClusterView) => brokerOf(view, leader)?.state;
-    script.give({ type: 'fillLogDir', ...logDir });
+    script.cause(full);
     script.waitUntil(({ partition }) => partition.leader !== leader);
     script.wait(HOLD_MS);
-    script.give({ type: 'repairLogDir', ...logDir });
+    script.give(...full.repair.slice(0, 1));
     // A broker that has kept running takes the directory back only when it starts again (SF-7).
     if (stateIn(script.view) === 'running') {
-      script.give({ type: 'shutdown', broker: leader });
+      script.cause(faults.shutdown(script.view, leader));
       if (!script.waitUntil((view) => stateIn(view) === 'stopped')) return false;
     }
-    script.give({ type: 'start', node: leader });
+    script.give(...full.repair.slice(-1));
     script.waitUntilInSync(leader);
     return true;
   },
 
   slowDisk(script, leader) {
-    const { partition, settings } = script.view;
-    const follower = partition.isr.findLast((broker) => broker !== leader);
-    const logDir = follower === undefined ? null : healthyLogDir(script, follower);
-    if (logDir === null) return false;
-    // The leader may take one and a half times the limit to remove a follower.
-    const delayMs = Math.min(CLUSTER_TIME_MAX_MS, 2 * settings.replicaLagTimeMaxMs + SLOW_FOR_MS);
-    script.give({ type: 'slowLogDir', ...logDir, delayMs });
-    const hasLeft = script.waitUntil((view) => !view.partition.isr.includes(logDir.broker));
+    const follower = script.view.partition.isr.findLast((broker) => broker !== leader);
+    if (follower === undefined) return false;
+    const slow = faults.slowDisk(script.view, diskOf(script, follower));
+    if (slow.obstacle !== null) return false;
+    script.cause(slow);
+    const hasLeft = script.waitUntil((view) => !view.partition.isr.includes(follower));
     script.wait(hasLeft ? HOLD_MS : SLOW_FOR_MS);
-    script.give({ type: 'repairLogDir', ...logDir });
-    script.waitUntilInSync(logDir.broker);
+    script.give(...slow.repair);
+    script.waitUntilInSync(follower);
     return true;
   },
 };
