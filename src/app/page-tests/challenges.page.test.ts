@@ -91,6 +91,18 @@ test('in a challenge, a broker’s record opens that broker’s menu', async () 
   expect(textOf(await byRole('menu'))).toContain('Crash broker 1');
 });
 
+test('the timeline hides the steps after the start of a challenge, which may solve it', async () => {
+  const timeline = () => textOf(defined(document.querySelector<HTMLElement>('[data-timeline]')));
+  await open('#/kafka/unclean-leader-election/0');
+  await press('End');
+  await choose(/^Try it/);
+  await choose(/^Next/);
+  await expect.poll(timeline).toMatch(/unclean/i);
+  await choose(/^Try the challenge/);
+  await expectText('caption', 'Challenge:');
+  expect(timeline()).not.toMatch(/unclean/i);
+});
+
 test('a checklist ticks in words too, and each move closes the hint', async () => {
   await open('#/kafka/follower-rejoins-the-isr/0');
   await press('End');

@@ -170,3 +170,10 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     expect([question, slider.label, explanation, slider.to]).toEqual([...texts.values(), toMs]);
   },
 );
+
+test('only outcomes that the slider or the switch can change are offered', async () => {
+  await editCopy('follower-rejoins-the-isr');
+  const offered = async () => textOf(await field('The chart shows', 'editor'));
+  await expect.poll(offered).not.toMatch(/reassign|lost/i);
+  expect(await offered()).toContain('Time under-replicated');
+});

@@ -137,6 +137,12 @@ export interface SimulatorRequests {
     Opened
   >;
 
+  /** Every measure at one position of a Try it, counted from 0 through all options; null after the last. */
+  tryMeasures: Call<
+    { scenarioId: string; position: number },
+    Tagged<'tryMeasures', { values: readonly number[] | null }>
+  >;
+
   /** Runs one more position of a lesson's Try it, first those with this option of its switch. */
   tryChart: Call<
     { scenarioId: string; option: string | null },

@@ -2,6 +2,8 @@
 import { shortHash } from '../../core/short-hash';
 import { series } from '../../i18n/words';
 import type { Scenario } from '../../lessons/scenario';
+import { MEASURE_NAMES } from '../../lessons/try-it/measure-names';
+import { MEASURES } from '../../lessons/try-it/measures';
 import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
 import { tryLabel, type TryPosition } from '../../input/try-position';
 import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
@@ -83,6 +85,29 @@ export async function tryChart(
     );
   });
   return { type: 'tryChart', chart } as const;
+}
+
+/** The values are in the order of MEASURE_NAMES. */
+export async function tryMeasures(
+  { scenarios }: RunContext,
+  { scenarioId, position }: { scenarioId: string; position: number },
+) {
+  const lesson = await scenarios.find(scenarioId);
+  if (lesson === null) throw notFound('scenario', scenarioId);
+  const {
+    sweep,
+    narrated: { tryIt },
+  } = await sweepOf(lesson);
+  const asked = optionsOf(tryIt).flatMap((option) =>
+    valuesOf(tryIt.slider).map((value) => ({ value, option })),
+  )[position];
+  if (asked === undefined) return { type: 'tryMeasures', values: null } as const;
+  const { track } = await sweep.at(asked);
+  const frames = track.frames({ from: 0, to: track.frameCount });
+  return {
+    type: 'tryMeasures',
+    values: MEASURE_NAMES.map((name) => MEASURES[name](frames).value),
+  } as const;
 }
 
 /** Rejects with an InputError if a lesson's Try it varies a fault or a setting that its run lacks. */

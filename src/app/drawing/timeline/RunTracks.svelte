@@ -57,7 +57,12 @@
   let faultBars = $state<{ heldSpanMs(): number | null }>();
 
   // None of this is recomputed when the playhead moves, unless it passes a question or plays its answer.
-  const known = $derived(player.isLive ? drawnUntil(session.index) : run.frames);
+  const known = $derived.by(() => {
+    if (player.isLive) return drawnUntil(session.index);
+    // A challenge can start at an earlier step, and the rest of the lesson may be its solution.
+    const challenge = commands.isInChallenge && !run.isOwn ? run.conclusion : null;
+    return challenge === null ? run.frames : challenge.startsAt + 1;
+  });
   const heldSpanMs = $derived(faultBars?.heldSpanMs() ?? null);
   const hasBars = $derived(hasFaults || heldSpanMs !== null);
   /** The length of the axis if that is in cluster time. */

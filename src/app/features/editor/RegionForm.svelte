@@ -14,10 +14,11 @@
     readonly region: Region;
     readonly number: number;
     readonly outcome: MeasureName;
+    readonly measures: readonly MeasureName[];
     readonly onchange: (field: string, region: Region) => void;
     readonly onremove: () => void;
   }
-  const { region, number, outcome, onchange, onremove }: Props = $props();
+  const { region, number, outcome, measures, onchange, onremove }: Props = $props();
   const condition = $derived(region.when?.[0] ?? { measure: outcome });
   const unit = $derived(MEASURE_UNITS[condition.measure]);
   const title = $derived(tryItWords().defaultRegion(number));
@@ -62,7 +63,11 @@
       bind:value={() => region.name, type.bind(null, 'name')}
     />
   </label>
-  <MeasureSelect label={t().condition} bind:value={() => condition.measure, chooseMeasure} />
+  <MeasureSelect
+    offered={measures}
+    label={t().condition}
+    bind:value={() => condition.measure, chooseMeasure}
+  />
   <div class="row">
     {#each [['min', t().atLeast], ['max', t().atMost]] as const as [field, name] (field)}
       <label class="field">

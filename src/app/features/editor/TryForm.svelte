@@ -3,9 +3,16 @@
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { without, withTryIt } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
-  import type { MeasureName } from '../../../lessons/try-it/measure-names';
+  import { MEASURE_NAMES, type MeasureName } from '../../../lessons/try-it/measure-names';
   import { tryItWords } from '../../../lessons/try-it/messages/try-it-words';
-  import { causeKey, type Region, type TryIt } from '../../../lessons/try-it/try-it';
+  import {
+    causeKey,
+    optionsOf,
+    valuesOf,
+    type Region,
+    type TryIt,
+  } from '../../../lessons/try-it/try-it';
+  import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
   import { tryForm as t } from './messages/try-form';
@@ -24,6 +31,47 @@
   const hasTexts = $derived(tryIt.explanation !== undefined || regions.length > 0);
   /** The chart that the texts were last written for. */
   let described = $state(untrack(() => chart));
+
+  const { session } = getRunContext();
+  /** Those that differ between two positions, or all until every position has been run. */
+  let measures = $state.raw<readonly MeasureName[]>(MEASURE_NAMES);
+  /** Changes with the runs of the Try it, but not with its texts. */
+  const runs = $derived(
+    JSON.stringify([
+      tryIt.config ?? editor.lesson.config,
+      tryIt.commands,
+      tryIt.slider.varies,
+      valuesOf(tryIt.slider),
+      tryIt.switch?.varies,
+      optionsOf(tryIt),
+    ]),
+  );
+
+  const findMeasures = (_runs: string) => () => {
+    const search = new AbortController();
+    measures = MEASURE_NAMES;
+    // The chart runs the same positions, and reports one that fails.
+    measure(search.signal).catch(() => undefined);
+    return () => {
+      search.abort();
+    };
+  };
+
+  async function measure(signal: AbortSignal): Promise<void> {
+    const scenarioId = await editor.savedId();
+    const rows: (readonly number[])[] = [];
+    for (;;) {
+      const { values } = await session.request({
+        type: 'tryMeasures',
+        scenarioId,
+        position: rows.length,
+      });
+      if (signal.aborted) return;
+      if (values === null) break;
+      rows.push(values);
+    }
+    measures = MEASURE_NAMES.filter((_, at) => rows.some((row) => row[at] !== rows[0]?.[at]));
+  }
 
   function type(field: string, changed: (old: TryIt) => TryIt): void {
     editor.type(`try ${field}`, withTryIt(editor.lesson, changed));
@@ -62,7 +110,7 @@
   }
 </script>
 
-<label class="field">
+<label class="field" {@attach findMeasures(runs)}>
   {t().question}
   <input
     type="text"
@@ -81,7 +129,12 @@
     bind:value={() => tryIt.slider.label, typeLabel}
   />
 </label>
-<MeasureSelect label={t().outcome} bind:value={() => tryIt.outcome, chooseOutcome} />
+<MeasureSelect
+  offered={measures}
+  label={t().outcome}
+  bind:value={() => tryIt.outcome, chooseOutcome}
+/>
+{#if !measures.includes(tryIt.outcome)}<p class="fine" role="status">{t().flatHint}</p>{/if}
 {#if hasTexts && chart !== described}<p class="callout error" role="status">
     {t().rereadHint}
   </p>{/if}
@@ -97,6 +150,7 @@
 {#each regions as region, index (index)}
   <RegionForm
     {region}
+    {measures}
     number={index + 1}
     outcome={tryIt.outcome}
     onchange={(field, changed) => {

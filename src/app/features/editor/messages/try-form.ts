@@ -6,6 +6,8 @@ export const tryForm = messages('try-form', {
     'A slider after the last step lets people change one fault or setting. It varies a copy of the lesson’s commands, followed by 30 s. In the copy, messages on a disconnected link wait until it is restored.',
   existingHint:
     'The Try it has its own copy of the commands. To copy them again, remove the Try it and add a new one.',
+  flatHint:
+    'This outcome is the same at every position. Choose another outcome, or change the range.',
   rereadHint:
     'The question, the explanation and the regions were written for another chart. Rewrite them, or they may say something false.',
   add: 'Add a Try it',
