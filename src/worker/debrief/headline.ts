@@ -19,6 +19,8 @@ export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
   const { kind, value } = first;
   const isOnlySent = kind === 'lost' && wasOnlySent(framesOfRecord(track, first));
   const count = recordCountOf(outcome);
+  if (hasUnknown(run, outcome))
+    return count === 1 ? t().unknown(quoted([value])) : t().unacknowledged(quoted([value]), count);
   const texts = {
     lost: isOnlySent ? t().sentAndLost : t().lost,
     duplicated: t().duplicated,
@@ -30,6 +32,17 @@ export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
     kind === 'lost' &&
     (view.clients?.scoreboard.lost ?? 0) + history.produceRequests.counts.lost === 0;
   return paragraph([texts[kind](quoted([value]), count - 1), ...(isBack ? [t().isBack] : [])]);
+}
+
+/** The producer's card calls a request unknown, and not failed, if its records may have been stored. */
+function hasUnknown(run: TrackHandle, { kind, harms, partition }: Outcome): boolean {
+  if (kind !== 'failed') return false;
+  const requests = harms
+    .filter(isOfRecords)
+    .flatMap(({ record }) => ('request' in record ? record.request : []));
+  return slice(run.inPartition(partition).end.history.produceRequests.promises).some(
+    ({ request, status }) => status === 'unknown' && requests.includes(request),
+  );
 }
 
 function waitHeadline(run: TrackHandle, outcome: Outcome): string {
@@ -52,9 +65,12 @@ function waitHeadline(run: TrackHandle, outcome: Outcome): string {
   const paused = isOpen
     ? (isAlone ? t().stillWaiting : t().stillPaused)(roundedDuration(unbrokenMs))
     : t().paused(time);
+  const ofFailed = meanwhile.some((other) => hasUnknown(run, other))
+    ? t().unacknowledgedMeanwhile
+    : t().failedMeanwhile;
   return paragraph([
     unbrokenMs > ms / 2 ? paused : t().slowed(time, roundedDuration(longestMs)),
-    ...(failed > 0 ? [t().failedMeanwhile(failed)] : []),
+    ...(failed > 0 ? [ofFailed(failed)] : []),
     ...(isHarmless ? [t().nothingLost] : []),
   ]);
 }

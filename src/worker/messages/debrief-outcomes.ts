@@ -20,6 +20,11 @@ export const debriefOutcomes = messages('debrief-outcomes', {
     others === 0
       ? `The write of ${record} failed.`
       : `${others + 1} writes failed, starting with ${record}.`,
+  unknown: (record: Value) => `The outcome of the write of ${record} is unknown.`,
+  unacknowledged: (record: Value, count: number) =>
+    `${count} writes were not acknowledged, starting with ${record}.`,
+  unacknowledgedMeanwhile: (count: number) =>
+    `${count} ${count === 1 ? 'write' : 'writes'} ended without an acknowledgement.`,
   isBack: 'A later leader has brought back what was lost.',
   paused: (time: Value) => `Writes paused for ${time}.`,
   stillPaused: (time: Value) => `No write has succeeded for ${time}.`,

@@ -12,6 +12,9 @@ export const debriefOutcomes: Translation<typeof english> = {
   reordered: (record, others) => `${withOthers(record, others)}的写入顺序错了。`,
   failed: (record, others) =>
     others === 0 ? `${record} 写入失败。` : `从 ${record} 起，共有 ${others + 1} 次写入失败。`,
+  unknown: (record) => `${record} 的写入结果未知。`,
+  unacknowledged: (record, count) => `从 ${record} 起，共有 ${count} 次写入未获确认。`,
+  unacknowledgedMeanwhile: (count) => `其间有 ${count} 次写入最终未获确认。`,
   isBack: '后来的 leader 找回了丢失的记录。',
   paused: (time) => `写入暂停了 ${time}。`,
   stillPaused: (time) => `已有 ${time}没有写入成功。`,

@@ -32,7 +32,7 @@ export const produceSentence: Translation<typeof english> = {
   requestFor: (values) => ` ${values} 的请求`,
   epochEnded: (request) => `等待中的${request}失败：它的 leader epoch 已经结束。`,
   notEnoughReplicasAfterAppend: (broker, request, size, least) =>
-    `broker ${broker} 在追加之后让${request}失败：ISR 有 ${size} 个，acks=all 需要 ${least} 个。`,
+    `broker ${broker} 在追加之后无法确认${request}：ISR 有 ${size} 个，acks=all 需要 ${least} 个。`,
   abandoned: (request) => `等待中的${request}再也不会得到响应。`,
   waits: (values, brokers, target) =>
     `${values} 的生产者等待此刻的 ISR，即 ${brokers}，到达 LEO ${target}。`,

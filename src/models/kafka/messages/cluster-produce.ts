@@ -16,10 +16,10 @@ export const clusterProduce = messages('cluster-produce', {
     `The ${request} times out on broker ${broker}. The high watermark is ${highWatermark} and needed to reach ${target}.`,
   mayStillCommit: 'The record stays in the log and may still be committed.',
   leadershipLost: (broker: Value, request: Value) =>
-    `Broker ${broker} fails the ${request} because it is no longer the leader.`,
+    `Broker ${broker} cannot acknowledge the ${request} because it is no longer the leader.`,
   mayBeLost: 'The record is still in its log, but the new leader may not have it.',
   storageError: (broker: Value, values: Value) =>
     `Broker ${broker} rejects ${values} with KAFKA_STORAGE_ERROR, because it cannot write to its log directory.`,
   wentOffline: (broker: Value, request: Value) =>
-    `Broker ${broker} fails the ${request} because its log directory is offline.`,
+    `Broker ${broker} cannot acknowledge the ${request} because its log directory is offline.`,
 });

@@ -17,5 +17,5 @@ export const clusterProduce: Translation<typeof english> = {
   mayBeLost: '记录留在它的日志里，新 leader 可能有它，也可能没有。',
   storageError: (broker, values) =>
     `broker ${broker} 以 KAFKA_STORAGE_ERROR 拒绝 ${values}，因为它无法写入日志目录。`,
-  wentOffline: (broker, request) => `broker ${broker} 的日志目录已离线，${request}因此失败。`,
+  wentOffline: (broker, request) => `broker ${broker} 的日志目录已离线，因此无法确认${request}。`,
 };

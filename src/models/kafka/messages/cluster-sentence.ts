@@ -13,6 +13,8 @@ export const clusterSentence = messages('cluster-sentence', {
   advancedByMaximalIsr: (leader: Value, from: Value, to: Value, isr: Value) =>
     `Broker ${leader} advances the high watermark from ${from} to ${to}. Every replica in the maximal ISR ${isr}, which includes the follower being added, has reached that offset.`,
   crashes: (name: Value) => `${name} crashes.`,
+  quorumCrashes:
+    'The whole controller quorum crashes. If only the active controller crashed, a standby would take over within seconds.',
   crashesAndLoses: (name: Value, from: Value) =>
     `${name} crashes and loses its unflushed records, starting at offset ${from}.`,
   paused: (name: Value) => `${name} is paused. Incoming messages queue up until it resumes.`,

@@ -14,6 +14,8 @@ export const clusterSentence: Translation<typeof english> = {
   advancedByMaximalIsr: (leader, from, to, isr) =>
     `broker ${leader} 把高水位从 ${from} 推进到 ${to}。最大 ISR ${isr}（包括正在加入的 follower）都已到达该偏移量。`,
   crashes: (name) => `${name} 崩溃。`,
+  quorumCrashes:
+    '整个 controller 仲裁崩溃。如果只有活跃 controller 崩溃，备用 controller 会在几秒内接替。',
   crashesAndLoses: (name, from) => `${name} 崩溃，它从偏移量 ${from} 起的记录还没有落盘。`,
   paused: (name) => `${name} 暂停。收到的消息会排队，直到它恢复。`,
   resumes: (name) => `${name} 恢复运行，对暂停期间发生的事一无所知。`,

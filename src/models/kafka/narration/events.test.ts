@@ -219,7 +219,7 @@ describe('sentenceOf a shared event in a cluster', () => {
         waiting,
       ),
     ).toBe(
-      'Broker 1 fails the request for “b” because it is no longer the leader. The record is still in its log, but the new leader may not have it.',
+      'Broker 1 cannot acknowledge the request for “b” because it is no longer the leader. The record is still in its log, but the new leader may not have it.',
     );
   });
 

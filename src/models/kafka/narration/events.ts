@@ -51,6 +51,7 @@ export function nodeSentence({ node, change, lostFrom, isHalt }: NodeChanged): s
   const name = capitalized(nodeNamed(node));
   switch (change) {
     case 'crashed':
+      if (node === 'controller') return t().quorumCrashes;
       return lostFrom === null ? t().crashes(name) : t().crashesAndLoses(name, lostFrom);
     case 'paused':
       return t().paused(name);

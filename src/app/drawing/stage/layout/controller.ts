@@ -74,6 +74,8 @@ export function controllerContent(
   const sessions = sessionRows(view, controller, internals);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : (latest?.rows ?? []);
   const voters = voterRows(view);
+  // The card stands for every controller, so no standby is left to take over.
+  const absence = controller.state === 'paused' ? t().quorumPaused : t().quorumCrashed;
   return {
     name: 'controller',
     title: t().controller,
@@ -83,7 +85,7 @@ export function controllerContent(
           ? { text: t().partitionOffline, bold: true, tone: 'bad' }
           : null
         : {
-            text: lacksQuorum(view) ? t().noQuorum : stage()[controller.state],
+            text: lacksQuorum(view) ? t().noQuorum : absence,
             bold: true,
             tone: controller.state === 'crashed' ? 'bad' : 'warn',
           },

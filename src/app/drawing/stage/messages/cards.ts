@@ -82,6 +82,8 @@ export const cards = messages('cards', {
     'A restart keeps this and the logs. The ISR and the high watermark are computed again.',
   savedSummary: (leader: number, epoch: number) =>
     `Saved state: broker ${leader} is the leader in epoch ${epoch}.`,
+  quorumCrashed: 'Quorum crashed',
+  quorumPaused: 'Quorum paused',
   noQuorum: 'No quorum',
   voters: (connected: number, count: number) => `${connected} of ${count} voters up`,
   votersOnBrokers: (brokers: string) => `on brokers ${brokers}`,

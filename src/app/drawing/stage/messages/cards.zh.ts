@@ -75,6 +75,8 @@ export const cards: Translation<typeof english> = {
   survivesRestart: '重启后保留',
   savedTooltip: '重启后保留这些内容和日志。ISR 和高水位会重新计算。',
   savedSummary: (leader, epoch) => `已保存的状态：broker ${leader} 是 epoch ${epoch} 的 leader。`,
+  quorumCrashed: '整个仲裁崩溃',
+  quorumPaused: '整个仲裁暂停',
   noQuorum: '没有多数派',
   voters: (connected, count) => `投票节点 ${connected}/${count} 在线`,
   votersOnBrokers: (brokers) => `位于 broker ${brokers}`,
