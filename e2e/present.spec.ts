@@ -52,8 +52,8 @@ test('either window drives both, and one goes on without the other', async ({ si
   await expect(page.getByRole('button', { name: 'Screen is blacked out' })).toBeVisible();
   await presenter.page.getByRole('button', { name: 'Black' }).click();
   // A what-if shows in both windows, and Back returns to the step.
-  await askWhatIf(presenter.page, 2, 'recovers');
-  await expect(audienceCaption(page)).toContainText('What if broker 2 recovers?');
+  await askWhatIf(presenter.page, 2, 'rejoins');
+  await expect(audienceCaption(page)).toContainText('What if broker 2 rejoins?');
   await presenter.page.keyboard.press('PageUp');
   await expect(currentStep(page)).toHaveText('Broker 2 leaves the ISR');
   await expect(number).toHaveText('Step 3 of 8');

@@ -26,7 +26,7 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.getByRole('button', { name: 'Why', exact: true }).click();
-  await expect(page.getByTestId('slide')).toContainText(/Broker 4 crashes.*because/);
+  await expect(page.getByTestId('slide')).toContainText(/because.*broker 4 has crashed/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
 
@@ -38,6 +38,22 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   }
   await expect(simulator.title).toBeVisible();
   await simulator.expectHash('#/kafka/one-crash-many-partitions/0');
+});
+
+test('a what-if changes a setting, alone or with a fault', async ({ simulator, page }) => {
+  await present(simulator, '#/kafka/deposed-leader-is-fenced/0');
+  await page.keyboard.press('w');
+  await page.getByRole('button', { name: 'Settings' }).click();
+  await page.getByRole('button', { name: 'What if that had been acks=1?' }).click();
+  await page.getByRole('button', { name: 'Why', exact: true }).click();
+  await expect(page.getByTestId('slide')).toContainText('“b” was acknowledged and then lost');
+
+  await page.keyboard.press('w');
+  await page.getByLabel('Also change a setting').selectOption('min.insync.replicas=1');
+  await page.getByRole('button', { name: 'What if broker 2 crashes?' }).click();
+  await expect(audienceCaption(page)).toContainText(
+    'What if broker 2 crashes, with acks=1 and min.insync.replicas=1?',
+  );
 });
 
 test('a whole talk has complete notes, a next picture, and nothing but its slides', async ({

@@ -23,7 +23,12 @@ export const WHAT_IF_FAULTS = [
 
 type WhatIfFault = (typeof WHAT_IF_FAULTS)[number];
 
-export interface WhatIf {
+/** A fault from now on, a setting such as `acks=1` for the whole run, or both. */
+export type WhatIf =
+  | (AskedFault & { readonly setting?: string })
+  | { readonly setting: string; readonly fault?: never; readonly target?: never };
+
+export interface AskedFault {
   readonly fault: WhatIfFault;
   /** Without a network, processes stop only all together. */
   readonly target: NodeId | 'cluster';
@@ -33,16 +38,38 @@ type View = ClusterView<unknown>;
 /** A fault has no commands where it would change nothing, and is absent where the model lacks it. */
 type Offers = Partial<Record<WhatIfFault, readonly Command[]>>;
 
-export function targetsIn({ brokers, capabilities }: View): readonly WhatIf['target'][] {
+export function readSetting(setting: string): { readonly name: string; readonly value: string } {
+  const [name = '', value = ''] = setting.split('=');
+  return { name, value };
+}
+
+export function targetsIn({ brokers, capabilities }: View): readonly AskedFault['target'][] {
   return [
     ...brokers.map(({ brokerId }) => brokerId),
     capabilities.network ? 'controller' : 'cluster',
   ];
 }
 
+/** The faults that would change something. An id can also name a network fault that is in effect already. */
+export function offeredFaults(
+  target: AskedFault['target'],
+  view: View,
+  hasSeveralPartitions: boolean,
+): readonly WhatIfFault[] {
+  const offers = faultsFor(target, view, hasSeveralPartitions);
+  const isNew = (command: Command): boolean => {
+    if (command.type !== 'disconnect') return true;
+    const { node, peer } = command;
+    const fault =
+      peer === undefined ? faults.isolation(view, node) : faults.disconnection(view, node, peer);
+    return fault.obstacle === null;
+  };
+  return WHAT_IF_FAULTS.filter((fault) => offers[fault]?.some(isNew));
+}
+
 /** Of several partitions, `view` can show any one, so nothing that depends on the partition is offered then. */
 export function faultsFor(
-  target: WhatIf['target'],
+  target: AskedFault['target'],
   view: View,
   hasSeveralPartitions: boolean,
 ): Offers {

@@ -1,29 +1,49 @@
 <script lang="ts">
-  import { faultsFor, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '../lessons/what-if';
+  import { offeredFaults, targetsIn, type AskedFault, type WhatIf } from '../lessons/what-if';
   import { capitalized } from '../i18n/words';
   import { questionOf, targetNamed } from '../lessons/what-if-question';
   import type { FrameData } from '../worker/protocol';
+  import { getRunContext } from '../app/run/context';
   import Dialog from '../app/ui/Dialog.svelte';
   import { present as t } from './messages/present';
+  import { whatIfDialog } from './messages/what-if-dialog';
   import type { Presentation } from './presentation.svelte';
 
   /** The questions that can be asked about a frame. */
   const { presentation, frame }: { presentation: Presentation; frame: FrameData } = $props();
   const { view } = $derived(frame);
   const leader = $derived(frame.cluster === undefined ? view.partition.leader : null);
-  const targets = $derived(targetsIn(view));
-  let chosen = $state<WhatIf['target']>();
-  const target = $derived(chosen ?? presentation.zoom ?? leader ?? targets[0] ?? 'cluster');
-  const offersFor = (one: WhatIf['target']) => faultsFor(one, view, frame.topics !== undefined);
-  const offers = $derived(offersFor(target));
+  const { session } = getRunContext();
+  const settings = $derived(session.run?.otherSettings ?? []);
+
+  type Target = AskedFault['target'] | 'settings';
+  const targets = $derived(
+    [...targetsIn(view), 'settings' as const].filter((one) => offersFor(one).length > 0),
+  );
+  let chosen = $state<Target>();
+  const target = $derived(
+    [chosen, presentation.zoom, leader, ...targets].find((one) =>
+      targets.some((each) => each === one),
+    ) ?? 'settings',
+  );
+  let setting = $state('');
   /** The dialog keeps its size, so that its buttons stay under the pointer. */
-  const places = $derived(Math.max(...targets.map((one) => Object.keys(offersFor(one)).length)));
+  const places = $derived(Math.max(...targets.map((one) => offersFor(one).length)));
+
+  function offersFor(one: Target): readonly WhatIf[] {
+    if (one === 'settings') return settings.map((each) => ({ setting: each }));
+    return offeredFaults(one, view, frame.topics !== undefined).map((fault) => ({
+      fault,
+      target: one,
+    }));
+  }
 </script>
 
 <Dialog title={t().whatIf} isWide onclose={() => (presentation.isChoosing = false)}>
   <div class="inline" role="group" aria-label={t().whatIfTarget}>
     {#each targets as one (one)}
-      {@const name = capitalized(targetNamed(one))}
+      {@const name =
+        one === 'settings' ? whatIfDialog().settingsButton : capitalized(targetNamed(one))}
       <button
         class="large"
         type="button"
@@ -35,34 +55,53 @@
     {/each}
   </div>
   <div class="faults stack" style:--rows={Math.ceil(places / 2)}>
-    {#each WHAT_IF_FAULTS.filter((fault) => fault in offers) as fault (fault)}
+    {#each offersFor(target) as offer (offer.fault ?? offer.setting)}
       <button
         class="large"
         type="button"
-        disabled={offers[fault]?.length === 0}
         onclick={() => {
-          presentation.ask({ fault, target });
+          presentation.ask({ ...(setting !== '' && { setting }), ...offer });
         }}
       >
-        {questionOf({ fault, target })}
+        {questionOf([{ ...offer, view }])}
       </button>
     {/each}
   </div>
+  {#if settings.length > 0}
+    <label class="field" class:unused={target === 'settings'}>
+      {whatIfDialog().withSettingLabel}
+      <select bind:value={setting}>
+        <option value="">{whatIfDialog().noSettingOption}</option>
+        {#each settings as one (one)}<option>{one}</option>{/each}
+      </select>
+    </label>
+  {/if}
 </Dialog>
 
 <style>
+  label {
+    width: fit-content;
+    max-width: 100%;
+  }
+  .unused {
+    visibility: hidden;
+  }
+  label,
   .faults {
     margin-top: var(--space-4);
   }
   button {
     text-align: start;
+    overflow-wrap: anywhere;
   }
   @media (width >= 1024px) {
     .faults {
-      grid: repeat(var(--rows), 1fr) / 1fr 1fr;
+      grid: repeat(var(--rows), 1fr) / auto auto;
       grid-auto-flow: column;
     }
-    button {
+    button,
+    label,
+    select {
       font-size: var(--heading-s);
     }
   }

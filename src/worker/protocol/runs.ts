@@ -209,9 +209,14 @@ export interface RunInfo {
   /** Only for the answer to a question from the audience. */
   readonly whatIf?: {
     readonly question: string;
+    /** The heading and the lines of the closing slide. */
     readonly outcome: string;
     readonly causes: readonly string[];
+    /** The whole answer, for the speaker. */
+    readonly notes: readonly string[];
   };
+  /** The settings that a what-if can ask about, such as `acks=1`. */
+  readonly otherSettings?: readonly string[];
   /** What the scenario is taken from; none for a run with other settings. */
   readonly sources: readonly Source[];
   /** The internals that the scenario is about; none for a run without a scenario. */

@@ -1,6 +1,7 @@
 import { isLive } from '../../core/command';
 import type { FrameIndex, StepNumber } from '../../core/ids';
 import type { TrackHandle } from '../../engine/track-handle';
+import type { WhatIfAbout } from '../../lessons/what-if-question';
 import type { Script } from '../frames/subject/script';
 import type { RunInfo, StorageTrouble } from '../protocol';
 import type { Run } from '../storage/run';
@@ -33,6 +34,8 @@ export interface OpenRun {
 /** Takes the place of what a lesson says about its own run. */
 export interface Narration {
   readonly script: Script;
+  /** Only for a what-if: its question, after those that it builds on. */
+  readonly asked?: readonly WhatIfAbout[];
   /** In the language that is chosen by then. */
   info(): Pick<RunInfo, 'language' | 'beats' | 'tryIt' | 'whatIf'>;
 }

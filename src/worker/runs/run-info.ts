@@ -17,6 +17,7 @@ import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';
 import type { RunInfo } from '../protocol';
 import { scenarioIdOf, type Run } from '../storage/run';
+import { otherSettingsOf } from '../vary/other-settings';
 
 /** Everything about an open run that does not depend on the frame. */
 export function runInfo(
@@ -61,6 +62,7 @@ export function runInfo(
       return { ...question, leadUp: way.from < way.to ? playingCaption(track, way) : null };
     }),
     conclusion: conclusionOf(taught, track),
+    otherSettings: otherSettingsOf(track),
     tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,
     symptomAt:

@@ -1,9 +1,10 @@
 /** A what-if's outcome in the partition that fared worst, compared with the same run without the fault. */
 import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import { brokerOf } from '../../core/view';
+import { brokerOf, type ClusterView } from '../../core/view';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { firstSentence, paragraph, quoted, roundedDuration } from '../../i18n/words';
+import { KAFKA_FAULTS } from '../../models';
 import { targets } from '../../models/common/messages/targets';
 import { namedPartitions } from '../../models/common/partition-sentences';
 import { choose, isBlocked } from '../debrief/choose';
@@ -14,17 +15,20 @@ import { clusterStateAt } from '../frames/cluster-state';
 import { debriefOutcomes } from '../messages/debrief-outcomes';
 import { whatIf as t } from '../messages/what-if';
 import type { PlayedOut } from './play-out';
+import { fits } from './slide';
 import { storyOf } from './story';
 
 export interface WhatIfAnswer {
   readonly outcome: string;
-  /** One sentence about the last frame, and what the fault changed if the outcome does not say so. */
-  readonly state: string;
-  /** The lines that follow the outcome's first sentence on the closing slide. */
+  /** What may follow the outcome's first sentence on its slide, and what the closing slide may say. The most important first. */
+  readonly context: readonly string[];
+  readonly reasons: readonly string[];
+  /** The rest of the answer in full, for the speaker. */
   readonly causes: readonly string[];
 }
 
-export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
+/** With a `setting`, the run `without` has the same fault under the lesson's own settings. */
+export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string): WhatIfAnswer {
   const { track, acks } = played;
   const changed = changedPartitions(played, without);
   const all = worstOutcomes(played);
@@ -39,7 +43,20 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
   );
   const otherwise = outcomeText(without, anyway);
   const isSame = anyway !== undefined && changed.length === 0;
-  const comparison = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
+  const ofFault = isSame ? t().sameWithout : t().without(firstSentence(otherwise));
+  const comparison =
+    setting === undefined
+      ? ofFault
+      : changed.length === 0
+        ? t().sameWithoutSetting(setting)
+        : t().withoutSetting(setting, otherwise);
+  const standby =
+    played.track.commands.some((one) => 'node' in one && one.node === 'controller') &&
+    isQuorumAway(track.end.view)
+      ? [t().standby]
+      : [];
+  const risk = acks !== 'all' && worst?.kind !== 'lost' ? [t().dependsOnTiming(acks)] : [];
+  const { lines, reasons } = storyOf(played, worst);
   const named = worst && [worst, ...others].map(({ partition }) => partition);
   const further = named
     ? furtherChanges(
@@ -51,19 +68,40 @@ export function answerOf(played: PlayedOut, without: PlayedOut): WhatIfAnswer {
     [
       outcome.slice(headline.length).trim(),
       ...(worst ? failedWrites(played, worst) : [state]),
-      ...(acks !== 'all' && worst?.kind !== 'lost' ? [t().dependsOnTiming(acks)] : []),
+      ...risk,
+      ...standby,
     ],
     [...(worst ? elsewhere(track, worst, others) : []), ...further],
-    [...(worst ? earlierWait(played, worst) : []), ...(anyway ? [comparison] : [])],
+    [...(worst ? earlierWait(played, worst) : []), ...(anyway || setting ? [comparison] : [])],
   ];
   return {
     outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
-    state: paragraph([state, ...(caused.length === 0 ? further : [])]),
-    causes: [
-      ...storyOf(played, worst),
-      ...notes.map((sentences) => paragraph(sentences.filter(Boolean))),
-    ].filter(Boolean),
+    context: [
+      ...standby,
+      ...(isSame || setting ? [comparison] : []),
+      outcome,
+      ...(caused.length === 0 ? further : []),
+      state,
+    ],
+    reasons: [
+      ...(standby.length > 0 ? [worst ? t().needsQuorum : t().needsNoController] : []),
+      ...reasons.slice(0, 1),
+      ...risk,
+      ...reasons.slice(1),
+      ...(reasons.some((one) => fits([t().whyHeading, firstSentence(one)])) ? [] : [state]),
+    ],
+    causes: [...lines, ...notes.map((sentences) => paragraph(sentences.filter(Boolean)))].filter(
+      Boolean,
+    ),
   };
+}
+
+/** The model has no fault for the active controller alone, which is what an audience usually means. */
+function isQuorumAway(view: ClusterView): boolean {
+  return (
+    view.controller?.state !== 'running' ||
+    KAFKA_FAULTS.isolation(view, 'controller').obstacle !== null
+  );
 }
 
 function outcomesSince({ track, start }: PlayedOut): readonly Outcome[] {

@@ -1,95 +1,111 @@
 /** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
 import type { NamedSubject } from '../../core/subject';
-import { mostImportant } from '../../engine/importance';
-import { nameOfMark } from '../../engine/mark';
+import type { FrameIndex } from '../../core/ids';
+import { IMPORTANCE } from '../../engine/importance';
+import type { Stretch } from '../../engine/stretch';
+import type { TrackHandle } from '../../engine/track-handle';
 import { DEFAULT_PLAN } from '../../engine/playback/transition';
 import { chosen } from '../../i18n/messages';
-import { firstSentence, paragraph, roundedDuration } from '../../i18n/words';
-import { DebriefCase } from '../debrief/debrief-case';
-import { timeOf } from '../debrief/step';
+import { firstSentence, paragraph } from '../../i18n/words';
+import { questionOf, type WhatIfAbout } from '../../lessons/what-if-question';
+import { frameAt, timeOf } from '../debrief/step';
 import { clusterStateAt } from '../frames/cluster-state';
-import { headlineOf } from '../frames/headline';
 import type { Script } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';
 import type { Staging, StepInfo } from '../protocol';
+import { wordsFor } from '../runs/captioned-steps';
 import type { Narration } from '../runs/open-run';
 import type { WhatIfAnswer } from './answer';
-import { momentsOf, type Moment } from './moments';
-import type { PlayedOut } from './play-out';
+import { fits, fitted } from './slide';
 
 const OVERVIEW: NamedSubject = { topics: ['producer', 'isr', 'minIsr', 'highWatermark'] };
 
-interface Narrated extends PlayedOut {
-  readonly question: () => string;
+/** An event's picture is taken this much later, when the brokers have learned of it. */
+const SETTLE_MS = 150;
+
+export interface Narrated {
+  readonly track: TrackHandle;
+  readonly start: FrameIndex;
+  readonly moments: readonly Stretch[];
+  /** What the answer assumes. */
+  readonly opening: () => readonly string[];
   readonly answer: () => WhatIfAnswer;
-  /** That of the step at which it was asked. */
-  readonly staging: Staging;
 }
 
-export function narrationOf(narrated: Narrated): Narration {
-  const { track, start, before, faultEnd, acks } = narrated;
+/** `staging` is that of the step at which the question was asked. */
+export function narrationOf(
+  narrated: Narrated,
+  asked: readonly WhatIfAbout[],
+  staging: Staging,
+): Narration {
+  const { track, start } = narrated;
   const end = track.frameCount - 1;
-  const fault = { from: before + 1, to: faultEnd + 1 };
-  const moments = [
-    { ...fault, main: mostImportant(track.rows.importances, fault) ?? faultEnd },
-    ...momentsOf(narrated),
-  ];
+  const moments = narrated.moments.filter(({ from }) => from < end);
   const stops = [
     { firstFrame: start, frame: start, named: OVERVIEW },
-    ...moments.map(({ from, to }) => ({ firstFrame: from, frame: to - 1, named: {} })),
+    ...moments.map((moment, at) => ({
+      firstFrame: moment.from,
+      frame: settled(track, moment, moments[at + 1]?.from ?? end),
+      named: {},
+    })),
     { firstFrame: end, frame: end, named: OVERVIEW },
   ];
-  const nameOf = (frame: number): string =>
-    nameOfMark(track.rows.marks[frame] ?? 'clock') ??
-    (frame <= faultEnd
-      ? t().faultStep
-      : t().after(roundedDuration(timeOf(track, frame) - timeOf(track, before))));
   return {
-    script: scriptOf(narrated, stops),
+    asked,
+    script: scriptOf(track, staging, stops),
     info() {
-      const { outcome, state, causes } = narrated.answer();
+      const { outcome, context, reasons, causes } = narrated.answer();
+      const question = questionOf(asked);
+      const headline = firstSentence(outcome);
       const words = [
-        [
-          t().questionStep,
-          narrated.question(),
-          clusterStateAt(track, start).text,
-          ...(narrated.lasting.length > 0 ? [t().faultsLast] : []),
-          t().producerWrites(acks),
-        ],
-        ...moments.map((moment, at) => [
-          nameOf(moment.main),
-          at === 0 ? faultCaption(narrated) : momentCaption(narrated, moment),
-        ]),
-        [t().outcomeStep, outcome, state],
+        [t().questionStep, question, ...narrated.opening(), clusterStateAt(track, start).text],
+        ...moments.map((moment) => {
+          const parts = byCommand(track, moment).map((part) =>
+            wordsFor(track, part, timeOf(track, start)),
+          );
+          // Of several commands, each gets one sentence.
+          return [
+            parts[0]?.name ?? '',
+            ...parts.map(({ text }) => (parts.length > 1 ? firstSentence(text) : text)),
+          ];
+        }),
+        [t().outcomeStep, headline, ...context],
       ];
       const beats = stops.map(({ firstFrame, frame }, at): StepInfo => {
-        const [name = '', ...sentences] = words[at] ?? [];
+        const [name = '', ...texts] = words[at] ?? [];
         const place = { firstFrame, frame, step: track.stepOf(frame), nowMs: timeOf(track, frame) };
-        return { ...place, label: String(at), name, text: paragraph(sentences) };
+        const text =
+          paragraph(fitted(texts)) || paragraph(fitted([clusterStateAt(track, frame).text]));
+        return { ...place, label: String(at), name, text };
       });
-      const whatIf = { question: narrated.question(), outcome, causes };
+      // The slide before has told the outcome, so the reasons come first here.
+      const lines = fitted([t().whyHeading, ...reasons]).slice(1);
+      const heading = fits([headline, ...lines]) ? headline : t().whyHeading;
+      const whatIf = { question, outcome: heading, causes: lines, notes: [headline, ...causes] };
       return { language: chosen().language, beats, tryIt: null, whatIf };
     },
   };
 }
 
-/** One loss can be several events, and the picture shows their sum. */
-function momentCaption({ track }: PlayedOut, moment: Moment): string {
-  const query = { of: { kind: 'lost' }, upTo: moment.to - 1, partition: null } as const;
-  const loss =
-    track.rows.marks[moment.main] === 'lost' ? new DebriefCase(track, query).debrief() : null;
-  return loss?.headline ?? headlineOf(track, moment).text;
+/** The frame that shows a moment. It comes before `next`, before the next command, and before any further change. */
+function settled(track: TrackHandle, { to }: Stretch, next: FrameIndex): FrameIndex {
+  const last = Math.min(
+    next - 1,
+    track.lastFrameOf(track.stepOf(to - 1)),
+    frameAt(track, timeOf(track, to - 1) + SETTLE_MS),
+  );
+  const change = track.rows.importances
+    .slice(to, last + 1)
+    .findIndex((each) => each >= IMPORTANCE.isr);
+  return change === -1 ? last : to + change - 1;
 }
 
-/** Of several commands, each gets one sentence. */
-function faultCaption({ track, before, faultEnd }: PlayedOut): string {
-  const captions = track.stepStarts
-    .filter((from) => from > before && from <= faultEnd)
-    .map((from) => headlineOf(track, { from, to: track.lastFrameOf(track.stepOf(from)) + 1 }).text);
-  return paragraph(captions.length > 1 ? captions.map(firstSentence) : captions);
+function byCommand({ stepStarts }: TrackHandle, { from, to }: Stretch): readonly Stretch[] {
+  const starts = [from, ...stepStarts.filter((frame) => frame > from && frame < to)];
+  return starts.map((first, at) => ({ from: first, to: starts[at + 1] ?? to }));
 }
 
-function scriptOf({ track, staging: given }: Narrated, stops: Script['stops']): Script {
+function scriptOf(track: TrackHandle, given: Staging, stops: Script['stops']): Script {
   const staging: Staging = {
     ...given,
     use: 'lesson',

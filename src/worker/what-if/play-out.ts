@@ -36,14 +36,21 @@ export interface PlayedOut {
   readonly lasting: readonly Fault[];
 }
 
-/** Extends `track`, which must be a copy. */
-export function* playOut(track: TrackHandle, fault: readonly Command[]): Work<PlayedOut> {
+/** Extends `track`, which must be a copy. `askedAcks` holds even if nothing has been written yet. */
+export function* playOut(
+  track: TrackHandle,
+  fault: readonly Command[],
+  askedAcks?: string,
+): Work<PlayedOut> {
   const { view, history } = track.end;
   const producers = view.clients?.producers ?? [];
   const producer = producers.find(({ intervalMs }) => intervalMs > 0) ?? producers.at(-1);
   const client = producer?.name ?? 'producer';
   const acks = String(
-    producer?.settings['acks'] ?? last(history.produceRequests.promises)?.acks ?? 'all',
+    askedAcks ??
+      producer?.settings['acks'] ??
+      last(history.produceRequests.promises)?.acks ??
+      'all',
   );
   let written = recordCountIn(track);
   const nextValue = (): string => letterValue(written++);

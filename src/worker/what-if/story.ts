@@ -15,24 +15,26 @@ import type { PlayedOut } from './play-out';
 export function storyOf(
   { track: run, before, faultEnd, lasting }: PlayedOut,
   outcome: Outcome | undefined,
-): readonly string[] {
+): { readonly lines: readonly string[]; readonly reasons: readonly string[] } {
   const track = run.inPartition(outcome?.partition ?? 0);
   const fromMs = timeOf(run, before);
   const fault = run.stepStarts
     .filter((frame) => frame > before && frame <= faultEnd)
     .map((frame): Step => ({ frame, role: 'change', text: headlineOf(run, run.frame(frame)) }));
-  const changes = changesIn(track, { fromMs, toMs: endMsOf(run) }, fromMs - 1).filter(
-    ({ frame }) => frame > before && !fault.some((step) => step.frame === frame),
+  const since = changesIn(track, { fromMs, toMs: endMsOf(run) }, fromMs - 1).filter(
+    ({ frame }) => frame > before,
   );
+  const changes = since.filter(({ frame }) => !fault.some((step) => step.frame === frame));
+  const harms = harmSteps(track, outcome, fromMs, changes);
   const steps = inOrder([
     ...(outcome ? lasting : []).map((one) => faultStep(run, one, 'change')),
     ...fault,
     ...changes,
-    ...harmSteps(track, outcome, fromMs, changes),
+    ...harms,
   ]);
   const earlier = steps.filter(({ frame }) => frame <= before);
   const example = outcome === undefined && changes.length > 0 ? run.partitionNames[0] : undefined;
-  return [
+  const lines = [
     ...(earlier.length > 0 ? [t().earlier(paragraph(earlier.map(({ text }) => text)))] : []),
     ...linesOf(run, steps.slice(earlier.length)).map(({ frame, text }, index) => {
       const ms = timeOf(run, frame) - fromMs;
@@ -41,8 +43,15 @@ export function storyOf(
     }),
     ...(inOrder(changes).length < changes.length ? [t().repeats] : []),
   ];
+  const main = outcome?.harms.some(isOfRecords) ? harms : harms.slice(0, 1);
+  const elections = since.filter(({ role }) => role === 'election');
+  const reasons = [...main, ...(elections.length > 0 ? elections : changes).slice(0, 1)].map(
+    ({ text }) => text,
+  );
+  return { lines, reasons };
 }
 
+/** Of waits, the one that lasts comes first, or else the longest. */
 function harmSteps(
   track: TrackHandle,
   outcome: Outcome | undefined,
@@ -60,5 +69,6 @@ function harmSteps(
   const say = role === 'consumer' ? t().consumerWaits : t().writesWait;
   return stretchesOfWaits(track, waits, (frame) => whyWaiting(track, role, frame), turns)
     .filter(({ ms }) => ms >= WAIT_MS_MIN)
+    .sort((one, other) => (outcome.isOpen ? other.frame - one.frame : other.ms - one.ms))
     .map(({ frame, whyNot }) => ({ frame, role: 'wait', text: say(obstacleOf(whyNot)) }));
 }

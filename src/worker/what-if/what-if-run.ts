@@ -1,9 +1,10 @@
-import { faultsFor, WHAT_IF_FAULTS } from '../../lessons/what-if';
+import { faultsFor, readSetting, WHAT_IF_FAULTS, type AskedFault } from '../../lessons/what-if';
 import { forkAt } from '../../engine/fork';
 import { whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
-import { questionOf } from '../../lessons/what-if-question';
+import type { TrackHandle } from '../../engine/track-handle';
 import { scriptOf } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';
+import { momentsOf } from '../runs/captioned-steps';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';
 import type { RunContext } from '../runs/run-context';
@@ -11,9 +12,13 @@ import { sharedSteps } from '../scenarios/lesson';
 import { withProgress } from '../tasks/long-task';
 import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
-import { answerOf, type WhatIfAnswer } from './answer';
-import { narrationOf } from './narration';
+import { otherSettingsOf } from '../vary/other-settings';
+import { answerOf } from './answer';
+import { narrationOf, type Narrated } from './narration';
+import { comparing, replayWith } from './other-setting';
 import { playOut } from './play-out';
+
+const MOMENTS_MAX = 5;
 
 /** The run that answers a question about a frame of `origin`. It is never stored. */
 export async function whatIfRun(
@@ -23,28 +28,33 @@ export async function whatIfRun(
 ): Promise<OpenRun> {
   const fork = forkAt(origin.track, checkFrame(origin.track, asked.frame, 'frame'));
   const copy = fork.track.upTo(fork.step);
-  const offers = faultsFor(asked.target, copy.end.view, copy.partitionNames.length > 0);
-  const fault = WHAT_IF_FAULTS.includes(asked.fault) ? (offers[asked.fault] ?? []) : [];
-  if (fault.length === 0)
-    throw new Rejection({ kind: 'input', field: null }, () => ({
-      reason: t().notPossible,
-      advice: t().chooseAnother,
-    }));
-
-  const played = await withProgress(playOut(copy, fault), t().computing);
-  const { track, start } = played;
-  const without = await withProgress(playOut(fork.track.upTo(fork.step), []), t().computing);
-  const answer = (): WhatIfAnswer => answerOf(played, without);
-
+  const { setting } = asked;
+  if (setting !== undefined && !otherSettingsOf(origin.track).includes(setting))
+    throw notPossible();
   const lesson = scenarios.cached(origin.run.scenarioId);
   const script =
     origin.narration?.script ?? scriptOf(lesson, origin.track, sharedSteps(lesson, origin.track));
-  const question = (): string => questionOf(asked);
+  const narrated =
+    asked.fault === undefined
+      ? await withProgress(
+          comparing({
+            original: origin.track,
+            varied: await replayWith(origin.run, origin.track, asked.setting),
+            setting: asked.setting,
+            stops: script.stops.map(({ frame }) => origin.track.stepOf(frame)),
+            asked: fork.step,
+          }),
+          t().computing,
+        )
+      : await withFault(origin, copy, asked);
+  const { track, start } = narrated;
+  const chain = [...(origin.narration?.asked ?? []), { ...asked, view: copy.end.view }];
   const identity = {
     runId: whatIfId(asked),
     kind: 'scenario',
     scenarioId: null,
     forkedFrom: null,
+    config: track.config,
   } as const;
   return {
     ...newRun(
@@ -54,6 +64,54 @@ export async function whatIfRun(
     ),
     playhead: start,
     isEphemeral: true,
-    narration: narrationOf({ ...played, question, answer, staging: script.stagingAt(asked.frame) }),
+    narration: narrationOf(narrated, chain, script.stagingAt(asked.frame)),
   };
+}
+
+/** `shown` ends where the question was asked, and is not changed. */
+async function withFault(
+  { run, narration }: OpenRun,
+  shown: TrackHandle,
+  { fault, target, setting }: AskedFault & { readonly setting?: string },
+): Promise<Narrated> {
+  const copy = () => shown.upTo(shown.commands.length);
+  const commandsIn = ({ end, partitionNames }: TrackHandle) =>
+    WHAT_IF_FAULTS.includes(fault)
+      ? (faultsFor(target, end.view, partitionNames.length > 0)[fault] ?? [])
+      : [];
+  const varied = setting === undefined ? copy() : await replayWith(run, shown, setting);
+  const commands = commandsIn(varied);
+  if (commands.length === 0) throw notPossible();
+  const earlierAcks = narration?.asked?.map((one) => acksOf(one.setting)).findLast(Boolean);
+  const played = await withProgress(
+    playOut(varied, commands, acksOf(setting) ?? earlierAcks),
+    t().computing,
+  );
+  const without = await withProgress(
+    playOut(copy(), setting === undefined ? [] : commandsIn(shown), earlierAcks),
+    t().computing,
+  );
+  const { track, start, before, faultEnd, acks, lasting } = played;
+  return {
+    track,
+    start,
+    moments: [
+      { from: before + 1, to: faultEnd + 1 },
+      ...momentsOf(track, { after: track.stepOf(faultEnd), most: MOMENTS_MAX, isProbed: true }),
+    ],
+    opening: () => [t().producerWrites(acks), ...(lasting.length > 0 ? [t().faultsLast] : [])],
+    answer: () => answerOf(played, without, setting),
+  };
+}
+
+function acksOf(setting = ''): string | undefined {
+  const { name, value } = readSetting(setting);
+  return name === 'acks' ? value : undefined;
+}
+
+function notPossible(): Rejection {
+  return new Rejection({ kind: 'input', field: null }, () => ({
+    reason: t().notPossible,
+    advice: t().chooseAnother,
+  }));
 }

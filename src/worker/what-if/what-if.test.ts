@@ -3,20 +3,24 @@ import { scenarios } from '../../content/catalogue';
 import { openWaits } from '../../core/harms';
 import { defined } from '../../core/testing/defined';
 import { slice } from '../../core/vector';
-import { faultsFor, targetsIn, type WhatIf } from '../../lessons/what-if';
+import {
+  faultsFor,
+  offeredFaults,
+  targetsIn,
+  WHAT_IF_FAULTS,
+  type WhatIf,
+} from '../../lessons/what-if';
 import { finish } from '../../engine/finish';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
-import { whatIfId } from '../../lessons/what-if-id';
+import { readWhatIfId, whatIfId } from '../../lessons/what-if-id';
 import { sampled } from '../../testing/sweep';
 import { frameAt, headlineOf } from '../debrief/step';
-import { NO_SCRIPT } from '../frames/subject/script';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 import { testClient } from '../testing/worlds';
 import { wasApplied } from '../vary/faults';
 import { answerOf } from './answer';
-import { narrationOf } from './narration';
 import { playOut } from './play-out';
 
 async function ask(scenarioId: string, at: string | number, whatIf: WhatIf) {
@@ -25,15 +29,154 @@ async function ask(scenarioId: string, at: string | number, whatIf: WhatIf) {
   if (opened.type !== 'opened') throw new Error('The scenario did not open.');
   const runId = whatIfId({ ...whatIf, runId: opened.run.runId, frame: opened.frame });
   const response = await client.ask({ type: 'openRun', runId, frame: null });
-  return response.type === 'opened' ? response.run.whatIf?.outcome : JSON.stringify(response);
+  return response.type === 'opened' ? response.run.beats.at(-1)?.text : JSON.stringify(response);
 }
+
+async function lessonOpenAt(scenarioId: string, at: string | number) {
+  const client = testClient({ scenarios });
+  const opened = await client.ask({ type: 'openScenario', scenarioId, at });
+  if (opened.type !== 'opened') throw new Error('The scenario did not open.');
+  /** Each further question is asked at the end of the answer before it. */
+  async function open(...chain: readonly WhatIf[]) {
+    let { run, frame } = first;
+    for (const whatIf of chain) {
+      const runId = whatIfId({ ...whatIf, runId: run.runId, frame });
+      const response = await client.ask({ type: 'openRun', runId, frame: null });
+      if (response.type !== 'opened') throw new Error(`${runId}: ${JSON.stringify(response)}`);
+      [run, frame] = [response.run, response.run.frames - 1];
+    }
+    return { ...run, ...defined(run.whatIf) };
+  }
+  const first = opened;
+  return { open, settings: defined(opened.run.otherSettings) };
+}
+
+test.each([
+  [
+    'deposed-leader-is-fenced',
+    'steps down',
+    'acks=1',
+    /“b” was acknowledged and then lost. Originally.*unknown/,
+  ],
+  [
+    'follower-leaves-the-isr',
+    'waiting',
+    'acks=1',
+    /“b” was acknowledged after 4 ms. Originally.*10 s/,
+  ],
+  [
+    'acks-and-min-isr',
+    'rejected',
+    'min.insync.replicas=1',
+    /“d” was acknowledged.*Originally.*rejected/,
+  ],
+  ['log-truncation', 'lost', 'acks=all', /“b” was never acknowledged.*Originally.*lost/],
+  [
+    'unclean-leader-election',
+    'offline',
+    'unclean.leader.election.enable=true',
+    /then lost. Originally.*no leader/,
+  ],
+  ['leader-failover', 'elected', 'unclean.leader.election.enable=true', /^No write/],
+  ['shrink-recover-fence', 'append', 'acks=all', /“one” was never acknowledged/],
+  ['leader-failover', 'elected', 'acks=all', /cannot happen/],
+  ['leader-failover', 'elected', 'linger.ms=5', /cannot happen/],
+])('%s at %s answers %s', async (id, at, setting, outcome) => {
+  expect(await ask(id, at, { setting })).toMatch(outcome);
+});
+
+test('a setting holds for a fault, and the label names every change', async () => {
+  const { open } = await lessonOpenAt('leader-failover', 0);
+  const first = { setting: 'acks=1', fault: 'isolation', target: 1 } as const;
+  expect((await open(first)).beats.at(-1)?.text).toMatch(
+    /then lost. Without acks=1: Writes paused/,
+  );
+  const { question } = await open(first, { fault: 'recovery', target: 1 }, { setting: 'acks=0' });
+  expect(question).toBe(
+    'What if broker 1 is isolated from the cluster, and then broker 1’s network is restored, with acks=0?',
+  );
+});
+
+test('a released id, also of a what-if about another, reads as it did', () => {
+  const asked = { fault: 'crash', target: 2, frame: 40, runId: 'what-if:pause:1:3:run' } as const;
+  expect(whatIfId(asked)).toBe('what-if:crash:2:40:what-if:pause:1:3:run');
+  expect(readWhatIfId(whatIfId(asked))).toEqual(asked);
+});
+
+test.each(['crash', 'pause', 'isolation'] as const)(
+  'the outcome of the quorum’s %s tells of standby controllers',
+  async (fault) => {
+    expect(
+      await ask('follower-leaves-the-isr', 'lagging', { fault, target: 'controller' }),
+    ).toMatch(/^No write.*a standby would take over/);
+  },
+);
+
+test('a write whose outcome is unknown is not called failed', async () => {
+  const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'partition');
+  const notes = (await open({ fault: 'crash', target: 1 })).notes.join();
+  expect(notes).toContain('without an acknowledgement');
+  expect(notes).not.toMatch(/failed/i);
+});
+
+test('neither a fault that is in effect nor the recovery of a healthy broker is offered', async () => {
+  const { view } = (await lessonAt('follower-leaves-the-isr', 'lagging')).end;
+  expect(offeredFaults(2, view, false)).toContain('leaderLink');
+  expect(offeredFaults(3, view, false)).not.toContain('leaderLink');
+  expect(offeredFaults(2, view, false)).not.toContain('recovery');
+});
+
+test.each(
+  sampled(
+    scenarios.map((lesson, index) => ({ lesson, id: lesson.id, index })),
+    20,
+  ),
+)(
+  'every slide has whole sentences of at most 25 words in all: $id',
+  async ({ lesson, id, index }) => {
+    const pick = <Item>(items: readonly Item[]): Item => defined(items[index % items.length]);
+    const { label } = pick(lesson.steps.flatMap(({ beat }) => beat ?? []));
+    const { end, partitionNames } = await lessonAt(id, label);
+    const { open, settings } = await lessonOpenAt(id, label);
+    const faults = targetsIn(end.view).flatMap((target) =>
+      offeredFaults(target, end.view, partitionNames.length > 0).map((fault) => ({
+        fault,
+        target,
+      })),
+    );
+    const questions: readonly WhatIf[] = [
+      ...settings.map((setting) => ({ setting })),
+      ...faults.filter((_, at) => (at + index) % 11 === 0),
+      ...(settings.length > 0 ? [{ ...pick(faults), setting: pick(settings) }] : []),
+    ];
+    for (const asked of questions) {
+      const { beats, outcome, causes, question } = await open(asked);
+      const frames = beats.map(({ frame }) => frame);
+      expect(frames, question).toEqual([...new Set(frames)].sort((one, other) => one - other));
+      expect(causes, question).not.toEqual([]);
+      for (const slide of [
+        ...beats.map(({ text }) => text ?? ''),
+        [outcome, ...causes].join(' '),
+      ]) {
+        expect(slide.split(/\s+/).length, slide).toBeLessThanOrEqual(25);
+        expect(slide, question).toMatch(/[.?]$/);
+      }
+    }
+  },
+);
 
 test.each([
   ['leader-and-followers', 0, 'shutdown', 1, /^Nothing was lost/],
   ['leader-and-followers', 0, 'crash', 3, /^Writes paused for 9/],
   ['leader-and-followers', 0, 'pause', 1, /^Writes paused for 30 s/],
   ['follower-leaves-the-isr', 0, 'slowDisk', 1, /^Writes were slow/],
-  ['one-crash-many-partitions', 0, 'crash', 2, /^clicks-0: No write has succeeded for \d+ s\.$/],
+  [
+    'one-crash-many-partitions',
+    0,
+    'crash',
+    2,
+    /^clicks-0: No write has succeeded for \d+ s\. (?!.*lost)/,
+  ],
   ['shrink-recover-fence', 'append', 'promotion', 2, /^“one” was acknowledged and then lost/],
   ['leader-and-followers', 0, 'recovery', 1, /cannot happen at this step/],
   ['leader-and-followers', 0, 'crash', 9, /cannot happen at this step/],
@@ -45,7 +188,7 @@ test('an outage that the talk has caused does not hide the one that was asked ab
   const lesson = scenarios.find(({ id }) => id === 'one-crash-many-partitions');
   const at = lesson?.steps.find(({ beat }) => beat?.name === 'A key is not rerouted')?.beat?.label;
   const outcome = await ask('one-crash-many-partitions', at ?? '', { fault: 'crash', target: 3 });
-  expect(outcome).toMatch(/^orders-\d: No write has succeeded for \d+ s\.$/);
+  expect(outcome).toMatch(/^orders-\d: No write has succeeded for \d+ s\. (?!.*lost)/);
 });
 
 async function lessonAt(id: string, label: string) {
@@ -102,25 +245,22 @@ describe('at every step of the course', () => {
     async ({ lesson, step, index }) => {
       const origin = (await replay(scenarioRun(lesson))).upTo(step);
       const { view } = origin.end;
-      const faults = targetsIn(view)
-        .flatMap((target) =>
-          Object.values(faultsFor(target, view, origin.partitionNames.length > 0)),
-        )
-        .filter(({ length }) => length > 0);
+      const faults = targetsIn(view).flatMap((target) => {
+        const offers = faultsFor(target, view, origin.partitionNames.length > 0);
+        return WHAT_IF_FAULTS.flatMap((fault) => {
+          const commands = offers[fault] ?? [];
+          return commands.length > 0 ? { asked: { fault, target }, commands } : [];
+        });
+      });
       const without = finish(playOut(origin.upTo(step), []));
-      for (const fault of faults.filter((_, at) => (at + index) % 7 === 0)) {
+      const { open } = await lessonOpenAt(lesson.id, origin.frameCount - 1);
+      for (const { asked, commands: fault } of faults.filter((_, at) => (at + index) % 7 === 0)) {
         const played = finish(playOut(origin.upTo(step), fault));
         const { track } = played;
-        const answer = () => answerOf(played, without);
-        const { beats } = narrationOf({
-          ...played,
-          answer,
-          question: () => '',
-          staging: NO_SCRIPT.stagingAt(0),
-        }).info();
+        const { beats } = await open(asked);
         const captions = beats.map(({ text }) => text).join('\n');
         const context = `${JSON.stringify(fault)}\n${captions}`;
-        const { outcome, causes } = answer();
+        const { outcome, causes } = answerOf(played, without);
         const frames = beats.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
         expect(

@@ -1,0 +1,249 @@
+/**
+ * Answers “What if that had been acks=1?” by replaying the whole lesson with the setting.
+ *
+ * Both runs have the same writes, so each write is compared with itself at every step. The answer is the gravest
+ * difference, if possible of a write that the audience has seen, and the replay ends at the first step that shows it.
+ */
+import type { Command } from '../../core/command';
+import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
+import { holdsBatch, type RecordValue } from '../../core/log';
+import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
+import { slice } from '../../core/vector';
+import { establishedLeader } from '../../core/view';
+import { IMPORTANCE } from '../../engine/importance';
+import type { Stretch } from '../../engine/stretch';
+import type { TrackHandle } from '../../engine/track-handle';
+import { quoted, roundedDuration } from '../../i18n/words';
+import { readSetting } from '../../lessons/what-if';
+import type { Work } from '../debrief/replays';
+import { timeOf } from '../debrief/step';
+import { clusterStateAt } from '../frames/cluster-state';
+import { whatIf as t } from '../messages/what-if';
+import { momentsOf } from '../runs/captioned-steps';
+import { replayInput } from '../runs/replay';
+import type { Run } from '../storage/run';
+import { checkConfig } from '../validation/check-input';
+import { MIN_ISR, UNCLEAN } from '../vary/other-settings';
+import { scheduleOf } from '../vary/schedule';
+import { withSettings } from '../vary/settings';
+import type { Narrated } from './narration';
+
+const MOMENTS_MAX = 10;
+
+/** The same commands at the same times and with the same numbers, under a setting of `otherSettingsOf`. */
+export function replayWith(run: Run, track: TrackHandle, setting: string): Promise<TrackHandle> {
+  const { name, value } = readSetting(setting);
+  const { modelId } = track;
+  const given = scheduleOf(track).map(({ command }): Command =>
+    command.type === 'alterConfig' && command.name === name
+      ? { type: 'advanceClock', ms: 0 }
+      : command,
+  );
+  const changes =
+    name === 'acks'
+      ? acksChanges(track, value)
+      : { [name === MIN_ISR ? 'minInsyncReplicas' : 'kafka.uncleanLeaderElection']: value };
+  const { config, commands } = withSettings(
+    { modelId, config: track.config, commands: given },
+    changes,
+  );
+  return replayInput({ run: { ...run, config: checkConfig(modelId, config) }, commands });
+}
+
+function acksChanges({ config, commands }: TrackHandle, acks: string) {
+  const producers = [
+    ...('clients' in config ? config.clients.producers : []),
+    ...commands.filter((command) => command.type === 'configureProducer'),
+  ];
+  // A producer that asks for idempotence does not start without acks=all.
+  const conflicts =
+    acks !== 'all' && producers.some((one) => one.config?.['enable.idempotence'] !== undefined);
+  return {
+    ...(commands.some(({ type }) => type === 'produce') && { acks }),
+    ...(producers.length > 0 && { 'producer.acks': acks }),
+    ...(conflicts && { 'producer.enable.idempotence': 'false' }),
+  };
+}
+
+/** The states of a write that the producer's card tells apart, and how grave it is if only one run has them. */
+const GRAVITY = {
+  pending: 1,
+  acknowledged: 1,
+  unanswered: 1,
+  refused: 2,
+  fenced: 2,
+  unknown: 2,
+  failed: 2,
+  duplicated: 3,
+  sentAndLost: 4,
+  lost: 4,
+};
+
+interface WriteState {
+  readonly status: keyof typeof GRAVITY;
+  readonly values: readonly RecordValue[];
+  readonly sentAt: FrameIndex;
+  /** Where the write got this status, and how long after it was sent. */
+  readonly frame: FrameIndex;
+  readonly ms: Ms;
+}
+
+/** The states that each write went through, under a key that it has in both runs. */
+function* writesIn(track: TrackHandle): Work<ReadonlyMap<string, readonly WriteState[]>> {
+  const writes = new Map<string, WriteState[]>();
+  for (let frame = 0; frame < track.frameCount; frame += 1) {
+    yield frame / track.frameCount;
+    const {
+      event,
+      after: { view, history },
+    } = track.frame(frame);
+    const note = (
+      key: string,
+      values: WriteState['values'],
+      status: WriteState['status'],
+    ): void => {
+      const states = writes.get(key) ?? [];
+      const old = states.at(-1)?.status;
+      if (old === status || (old === 'duplicated' && GRAVITY[status] < GRAVITY[old])) return;
+      const sentAt = states[0]?.frame ?? frame;
+      const ms = timeOf(track, frame) - timeOf(track, sentAt);
+      writes.set(key, [...states, { status, values, sentAt, frame, ms }]);
+    };
+    const leader = establishedLeader(view);
+    for (const { request, values, status, batch } of slice(history.produceRequests.promises)) {
+      const isGone = status === 'unanswered' && leader && batch && !holdsBatch(leader.log, batch);
+      note(String(request), values, isGone ? 'sentAndLost' : status);
+    }
+    for (const { id, value, state, offset } of view.clients?.producers.flatMap(
+      ({ records }) => records,
+    ) ?? []) {
+      const key = `${id} ${value}`;
+      if (state === 'lost') note(key, [value], offset === -1 ? 'sentAndLost' : state);
+      else if (state === 'acknowledged') note(key, [value], offset === -1 ? 'unanswered' : state);
+      else note(key, [value], state === 'failed' ? state : 'pending');
+    }
+    // The view has only a producer's newest records.
+    if (event.type === 'RecordMisplaced' && event.copies > 1)
+      note(`${event.record} ${event.value}`, [event.value], 'duplicated');
+    if (event.type === 'RecordsLost') {
+      const key = `${view.clients?.newestLoss?.first} ${event.values[0]}`;
+      const old = writes.get(key)?.at(-1);
+      if (old?.status === 'acknowledged') note(key, old.values, 'lost');
+      if (old?.status === 'unanswered') note(key, old.values, 'sentAndLost');
+    }
+  }
+  return writes;
+}
+
+/** 0 for no difference, and below 1 for a few milliseconds. An outcome says more than a wait that goes on. */
+function gravityOf(one: WriteState, other: WriteState): number {
+  if (one.status !== other.status) {
+    const isSettled = one.status !== 'pending' && other.status !== 'pending';
+    return Math.max(GRAVITY[one.status], GRAVITY[other.status]) + (isSettled ? 0.5 : 0);
+  }
+  const ms = one.status === 'acknowledged' ? Math.abs(one.ms - other.ms) : 0;
+  if (ms > OUTAGE_AFTER_MS) return 1.5;
+  return ms > Math.min(one.ms, other.ms) / 2 ? 0.5 : 0;
+}
+
+interface Compared {
+  readonly original: TrackHandle;
+  readonly varied: TrackHandle;
+  readonly setting: string;
+  /** The commands that end the lesson's steps, and the one at which the question was asked. */
+  readonly stops: readonly StepNumber[];
+  readonly asked: StepNumber;
+}
+
+function* gravestDifference({ original, varied, stops, asked }: Compared) {
+  const [before, after] = [yield* writesIn(original), yield* writesIn(varied)];
+  const steps = [...new Set([asked, ...stops, original.commands.length])];
+  return steps
+    .flatMap((step) =>
+      [...after].flatMap(([key, states]) => {
+        const was = before.get(key)?.findLast(({ frame }) => frame <= original.lastFrameOf(step));
+        const is = states.findLast(({ frame }) => frame <= varied.lastFrameOf(step));
+        const gravity = was && is ? gravityOf(was, is) : 0;
+        if (!was || !is || gravity === 0) return [];
+        const sent = varied.stepOf(is.sentAt);
+        return { step, was, is, states, gravity, sent, isSeen: gravity >= 1 && sent <= asked };
+      }),
+    )
+    .sort(
+      (one, other) =>
+        Number(other.isSeen) - Number(one.isSeen) ||
+        other.gravity - one.gravity ||
+        Math.abs(one.sent - asked) - Math.abs(other.sent - asked) ||
+        one.step - other.step,
+    )
+    .at(0);
+}
+
+export function* comparing(compared: Compared): Work<Narrated> {
+  const { original, varied, setting, stops, asked } = compared;
+  const found = yield* gravestDifference(compared);
+  const step = found?.step ?? (asked || original.commands.length);
+  const track = varied.upTo(step);
+  // The outcome needs a frame of its own.
+  track.perform({ type: 'advanceClock', ms: 0 });
+  const after = stops.findLast((stop) => stop < (found?.sent ?? step)) ?? 0;
+  const start = track.lastFrameOf(after);
+  const response = found?.states.find(({ status }) => status !== 'pending');
+  const needed = response && response.frame < track.frameCount - 1 ? [response.frame] : [];
+  return {
+    track,
+    start,
+    moments: withFaultsJoined(track, momentsOf(track, { after, most: MOMENTS_MAX, needed })),
+    opening: () => [t().replaysFromHere],
+    answer() {
+      const state = clusterStateAt(track, track.frameCount - 1).text;
+      const wasOffline =
+        track.partitionNames.length === 0 &&
+        track.end.view.partition.leader !== null &&
+        original.rows.leaders[original.lastFrameOf(step)] === null;
+      const outcome = found ? t().changedWrite(clauseOf(found.is)) : t().sameWrites;
+      const context = wasOffline
+        ? [t().wasOffline]
+        : found
+          ? [t().originally(clauseOf(found.was))]
+          : [state];
+      const isLost = found !== undefined && GRAVITY[found.is.status] === GRAVITY.lost;
+      const isRisky = !isLost && (setting === 'acks=0' || setting === 'acks=1');
+      const reasons = [
+        ruleOf(setting),
+        ...(isLost ? [t().leaderLacksIt] : []),
+        ...(isRisky ? [t().failoverCanLose] : []),
+      ];
+      return { outcome, context, reasons, causes: [...context, ...reasons] };
+    },
+  };
+}
+
+/** The audience knows the lesson's faults, so those that are given together take one step. */
+function withFaultsJoined(track: TrackHandle, moments: readonly Stretch[]): readonly Stretch[] {
+  const isFault = ({ from }: Stretch): boolean => track.rows.importances[from] === IMPORTANCE.fault;
+  return moments.reduce<readonly Stretch[]>((all, next) => {
+    const last = all.at(-1);
+    return last &&
+      isFault(last) &&
+      isFault(next) &&
+      timeOf(track, last.from) === timeOf(track, next.from)
+      ? all.with(-1, { from: last.from, to: next.to })
+      : [...all, next];
+  }, []);
+}
+
+function clauseOf({ status, values, ms }: WriteState): string {
+  const record = quoted(values.slice(0, 1));
+  return status === 'acknowledged' && ms > 0
+    ? t().acknowledgedAfter(record, roundedDuration(ms))
+    : t()[`write.${status}`](record);
+}
+
+function ruleOf(setting: string): string {
+  const { name, value } = readSetting(setting);
+  if (name === MIN_ISR) return t().minIsrRule(Number(value));
+  if (name === UNCLEAN) return value === 'true' ? t().uncleanRule : t().cleanRule;
+  if (value === 'all') return t().acksAllRule;
+  return value === '1' ? t().acksOneRule : t().acksZeroRule;
+}

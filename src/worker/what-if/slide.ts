@@ -1,0 +1,34 @@
+/** Chooses the whole sentences that fit on a slide. The speaker's notes have the others. */
+import { firstSentence } from '../../i18n/words';
+
+const SLIDE_WORDS_MAX = 25;
+const HAN = /\p{Script=Han}/gu;
+
+/** A Chinese word has about two characters. */
+function wordCount(text: string): number {
+  const words = text
+    .replace(HAN, ' ')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word));
+  return words.length + (text.match(HAN)?.length ?? 0) / 2;
+}
+
+export function fits(texts: readonly string[]): boolean {
+  return wordCount(texts.join(' ')) <= SLIDE_WORDS_MAX;
+}
+
+/** `texts` begins with the most important. A sentence can refer to the one before it, so it never comes without that. */
+export function fitted(texts: readonly string[]): readonly string[] {
+  const kept: string[] = [];
+  for (let rest of texts) {
+    while (rest !== '') {
+      const sentence = firstSentence(rest);
+      if (!kept.includes(sentence)) {
+        if (!fits([...kept, sentence])) break;
+        kept.push(sentence);
+      }
+      rest = rest.slice(sentence.length).trim();
+    }
+  }
+  return kept;
+}
