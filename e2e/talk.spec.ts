@@ -45,7 +45,10 @@ test('a what-if changes a setting, alone or with a fault', async ({ simulator, p
   await page.keyboard.press('w');
   await page.getByRole('button', { name: 'Settings' }).click();
   await page.getByRole('button', { name: 'What if that had been acks=1?' }).click();
-  await page.getByRole('button', { name: 'Why', exact: true }).click();
+  await expect(audienceCaption(page)).toContainText('What if that had been acks=1?');
+  await page.keyboard.press('End');
+  await expect(currentStep(page)).toHaveText('Outcome');
+  await page.keyboard.press('PageDown');
   await expect(page.getByTestId('slide')).toContainText('“b” was acknowledged and then lost');
 
   await page.keyboard.press('w');
