@@ -97,10 +97,10 @@ test('the timeline hides the steps after the start of a challenge, which may sol
   await press('End');
   await choose(/^Try it/);
   await choose(/^Next/);
-  await expect.poll(timeline).toMatch(/unclean/i);
+  await expect.poll(timeline).toMatch(/leader, epoch 2/);
   await choose(/^Try the challenge/);
   await expectText('caption', 'Challenge:');
-  expect(timeline()).not.toMatch(/unclean/i);
+  expect(timeline()).not.toMatch(/leader, epoch 2/);
 });
 
 test('a checklist ticks in words too, and each move closes the hint', async () => {

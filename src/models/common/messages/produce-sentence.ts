@@ -35,7 +35,7 @@ export const produceSentence = messages('produce-sentence', {
   epochEnded: (request: Value) =>
     `The pending ${request} fails because the leader epoch has changed.`,
   notEnoughReplicasAfterAppend: (broker: Value, request: Value, size: Value, least: Value) =>
-    `Broker ${broker} cannot acknowledge the ${request} after appending it. The ISR size is ${size}, and min.insync.replicas is ${least}.`,
+    `Broker ${broker} cannot acknowledge the appended ${request}. The ISR size is ${size}, and min.insync.replicas is ${least}.`,
   abandoned: (request: Value) => `The pending ${request} will never get a response.`,
   waits: (values: Value, brokers: Value, target: Value, count: number) =>
     `The request for ${values} waits for the current ISR. It completes when ${brokers} ${count === 1 ? 'reaches' : 'reach'} LEO ${target}.`,
