@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
   import { TITLE_LENGTH_MAX } from '../../../core/limits';
   import { without, withTryIt } from '../../../lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
@@ -47,7 +48,7 @@
     ]),
   );
 
-  const findMeasures = (_runs: string) => () => {
+  const findMeasures: (runs: string) => Attachment = () => () => {
     const search = new AbortController();
     measures = MEASURE_NAMES;
     // The chart runs the same positions, and reports one that fails.
