@@ -12,6 +12,8 @@ import { clamp, grow, type Box } from '../../app/ui/layout/geometry';
 export const PROJECTOR_STAGE = { width: 1280, height: 520 } as const;
 /** The stage's share of the screen's height. The caption has the rest. */
 export const STAGE_SHARE = PROJECTOR_STAGE.height / 720;
+/** Beside a chart, the cards go above and below the brokers. They get the line above the caption. */
+export const TRY_STAGE_SHARE = 548 / 720;
 /** Enlarges the stage's smallest type from 14 px to 20 px. */
 const PROJECTOR_SCALE = 20 / 14;
 /** What a zoom shows around a lane, in the stage's units: its flag and its labels. */

@@ -15,7 +15,7 @@ export interface StageProps {
   readonly height: number;
   /** The smallest type is 14 px times this. By default it follows from the size, and it shrinks if it must. */
   readonly scale?: number;
-  /** One partition's cards are left out before anything shrinks. */
+  /** One partition's rows move closer together before its type shrinks. */
   readonly keepsScale?: boolean;
   readonly phone?: boolean;
   /** The internals to draw; none at the Basic level, unless the scenario is about them. */

@@ -40,7 +40,7 @@ export interface StageSize {
   readonly hasPartitionBar?: boolean;
   /** The lanes fill the stage, with no room for cards, offsets or messages. */
   readonly isPlain?: boolean;
-  /** The cards are left out before anything shrinks. */
+  /** The rows move closer together before the type shrinks. A phone leaves out the cards instead. */
   readonly keepsScale?: boolean | undefined;
 }
 
@@ -119,6 +119,7 @@ const ROOMY_SIDES = 560;
 /** The least height of a lane and of the gap under it, on average. */
 const WIDE_ROW = { lane: 34, gap: 19 };
 const STACKED_ROW = { lane: 54, gap: 22 };
+const TIGHT_ROW = { lane: 34, gap: 22 };
 /** The page puts its Internals button into the bottom right corner. A presentation, which sets the scale, has none. */
 const SWITCH_HEIGHT = 52;
 const SWITCH_WIDTH = 204;
@@ -155,6 +156,7 @@ type Contents = Required<
   count: number;
   /** The height of the partition bar; 0 without one. */
   bar: number;
+  keepsScale?: boolean;
 };
 
 /** Where the lanes of the stacked layout begin. */
@@ -183,6 +185,11 @@ function rowsHeight(count: number, { lane, gap }: typeof WIDE_ROW): number {
   return count * lane + (count - 1) * gap;
 }
 
+/** The least height of the stacked layout's lanes, without their details. */
+function stackedRows({ count, keepsScale }: Contents): number {
+  return rowsHeight(count, keepsScale === true ? TIGHT_ROW : STACKED_ROW);
+}
+
 /** The height of the stacked layout's bottom card, and that of the details under each log. */
 function stackedExtras(contents: Contents): { card: number; details: number } {
   const { length } = contents.internals;
@@ -199,7 +206,7 @@ function stackedExtras(contents: Contents): { card: number; details: number } {
 /** The same, as far as a given height allows: the lanes lose lines first, then the card. */
 function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
   const { card, details } = stackedExtras(contents);
-  const spare = height - stackedRest(contents) - rowsHeight(contents.count, STACKED_ROW) + 0.01;
+  const spare = height - stackedRest(contents) - stackedRows(contents) + 0.01;
   if (contents.hasConditions)
     return { card: Math.min(card, spare - contents.count * details), details };
   const perLane = Math.min(details, (spare - card) / contents.count);
@@ -208,8 +215,7 @@ function fittingExtras(height: number, contents: Contents): { card: number; deta
 
 function stackedHeight(contents: Contents): number {
   const { card, details } = stackedExtras(contents);
-  const row = { ...STACKED_ROW, lane: STACKED_ROW.lane + details };
-  return stackedRest(contents) + rowsHeight(contents.count, row) + card;
+  return stackedRest(contents) + stackedRows(contents) + contents.count * details + card;
 }
 
 /** The height in pixels that the stage needs on a phone. */
@@ -269,6 +275,7 @@ export function stageLayout(size: StageSize): StageLayout {
     hasTiles,
     longestLog,
     bar: size.hasPartitionBar === true ? BAR_HEIGHT : 0,
+    keepsScale: size.keepsScale === true && size.phone !== true,
   };
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
   const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
@@ -287,8 +294,13 @@ export function stageLayout(size: StageSize): StageLayout {
   // The wide arrangement reads better, so it is worth a slightly smaller scale.
   const prefersStacked = stackedScale > wideScale * 1.12;
   const fullScale = prefersStacked ? stackedScale : wideScale;
+  // The conditions give way before the cards or the type do.
+  if (contents.keepsScale && hasConditions && fullScale < wanted)
+    return stageLayout({ ...size, hasConditions: false });
   const smallest =
-    size.keepsScale === true ? wanted : SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+    size.keepsScale === true && size.phone === true
+      ? wanted
+      : SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
   const hasCards = !isPlain && fullScale >= smallest;
   const stacked = !hasCards || prefersStacked;
   const scale = hasCards
