@@ -10,7 +10,7 @@ const LANGUAGES = [
     sandbox: 'Open in the sandbox',
     slide: 'Put on a slide',
     present: 'Present',
-    choice: /reached\s+the leader/,
+    choice: /reached: the leader/,
     result: /is gone/,
   },
   {
@@ -20,7 +20,7 @@ const LANGUAGES = [
     sandbox: '在沙盒中打开',
     slide: '放到幻灯片上',
     present: '演示',
-    choice: /已保存”\s+leader/,
+    choice: /已保存”：leader/,
     result: /没了/,
   },
 ];
@@ -61,21 +61,30 @@ for (const { tag, folder, locale, ...words } of LANGUAGES) {
       await expect(page.getByTestId('playlist-title')).toBeVisible();
       await button(page, words.present).last().click();
       const slide = page.getByTestId('slide');
+      await expect(slide).toBeVisible();
+      await page.keyboard.press('PageDown');
       await expect(slide).toContainText(words.choice);
       await page.keyboard.press('PageDown');
-      await expect(slide.locator('pre')).toHaveText(days.join(' '));
-      await expect(slide.getByRole('link')).toHaveAttribute(
-        'href',
-        new RegExp(`/${folder}learn/invent/${DESIGN}$`),
-      );
       const step = page.locator('[aria-current="step"]');
       await page.keyboard.press('PageDown');
-      for (let name = await step.innerText(); !name.includes('✗'); name = await step.innerText()) {
+      await expect(audienceCaption(page)).toContainText(/three orders|三个订单/);
+      while (!/Outcome|结果/.test(await step.innerText())) {
         const caption = await audienceCaption(page).textContent();
         await page.keyboard.press('PageDown');
         await expect(audienceCaption(page)).not.toHaveText(caption ?? '');
       }
       await expect(audienceCaption(page)).toContainText(words.result);
+      for (const part of [days.slice(0, 5), days.slice(5)]) {
+        await page.keyboard.press('PageDown');
+        await expect(slide.getByRole('listitem')).toHaveText(
+          part.map((day) => new RegExp(day.replace(/\s+/g, '[:：]? ?'))),
+        );
+      }
+      await page.keyboard.press('PageDown');
+      await expect(slide.getByRole('link')).toHaveAttribute(
+        'href',
+        new RegExp(`/${folder}learn/invent/${DESIGN}$`),
+      );
     });
   });
 }

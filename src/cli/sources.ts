@@ -27,6 +27,7 @@ import { MODELS } from '../models';
 import { replayInput, type ReplayOptions } from '../worker/runs/replay';
 import { TRY_LABEL } from '../input/try-position';
 import { checkVariations } from '../worker/try-it/requests';
+import { figureLoaders } from '../worker/essay/figure-lessons';
 import { replayLesson } from '../worker/lessons/replay-lesson';
 import { unstoredRun } from '../worker/links/write-link';
 import { scenarioRun } from '../worker/storage/run';
@@ -77,7 +78,7 @@ const PLAYABLES: Record<
         playables.push({ lesson, source: own, label: `the lesson ${id} in ${label}` });
         continue;
       }
-      const scenario = await scenarioLoaders.get(id)?.();
+      const scenario = await (scenarioLoaders.get(id) ?? figureLoaders.get(id))?.();
       if (scenario === undefined) {
         throw new InputError(
           `items[${ids.indexOf(id)}].scenarioId`,

@@ -10,8 +10,8 @@ export const FORMAT_WITH_SLIDES = 'isrscope-playlist/3';
 const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
 /** The same for a lesson of version 3, or a slide with a picture, code or a link. */
 export const FORMAT_WITH_PICTURES = 'isrscope-playlist/5';
-/** The format of a playlist that carries a lesson of version 4. */
-const FORMAT_WITH_ORDERED_CONNECTIONS = 'isrscope-playlist/6';
+/** The format of a playlist that carries a lesson of version 4, or has a decision. */
+export const FORMAT_WITH_DECISIONS = 'isrscope-playlist/6';
 
 /** The formats that may carry lessons. */
 export const CARRYING_FORMATS = [
@@ -19,7 +19,7 @@ export const CARRYING_FORMATS = [
   FORMAT_WITH_SLIDES,
   FORMAT_WITH_PARTITIONS,
   FORMAT_WITH_PICTURES,
-  FORMAT_WITH_ORDERED_CONNECTIONS,
+  FORMAT_WITH_DECISIONS,
 ];
 
 /**
@@ -41,7 +41,8 @@ function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): s
   const versions = lessons.map(
     (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
   );
-  if (versions.includes('4')) return FORMAT_WITH_ORDERED_CONNECTIONS;
+  if (versions.includes('4') || items.filter(isSlide).some(({ slide }) => slide === 'decision'))
+    return FORMAT_WITH_DECISIONS;
   if (versions.includes('3') || items.filter(isSlide).some(hasMoreThanText))
     return FORMAT_WITH_PICTURES;
   if (versions.includes('2')) return FORMAT_WITH_PARTITIONS;

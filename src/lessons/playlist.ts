@@ -10,7 +10,7 @@ export interface PlaylistStep {
   readonly note: string;
 }
 
-export const SLIDE_KINDS = ['title', 'section', 'summary'] as const;
+export const SLIDE_KINDS = ['title', 'section', 'summary', 'decision'] as const;
 
 /** A picture that is embedded in its slide, so that showing it makes no request. */
 interface SlidePicture {
@@ -22,7 +22,7 @@ interface SlidePicture {
 
 /** A slide, which takes the place of the stage. Its texts are never read as markup, and shrink to fit. */
 export interface PlaylistSlide {
-  /** `title`, `section` or `summary`. */
+  /** `title`, `section`, `summary` or, from version 6, `decision`. Each line of a decision is a choice, and the steps after the slide are their consequences, one for each. */
   readonly slide: (typeof SLIDE_KINDS)[number];
   /** A talk with a blank heading opens, but cannot be presented. */
   readonly heading: string;
@@ -54,6 +54,8 @@ export interface PlaylistPosition {
   readonly item: number;
   /** The planned duration, if the talk is written for a time slot. */
   readonly minutes?: number;
+  /** Whether the audience chose this consequence, so that the talk skips the others. */
+  readonly isChosen?: boolean;
 }
 
 export function isSlide(item: PlaylistItem): item is PlaylistSlide {
@@ -80,4 +82,26 @@ export function codeLines({ code = '' }: Pick<PlaylistSlide, 'code'>): readonly 
 
 export function hasMoreThanText({ picture, code, link }: PlaylistSlide): boolean {
   return [picture, code, link].some(Boolean);
+}
+
+/** A decision slide, by its index, and those of its choices for which a step follows it. */
+export interface Decision {
+  readonly at: number;
+  readonly choices: readonly string[];
+}
+
+/** The decision of which an item is the slide or a consequence; null for any other item. */
+export function decisionOf(items: readonly PlaylistItem[], item: number): Decision | null {
+  const at = items.slice(0, item + 1).findLastIndex(isSlide);
+  const slide = items[at];
+  if (slide === undefined || !isSlide(slide) || slide.slide !== 'decision') return null;
+  const next = items.findIndex((each, index) => index > at && isSlide(each));
+  const choices = slideLines(slide).slice(0, (next < 0 ? items.length : next) - at - 1);
+  return item <= at + choices.length ? { at, choices } : null;
+}
+
+/** The choice whose consequence an item is; null for any other item. */
+export function choiceOf(items: readonly PlaylistItem[], item: number): string | null {
+  const decision = decisionOf(items, item);
+  return decision?.choices[item - decision.at - 1] ?? null;
 }

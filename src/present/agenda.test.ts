@@ -5,6 +5,7 @@ import { stopsOf } from './stops';
 
 const catalogue: Catalogue = {
   models: [],
+  unlisted: [],
   exercises: [],
   runs: [],
   chapters: [

@@ -13,6 +13,7 @@ import { writeRunFile } from './runs/run-file';
 import { runInfo } from './runs/run-info';
 import { RunLoader } from './runs/run-loader';
 import { RunManagement } from './runs/run-management';
+import { figureLoaders } from './essay/figure-lessons';
 import { Scenarios, type ScenarioLoaders } from './scenarios/scenarios';
 import type { KeyValue } from './storage/key-value';
 import { RunRepository } from './runs/run-repository';
@@ -48,7 +49,11 @@ export class Simulation {
   constructor(private readonly options: SimulationOptions) {
     const { tabs, exercises, tools = [] } = options;
     this.handlers = new Map([handlers, ...tools].flatMap((table) => Object.entries(table)));
-    const scenarios = new Scenarios(options.scenarios, () => repository.store?.keyValue ?? null);
+    const scenarios = new Scenarios(
+      options.scenarios,
+      () => repository.store?.keyValue ?? null,
+      figureLoaders,
+    );
     const repository: RunRepository = new RunRepository(scenarios);
     const exerciseIds = exercises.map(({ id }) => id);
     const runs = new ActiveRuns(repository, tabs, exercises, {

@@ -12,7 +12,7 @@
   import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
   import type { Catalogue } from '../../worker/protocol';
   import { fitsFile, inserted, moved, noted, without, withSlide } from './edit';
-  import { itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
+  import { decisionProblem, itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
   import { isLocalLink } from '../../files/slide-link';
   import SlideFields from './SlideFields.svelte';
   import SlidePreview from './SlidePreview.svelte';
@@ -94,7 +94,7 @@
 {#if localLinkAt >= 0}<p>{t().localLink(localLinkAt + 1)}</p>{/if}
 <ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
-    {@const problem = itemProblem(catalogue, item)}
+    {@const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at)}
     {@const beat = itemName(catalogue, item)}
     {@const name = t().item(at + 1, beat)}
     {@render undoRow(at)}

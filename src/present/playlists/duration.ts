@@ -2,7 +2,7 @@ import { charactersOf } from '../../i18n/characters';
 import { toolRoute } from '../../input/tool';
 import type { Catalogue } from '../../worker/protocol';
 import { scenarioOf } from '../../app/run/scenario-of';
-import { isSlide, type Playlist } from '../../lessons/playlist';
+import { decisionOf, isSlide, type Playlist } from '../../lessons/playlist';
 
 /** About 140 spoken words a minute. */
 const CHARACTERS_PER_SECOND = 14;
@@ -13,16 +13,20 @@ const QUESTION_SECONDS = 30;
 
 /** An estimate of how long it takes to present a playlist, saying every caption and note and asking every question. */
 export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): number {
-  const seconds = items.map((item) => {
+  const seconds = items.map((item, at) => {
+    const decision = decisionOf(items, at);
     if (isSlide(item)) {
       const [, page = ''] = /#\/(\w+)\//.exec(item.link ?? '') ?? [];
-      const working = (toolRoute(page)?.minutesInTalk ?? 0) * 60;
+      const working =
+        (toolRoute(page)?.minutesInTalk ?? 0) * 60 + (decision ? QUESTION_SECONDS : 0);
       return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND + working;
     }
     const { scenarioId, beat, note } = item;
     const step = scenarioOf(catalogue, scenarioId)?.beats.find(({ label }) => label === beat);
     const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;
-    return speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);
+    const whole = speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);
+    // The audience chooses one of a decision's consequences.
+    return whole / (decision?.choices.length ?? 1);
   });
   return Math.max(1, Math.round(seconds.reduce((sum, each) => sum + each, 0) / 60));
 }

@@ -1,6 +1,8 @@
 import { playlistMinutes } from './duration';
 import { capitalized } from '../../i18n/words';
 import {
+  decisionOf,
+  slideLines,
   isSlide,
   isStep,
   type Playlist,
@@ -10,7 +12,7 @@ import {
 import { problemOf } from '../../files/playlist-problem';
 import { playlist as t } from './messages/playlist';
 import type { Catalogue } from '../../worker/protocol';
-import { scenarioOf } from '../../app/run/scenario-of';
+import { knownScenarios, scenarioOf } from '../../app/run/scenario-of';
 
 /** What is wrong with a field of an input, as one text: the field and the reason. */
 export function problemText({ field, reason }: { field: string; reason: string }): string {
@@ -39,16 +41,24 @@ export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
 
 /** What this version does not have of an item, as a sentence that names the field; null: nothing. */
 export function itemProblem(catalogue: Catalogue, item: PlaylistItem): string | null {
-  const known = catalogue.chapters.flatMap(({ scenarios }) => scenarios);
-  const problem = problemOf(item, known);
+  const problem = problemOf(item, knownScenarios(catalogue));
   return problem === null ? null : t().problem(problem.field, problem.reason);
+}
+
+/** What a decision slide lacks, as a sentence; null if nothing, and for any other item. */
+export function decisionProblem(items: readonly PlaylistItem[], at: number): string | null {
+  const [item, decision] = [items[at], decisionOf(items, at)];
+  if (item === undefined || !isSlide(item) || decision === null) return null;
+  return decision.choices.length < Math.max(1, slideLines(item).length)
+    ? t().decisionNeedsSteps
+    : null;
 }
 
 /** Why a playlist cannot be presented, as a sentence; null if it can. */
 export function playlistProblem(catalogue: Catalogue, { items }: Playlist): string | null {
   if (!items.some(isStep)) return t().addStepFirst;
   for (const [at, item] of items.entries()) {
-    const problem = itemProblem(catalogue, item);
+    const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at);
     if (problem === null) continue;
     return (isSlide(item) ? t().fixSlideFirst : t().fixStepFirst)(at + 1, problem);
   }

@@ -2,14 +2,19 @@ import * as v from 'valibot';
 import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
 import { InputError } from '../../core/model';
 import { playlistItems } from '../../files/playlist-schema';
-import { FORMAT, FORMAT_WITH_PICTURES, FORMAT_WITH_SLIDES } from '../../files/write-playlist';
+import {
+  FORMAT,
+  FORMAT_WITH_DECISIONS,
+  FORMAT_WITH_PICTURES,
+  FORMAT_WITH_SLIDES,
+} from '../../files/write-playlist';
 import { checks as t } from '../../input/messages/checks';
 import { text } from '../../input/schemas';
 import { validate, parseJson } from '../../input/validate';
 import type { Playlist } from '../../lessons/playlist';
 
 const KIND = /^isrscope-playlist\//;
-const FORMATS = [FORMAT, FORMAT_WITH_SLIDES, FORMAT_WITH_PICTURES];
+const FORMATS = [FORMAT, FORMAT_WITH_SLIDES, FORMAT_WITH_PICTURES, FORMAT_WITH_DECISIONS];
 
 const playlistFile = v.strictObject({
   format: v.picklist(FORMATS),
@@ -26,7 +31,7 @@ export function readPlaylist(text: string): Playlist {
   const format =
     typeof value === 'object' && value !== null && 'format' in value ? value.format : null;
   if (typeof format === 'string' && !FORMATS.includes(format) && KIND.test(format)) {
-    throw new InputError('format', t().newerPlaylist(format.slice(0, 40), FORMAT_WITH_PICTURES));
+    throw new InputError('format', t().newerPlaylist(format.slice(0, 40), FORMAT_WITH_DECISIONS));
   }
   const { title, items } = validate(playlistFile, value, '');
   return { title, items };

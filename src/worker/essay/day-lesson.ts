@@ -1,9 +1,10 @@
 /** A day as a lesson, whose steps have the captions of the day's story. */
-import { MORNING } from '../../content/essay/bad-days';
+import { MORNING, type Trial } from '../../content/essay/bad-days';
 import type { LinkedDesign } from '../../content/essay/design-link';
-import { SHOWN_IN_WORKBENCH } from '../../content/essay/figures';
+import { DAY_LABELS, type FIGURE_LESSONS } from '../../content/essay/figure-lessons';
+import { SHOWN_IN_WORKBENCH, storyRequest, type Shown } from '../../content/essay/figures';
 import { designs } from '../../content/essay/messages/designs';
-import { outcomeText } from '../../content/essay/outcome';
+import type { NamedSubject } from '../../core/subject';
 import { paragraph } from '../../i18n/words';
 import { beatAt, splitAt, withBeat } from '../../lessons/edit';
 import { breaksOf } from '../../lessons/problems';
@@ -13,6 +14,8 @@ import { replayLesson } from '../lessons/replay-lesson';
 import { cutAt, replayOf } from '../lessons/review';
 import { designTalk as t } from '../messages/design-talk';
 import type { Story } from '../protocol/essay';
+import { topicsOf } from './figure-frames';
+import { stepName } from './step-name';
 import { replayTrial } from './replay';
 import { storyOf } from './story';
 
@@ -20,30 +23,61 @@ import { storyOf } from './story';
 const SUCCESSION_MS = 500;
 const STEP_CAPTIONS_MAX = 3;
 
-export async function dayLesson(trial: LinkedDesign): Promise<Scenario> {
+export function dayLesson(trial: LinkedDesign): Promise<Scenario> {
+  return lessonOf(t().title(designs()[trial.day]), trial, SHOWN_IN_WORKBENCH);
+}
+
+/** Like its figure, it leaves out the marks that have not been invented yet. */
+export async function figureLesson({
+  id,
+  figure,
+  option,
+  title,
+}: (typeof FIGURE_LESSONS)[number]): Promise<Scenario> {
+  const { trial, shown } = storyRequest(figure, option);
+  const topics = topicsOf(shown);
+  const marks = ['isr', 'minIsr', 'highWatermark', 'uncommitted'] as const;
+  const subject = { topics: [...topics, 'network'] } as const;
+  return {
+    // A handout shows only the last step, whose name must therefore say which choice led there.
+    ...(await lessonOf(title(), trial, shown, { subject, lastName: title() })),
+    id,
+    withholds: marks.filter((mark) => !topics.includes(mark)),
+  };
+}
+
+async function lessonOf(
+  title: string,
+  trial: Trial,
+  shown: Shown,
+  { lastName = t().outcomeName, ...staging }: { lastName?: string; subject?: NamedSubject } = {},
+): Promise<Scenario> {
   const track = await replayTrial(trial);
-  const { nowMs } = track.rows;
-  const story = await storyOf(trial, SHOWN_IN_WORKBENCH);
-  let lesson = lessonFromRun(t().title(designs()[trial.day]), track, null);
+  const story = await storyOf(trial, shown);
+  const passages = passagesOf(story);
+  let lesson = lessonFromRun(title, track, null);
   lesson = withBeat(lesson, MORNING.length, {
-    label: 'before',
+    ...staging,
+    label: DAY_LABELS.first,
     name: t().morningName,
     text: t().morning,
   });
   lesson = withBeat(lesson, lesson.steps.length, {
-    label: 'outcome',
-    name: outcomeText(story.outcome),
+    ...staging,
+    label: DAY_LABELS.last,
+    name: lastName,
     text: story.result,
   });
   // From the end, so that the earlier cuts stay valid.
-  for (const [at, { last, texts }] of [...passagesOf(story).entries()].reverse()) {
+  for (const [at, { last, texts }] of [...passages.entries()].reverse()) {
     const frame = track.lastFrameOf(MORNING.length) + last;
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = beatAt(lesson, cut.step);
     lesson = withBeat(lesson, cut.step, {
       label: `step-${at + 1}`,
-      name: t().stepName(Math.round(((nowMs[frame] ?? 0) - (nowMs[0] ?? 0)) / 1_000)),
+      name: stepName(story.frames.slice(passages[at - 1]?.last ?? 0, last + 1), track.commands),
+      ...staging,
       ...later,
       text: paragraph(texts.concat(later?.text ?? [])),
     });

@@ -1,14 +1,17 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { newSandbox } from '../../app/features/sandbox/new-sandbox';
 import { NINE_DAYS } from '../../content/essay/bad-days';
 import { clusterOf, KAFKA_DESIGN, producerConfigOf, type Design } from '../../content/essay/design';
-import { SHOWN_IN_WORKBENCH } from '../../content/essay/figures';
+import { FIGURES, SHOWN_IN_WORKBENCH, storyRequest } from '../../content/essay/figures';
 import { writeLesson } from '../../files/lesson-format';
 import { readAs } from '../../files/read-file';
+import { choose, ENGLISH } from '../../i18n/messages';
+import { openTab } from '../testing/worlds';
 import { problemsOf } from '../../lessons/problems';
 import { replayLesson } from '../lessons/replay-lesson';
 import { replayOf } from '../lessons/review';
-import { dayLesson } from './day-lesson';
+import { FIGURE_LESSONS } from '../../content/essay/figure-lessons';
+import { dayLesson, figureLesson } from './day-lesson';
 import { outcomeOf } from './replay';
 import { sandboxFile } from './sandbox';
 import { storyOf } from './story';
@@ -47,10 +50,36 @@ test.each(DESIGNS.flatMap((design) => NINE_DAYS.map((day) => ({ design, day })))
     const [, ...texts] = lesson.steps.flatMap(({ beat }) => beat?.text ?? []);
     expect(problemsOf(lesson, replayOf(track))).toEqual([]);
     expect(outcomeOf(track)).toEqual(outcome);
-    const first = lesson.steps.findIndex(({ beat }) => beat?.label === 'step-1');
-    const { nowMs } = track.rows;
-    const elapsedMs = Number(nowMs[track.lastFrameOf(first + 1)]) - Number(nowMs[0]);
-    expect(lesson.steps[first]?.beat?.name).toBe(`At ${Math.round(elapsedMs / 1_000)} s`);
+    const names = lesson.steps.flatMap(({ beat }) => beat?.name ?? []);
+    expect(names.join()).toMatch(/^Before,.*(Crash|Disk lost|Network fault).*,Outcome$/);
     expect(texts.join(' ')).toBe([...captions.map((caption) => caption.text), result].join(' '));
   },
 );
+
+test.each(FIGURE_LESSONS)(
+  '$id plays its figure, whose other options are lessons too',
+  async (each) => {
+    const { trial, shown } = storyRequest(each.figure, each.option);
+    const lesson = await figureLesson(each);
+    const track = await replayLesson(lesson);
+    expect(problemsOf(lesson, replayOf(track))).toEqual([]);
+    expect(outcomeOf(track)).toEqual((await storyOf(trial, shown)).outcome);
+    expect(
+      FIGURE_LESSONS.filter(({ figure }) => figure === each.figure)
+        .map(({ option }) => option)
+        .sort(),
+    ).toEqual(Object.keys(FIGURES[each.figure]?.options ?? {}).sort());
+  },
+);
+
+test('a figure’s lesson is the same run in another language', async () => {
+  onTestFinished(() => {
+    choose(ENGLISH);
+  });
+  const tab = openTab();
+  const request = { type: 'openScenario', scenarioId: 'invent-copies-one', at: 'outcome' } as const;
+  const { runId } = (await tab.ask(request)).run;
+  await tab.ask({ type: 'language', language: 'zh' });
+  const { run } = await tab.ask({ type: 'openRun', runId, frame: 0 });
+  expect(run.beats.at(-1)?.text).toContain('商店');
+});

@@ -21,8 +21,13 @@ const SUBJECT: readonly Topic[] = ['produce'];
 /** Four orders and a duplicate. */
 const LONGEST_LOG = 5;
 
+/** What a figure draws. */
+export function topicsOf(shown: Shown): readonly Topic[] {
+  return [...new Set([...SUBJECT, ...shown.flatMap((name) => TOPICS_OF[name] ?? [])])];
+}
+
 function scriptOf(track: TrackHandle, shown: Shown): Script {
-  const drawn = [...SUBJECT, ...shown.flatMap((name) => TOPICS_OF[name] ?? [])];
+  const drawn = topicsOf(shown);
   const hasConsumer = (track.end.view.clients?.consumers.length ?? 0) > 0;
   const staging: Staging = {
     use: 'lesson',

@@ -6,58 +6,41 @@ import { outcomeText } from '../../content/essay/outcome';
 import { writeLesson } from '../../files/lesson-format';
 import { linkProblem } from '../../files/slide-link';
 import { writePlaylist } from '../../files/write-playlist';
-import type { PlaylistItem } from '../../lessons/playlist';
+import type { PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 import { designTalk as t } from '../messages/design-talk';
 import { dayLesson } from './day-lesson';
 import { outcomesOf } from './replay';
 
-/** The file of a talk with a design's choices, its outcomes and one day on the stage. `link` leads back to the essay. */
+/** The first decisions are about saving an order, and the others about failures. */
+const WRITING_DECISIONS = 4;
+const DAYS_ON_A_SLIDE = 5;
+
+/** The file of a talk with a design's choices, one day on the stage and all outcomes. `link` leads back to the essay. */
 export async function talkFile({ design, day }: LinkedDesign, link: string): Promise<string> {
   const outcomes = await outcomesOf(design);
   const lesson = await dayLesson({ design, day });
   const { title, modelId, id: scenarioId } = lesson;
+  const choices = DECISIONS.map((name) => t().row(designs()[name], choiceText(name, design[name])));
+  const results = outcomes.map(outcomeText);
+  const days = NINE_DAYS.map((name, at) => t().row(designs()[name], results[at] ?? ''));
+  const survived = outcomes.filter(({ kind }) => kind === 'kept').length;
   const items: readonly PlaylistItem[] = [
-    {
-      slide: 'summary',
-      heading: t().choicesHeading,
-      text: '',
-      code: table(
-        DECISIONS.map((name) => designs()[name]),
-        DECISIONS.map((name) => choiceText(name, design[name])),
-      ),
-      note: t().choicesNote,
-    },
-    {
-      slide: 'summary',
-      heading: t().outcomesHeading(
-        outcomes.filter(({ kind }) => kind === 'kept').length,
-        outcomes.length,
-      ),
-      text: '',
-      code: table(
-        NINE_DAYS.map((name) => designs()[name]),
-        outcomes.map(outcomeText),
-      ),
-      ...(linkProblem(link) === null && { link }),
-      note: t().outcomesNote(designs()[day]),
-    },
+    { slide: 'title', heading: t().choicesHeading, text: designs()[day], note: '' },
+    summary(t().writingHeading, choices.slice(0, WRITING_DECISIONS)),
+    summary(t().recoveryHeading, choices.slice(WRITING_DECISIONS), t().choicesNote),
     ...lesson.steps.flatMap(({ beat }) =>
       beat === undefined ? [] : { modelId, scenarioId, beat: beat.label, note: '' },
     ),
+    summary(t().daysHeading, days.slice(0, DAYS_ON_A_SLIDE)),
+    summary(t().daysHeading, days.slice(DAYS_ON_A_SLIDE)),
+    {
+      ...summary(t().outcomesHeading(survived, outcomes.length), [], t().outcomesNote),
+      ...(linkProblem(link) === null && { link }),
+    },
   ];
   return writePlaylist({ title, items }, [writeLesson(lesson)]);
 }
 
-/** Two columns in a monospaced font. A Chinese character is no whole number of letters wide, so each kind has its own padding. */
-function table(labels: readonly string[], values: readonly string[]): string {
-  const wide = (label: string): number => label.match(/\p{Script=Han}/gu)?.length ?? 0;
-  const narrow = (label: string): number => label.length - wide(label);
-  const padding = (label: string, count: typeof wide, space: string): string =>
-    space.repeat(Math.max(...labels.map(count)) - count(label));
-  return labels
-    .map(
-      (label, at) =>
-        `${label}${padding(label, wide, '\u3000')}${padding(label, narrow, ' ')}  ${values[at] ?? ''}`,
-    )
-    .join('\n');
+function summary(heading: string, lines: readonly string[], note = ''): PlaylistSlide {
+  return { slide: 'summary', heading, text: lines.join('\n'), note };
 }

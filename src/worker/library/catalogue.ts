@@ -3,6 +3,9 @@ import type { Scenario } from '../../lessons/scenario';
 import { localizeChapter, localizeExercise, localizeScenario } from '../../lessons/localize';
 import { TRY_LABEL } from '../../input/try-position';
 import { GUEST_PREFIX } from '../../lessons/user-lesson';
+import { DAY_LABELS, FIGURE_LESSONS } from '../../content/essay/figure-lessons';
+import { chosen } from '../../i18n/messages';
+import { designTalk } from '../messages/design-talk';
 import { MODELS } from '../../models';
 import { charactersOf } from '../../i18n/characters';
 import { worker as t } from '../messages/worker';
@@ -11,6 +14,8 @@ import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
 
 /** Showing a Try it takes about as long as saying this many letters. */
 const TRY_LETTERS = 400;
+/** The same for playing one of the essay's figures. */
+const FIGURE_LETTERS = 1_000;
 
 /** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */
 export function catalogueOf(
@@ -21,6 +26,23 @@ export function catalogueOf(
   return {
     models: MODELS.map(({ id, name }) => ({ id, name })),
     chapters: chaptersOf(scenarios),
+    unlisted: FIGURE_LESSONS.map(({ id, title }) => ({
+      id,
+      number: '',
+      title: title(),
+      summary: '',
+      language: chosen().language,
+      modelId: 'kafka',
+      beats: [
+        { label: DAY_LABELS.first, name: designTalk().morningName, letters: 0, isAsked: false },
+        {
+          label: DAY_LABELS.last,
+          name: designTalk().outcomeName,
+          letters: FIGURE_LETTERS,
+          isAsked: false,
+        },
+      ],
+    })),
     exercises: exercises.map((exercise) => {
       const { id, number, scenarioId } = exercise;
       const solvedBy = repository.solutions.get(id) ?? null;

@@ -111,6 +111,8 @@ export interface Catalogue {
     readonly title: string;
     readonly scenarios: readonly ScenarioSummary[];
   }[];
+  /** The essay's figures, which only talks show. Of their steps, it names the first and the last. */
+  readonly unlisted: readonly ScenarioSummary[];
   readonly exercises: readonly ExerciseSummary[];
   /** The user's runs in this browser, newest first. */
   readonly runs: readonly RunSummary[];

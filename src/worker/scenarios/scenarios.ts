@@ -1,4 +1,6 @@
 import type { Scenario } from '../../lessons/scenario';
+import { chosen } from '../../i18n/messages';
+import { localizeScenario } from '../../lessons/localize';
 import { isUserLessonId } from '../../lessons/user-lesson';
 import { LessonStore } from '../storage/lesson-store';
 import { Rejection } from '../validation/rejection';
@@ -13,10 +15,11 @@ export class Scenarios {
   /** The user's lessons and those from links. */
   readonly lessonStore: LessonStore;
 
-  /** `keyValue` returns null if the browser denies storage. */
+  /** `keyValue` returns null if the browser denies storage. The `unlisted` scenarios are made in the current language. */
   constructor(
     private readonly loaders: ScenarioLoaders,
     keyValue: () => KeyValue | null = () => null,
+    private readonly unlisted: ScenarioLoaders = new Map(),
   ) {
     this.lessonStore = new LessonStore(keyValue);
   }
@@ -42,10 +45,14 @@ export class Scenarios {
     if (id !== null && isUserLessonId(id)) {
       return (await this.lessonStore.read(id))?.lesson ?? null;
     }
-    const load = id === null ? undefined : this.loaders.get(id);
+    const load = id === null ? undefined : (this.loaders.get(id) ?? this.unlisted.get(id));
     if (load === undefined) return null;
     try {
-      const scenario = this.cached(id) ?? (await load());
+      const cached = this.cached(id);
+      const isCurrent =
+        cached !== null &&
+        (this.loaders.has(cached.id) || localizeScenario(cached).language === chosen().language);
+      const scenario = isCurrent ? cached : await load();
       this.cache.set(scenario.id, scenario);
       return scenario;
     } catch {

@@ -124,4 +124,7 @@ export const playlist = messages('playlist', {
   saveInBrowser: 'Save in this browser',
 
   problem: (field: Value, reason: Value) => `${field}: ${reason}`,
+  decisionSlide: 'Decision slide',
+  decisionNeedsSteps:
+    'Write one choice on each line, and put one step for each choice right after this slide.',
 });

@@ -114,4 +114,6 @@ export const playlist: Translation<typeof english> = {
   saveInBrowser: '保存到这个浏览器',
 
   problem: (field, reason) => `${field}：${reason}`,
+  decisionSlide: '决定页',
+  decisionNeedsSteps: '请每行写一个选项，并紧接着这张幻灯片为每个选项放一个步骤。',
 };

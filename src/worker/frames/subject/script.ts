@@ -184,12 +184,14 @@ const CONTROLLER_EVENTS: readonly EventType[] = [
 ];
 
 function unusedCardsOf(
-  { internals = [] }: Scenario,
+  { internals = [], withholds = [] }: Scenario,
   { rows, commands, end }: TrackHandle,
   named: readonly Topic[],
 ): readonly CardName[] {
   const { clients, quorum } = end.view;
   const names = (...topics: Topic[]): boolean => topics.some((topic) => named.includes(topic));
+  // The controller's card lists the ISR, so its events alone do not bring it into a lesson that never introduces the ISR.
+  const hasIsr = !withholds.includes('isr') || names('isr');
   const isUsed: Record<CardName, boolean> = {
     producer:
       names('producer') ||
@@ -203,7 +205,7 @@ function unusedCardsOf(
       names('controller', 'heartbeats', 'metadata') ||
       internals.length > 0 ||
       quorum !== undefined ||
-      CONTROLLER_EVENTS.some((type) => rows.kinds.includes(type)) ||
+      (hasIsr && CONTROLLER_EVENTS.some((type) => rows.kinds.includes(type))) ||
       commands.some((command) => Object.values(command).includes('controller')),
   };
   return (['producer', 'consumer', 'controller'] as const).filter((card) => !isUsed[card]);

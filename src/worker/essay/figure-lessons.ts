@@ -1,0 +1,10 @@
+import { FIGURE_LESSONS } from '../../content/essay/figure-lessons';
+import type { ScenarioLoaders } from '../scenarios/scenarios';
+
+/** Each makes its lesson in the current language. */
+export const figureLoaders: ScenarioLoaders = new Map(
+  FIGURE_LESSONS.map((each) => [
+    each.id,
+    async () => (await import('./day-lesson')).figureLesson(each),
+  ]),
+);
