@@ -96,13 +96,17 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
   await test.step('shortcuts of the main layout open nothing during a presentation', async () => {
     await present(simulator, '#/kafka/slow-follower/25');
     const { hash } = new URL(page.url());
-    for (const key of ['/', 'v', 'c', 'r', 'e', 'u']) {
+    for (const key of ['/', 'v', 'c', 'e', 'u']) {
       await page.keyboard.press(key);
       await simulator.idle();
       expect(new URL(page.url()).hash).toBe(hash);
       await expect(page.getByRole('dialog')).toHaveCount(0);
       await expect(page.getByRole('button', { name: 'Exit' })).toBeAttached();
     }
+    // R replays instead of running the clock, and ends where it began.
+    await page.keyboard.press('r');
+    await expect(page.getByRole('slider')).toHaveValue('100');
+    await simulator.expectHash(hash);
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');

@@ -67,7 +67,6 @@ async function walk(
     }
     const { innerWidth: width, innerHeight: height } = window;
     const unit = small ? 1 : Math.min(width / 1280, height / 720);
-    const stageBottom = (height * 520) / 720;
     const leastDrawn = small ? 11 : least * unit;
     const showsSlide = (): boolean => document.querySelector('[data-testid="slide"]') !== null;
     /** The box that a text has to stay in: in a small window that of stage or words, what scrolls included. */
@@ -77,6 +76,8 @@ async function walk(
     }: Seen): { top: number; bottom: number; left: number; right: number } => {
       if (showsSlide()) return { top: -1, bottom: height + 1, left: -1, right: width + 1 };
       if (!small) {
+        const isTryIt = document.querySelector('[data-testid="try-it"]') !== null;
+        const stageBottom = (height * (isTryIt ? 548 : 520)) / 720;
         return {
           top: drawn ? -1 : stageBottom - 1,
           bottom: drawn ? stageBottom + 1 : height,
@@ -192,7 +193,10 @@ async function walk(
       const question = document.querySelector('[data-testid="room-question"] h1');
       const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
       const tried = document.querySelector('[data-testid="try-it"]');
-      const controls = [...(tried?.querySelectorAll('.value, [aria-pressed="true"]') ?? [])];
+      const controls = [
+        ...(tried?.querySelectorAll('.value, [aria-pressed="true"], [data-testid="try-result"]') ??
+          []),
+      ];
       const shown = [question ?? beat ?? document.querySelector('h1'), ...controls];
       return {
         asks: question !== null,

@@ -2,7 +2,8 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { present as t } from './messages/present';
   import { onMount } from 'svelte';
-  import { STAGE_SHARE } from './layout/audience-view';
+  import { STAGE_SHARE, TRY_STAGE_SHARE } from './layout/audience-view';
+  import { withoutAnswers } from './agenda';
   import type { PresentAction } from './keys';
   import { enterFullscreen, keepAwake, openPresenter, toggleFullscreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
@@ -15,6 +16,7 @@
   import Narration from './Narration.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
+  import Scrubber from './Scrubber.svelte';
   import TextSlide from './TextSlide.svelte';
   import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
@@ -28,7 +30,7 @@
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { session, view, caption } = context;
+  const { session, view, caption, player } = context;
   const { theme, toast } = ui;
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'room', mode.takePlaylist());
@@ -47,9 +49,14 @@
   const { slide } = $derived(presentation);
   const showsOnlySlide = $derived(slide !== null && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
+  const isTryIt = $derived(slide === null && (session.run?.tryIt ?? null) !== null);
   const lead = $derived.by(() => {
     if (presentation.whatIf !== null)
       return words.startsWith(presentation.whatIf) ? '' : presentation.whatIf;
+    if (isTryIt) return null;
+    if (player.pace !== 'normal')
+      return player.pace === 'rewind' ? t().rewinding : t().fastForwarding;
+    if (answered === null && navigation.choice !== null) return t().chosen(navigation.choice);
     if (answered !== null) return answerLine(answered);
     // The audience must not take a run that was made from logs for what happened.
     const origin = reproducedRuns.get(session.run?.runId)?.label();
@@ -62,7 +69,7 @@
   const landscape = new MediaQuery('orientation: landscape');
   const isSideways = $derived(small.current && landscape.current && !showsOnlySlide);
   /** A Try it needs the whole height of a small, wide window, so the caption moves under the stage. */
-  const isSplit = $derived(isSideways && slide === null && (session.run?.tryIt ?? null) !== null);
+  const isSplit = $derived(isSideways && isTryIt);
 
   function wake(): void {
     awake = true;
@@ -121,7 +128,8 @@
   class:split={isSplit}
   class:slide={showsOnlySlide}
   {@attach presentation.prepareAhead}
-  style:--stage-height={`${STAGE_SHARE * 100}%`}
+  style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
+  style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}
 >
   <div class="upper">
@@ -134,7 +142,7 @@
         onpoint={presentation.point}
       />
     {:else}
-      <TextSlide {slide} tag="h1" />
+      <TextSlide {slide} tag="h1" onchoose={presentation.choose} />
     {/if}
     <AudienceControls {awake} isColumn={!small.current} onact={performKeyAction} />
   </div>
@@ -162,7 +170,7 @@
             isQuiet={notes !== null}
           />
           {#snippet steps()}<ProgressBar
-              beats={navigation.beats}
+              beats={withoutAnswers(navigation.beats, navigation.askedFor ?? navigation.at + 1)}
               at={navigation.at}
               askedFor={navigation.askedFor}
               most={small.current ? 1 : 9}
@@ -170,6 +178,7 @@
             />{/snippet}
         </CaptionBand>
       {/if}
+      {#if slide === null}<div class="scrubber"><Scrubber {presentation} /></div>{/if}
     </div>
   {/if}
   {#if presentation.black}
@@ -210,6 +219,8 @@
     grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
   }
   .small .lower {
+    display: grid;
+    grid-template: 1fr auto / minmax(0, 1fr);
     max-height: 50vh;
     overflow-wrap: anywhere;
     overflow-y: auto;
@@ -235,7 +246,6 @@
     grid-area: -2 / 2;
   }
   .sideways .lower {
-    position: relative;
     grid-area: 1 / 2;
     max-height: none;
     border-left: 1px solid var(--line2);
@@ -267,8 +277,19 @@
     min-height: 0;
   }
   .lower {
+    position: relative;
     min-height: 0;
   }
+  /* It lies on the line between the stage and the caption, and goes with the pointer. */
+  main:not(.small) .scrubber {
+    position: absolute;
+    inset: 0 var(--toolbar-width) auto 0;
+    translate: 0 -50%;
+  }
+  .asleep:not(.small) .scrubber:not(:global(:has(:focus-visible))) {
+    opacity: 0;
+  }
+
   .black {
     position: fixed;
     inset: 0;

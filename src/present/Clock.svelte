@@ -12,8 +12,9 @@
 <p data-testid="clock">
   {#if !moment.frame.hidesClock}<b>{runningClockText({ elapsedMs, pace })}</b>{/if}
   {#if moment.frame.view.modelId === 'minikafka'}{modelOf('minikafka')
-      .name}{:else if pace === 'slow-motion'}{t().slowMotion}{:else if pace === 'fast-forward'}{t()
-      .fastForward}{/if}
+      .name}{:else if pace === 'slow-motion'}<span>
+      {t().slowMotion}
+    </span>{:else if pace === 'fast-forward'}{t().fastForward}{/if}
 </p>
 
 <style>
@@ -22,6 +23,10 @@
     font-size: calc(20 * var(--u));
     line-height: 1.2;
     white-space: nowrap;
+  }
+  /* A talk hides this while it fast-forwards. */
+  span {
+    visibility: var(--slow-motion, inherit);
   }
   b {
     display: block;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { presentActionOf, type PresentAction } from './keys';
+  import { presentActionOf, talkActionOf, type PresentAction } from './keys';
   import { pressOf } from '../app/ui/keys';
   import type { Presentation } from './presentation.svelte';
   import { getUiContext } from '../app/ui/context';
@@ -24,20 +24,30 @@
    */
   const NEVER = ['/', 'v', 'c', 'r', 'e', 'u', 'w', 'p', 'n'];
 
+  /** A slider keeps the arrow keys only if Tab led to it, because a clicker sends the same keys. */
+  let hasTabbed = false;
+
   function keydown(event: KeyboardEvent): void {
-    if (event.key === 'Tab') ontab();
+    if (event.key === 'Tab') {
+      hasTabbed = true;
+      ontab();
+    }
     if (dialogs.current !== null) return;
     // Among marks, and in what scrolls, the vertical arrows have a meaning of their own.
     const keepsArrows =
       event.target instanceof Element && event.target.closest('.stage, [data-scrolls]') !== null;
-    const press = pressOf(event);
-    const action = presentActionOf(press, keepsArrows);
+    const isClicked =
+      !hasTabbed && event.target instanceof HTMLInputElement && event.target.type === 'range';
+    const press = { ...pressOf(event), ...(isClicked && { typing: false }) };
+    const action =
+      presentActionOf(press, keepsArrows) ??
+      (presentation.navigation.playlist && talkActionOf(press));
     const isKept =
       NEVER.includes(event.key.toLowerCase()) && !press.typing && !press.modified && !press.control;
     if (action === null && !isKept) return;
     event.preventDefault();
     event.stopPropagation();
-    if (action === null || (event.repeat && action.do !== 'go')) return;
+    if (action === null || (event.repeat && !('direction' in action))) return;
     toast.dismiss();
     if (action.do === 'laser') onlaser(true);
     else onact(action);
@@ -50,4 +60,9 @@
   }
 </script>
 
-<svelte:window onkeydowncapture={keydown} onkeyup={keyup} onpagehide={presentation.link.end} />
+<svelte:window
+  onkeydowncapture={keydown}
+  onkeyup={keyup}
+  onpointerdowncapture={() => (hasTabbed = false)}
+  onpagehide={presentation.link.end}
+/>

@@ -11,10 +11,7 @@
     phone = false,
     isSplit = false,
     ...stage
-  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> & {
-    /** Puts the stage and the Try it into the columns of the parent's grid. */
-    isSplit?: boolean;
-  } = $props();
+  }: Omit<ComponentProps<typeof PresentationStage>, 'scale'> = $props();
   const { session } = getRunContext();
   const tryIt = $derived(session.run?.tryIt ?? null);
   let size = $state.raw<{ width: number; height: number }>(PROJECTOR_STAGE);
@@ -27,9 +24,13 @@
   class:split={isSplit}
   {@attach observeSize((next) => (size = next))}
 >
-  <PresentationStage {...stage} {phone} {scale} />
+  <PresentationStage {...stage} {phone} {isSplit} {scale} />
   {#if tryIt !== null}
-    <div class="try"><div style:--scale={scale}><TryPanel {tryIt} isCompact /></div></div>
+    <div class="try">
+      <div style:--scale={scale}>
+        <TryPanel {tryIt} isCompact hidesResult={stage.presentation.navigation.isGuessing} />
+      </div>
+    </div>
   {/if}
 </div>
 

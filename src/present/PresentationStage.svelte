@@ -12,6 +12,7 @@
     presentation,
     pointing,
     phone = false,
+    isSplit = false,
     scale,
     onpoint,
   }: {
@@ -20,6 +21,8 @@
     pointing: boolean;
     /** Uses the phone layout, for a small screen. */
     phone?: boolean;
+    /** The stage and the Try it are side by side on a small screen, in the columns of the parent's grid. */
+    isSplit?: boolean;
     scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
@@ -27,9 +30,11 @@
   const { moment } = $derived(opening.picture);
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
-  /** Beside a chart, a partition's cards would make the type too small for a room. */
+  /** Beside a chart, the usual rows would make the type too small for a room. */
   const keepsScale = $derived(
-    (session.run?.tryIt ?? null) !== null && moment?.frame.cluster === undefined,
+    (!phone || isSplit) &&
+      (session.run?.tryIt ?? null) !== null &&
+      moment?.frame.cluster === undefined,
   );
   const contents = $derived(
     moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals),

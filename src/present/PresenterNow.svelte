@@ -5,6 +5,7 @@
   import PresenterPane from './PresenterPane.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
   import LegendButton from '../app/ui/LegendButton.svelte';
+  import Scrubber from './Scrubber.svelte';
   import TextSlide from './TextSlide.svelte';
 
   /** What the audience currently sees. */
@@ -27,10 +28,11 @@
     {#if presentation.slide === null}
       <PresentationScreen {presentation} {pointing} onpoint={presentation.point} />
     {:else}
-      <TextSlide slide={presentation.slide} tag="h2" />
+      <TextSlide slide={presentation.slide} tag="h2" onchoose={presentation.choose} />
     {/if}
   </Miniature>
   {#if presentation.slide === null}
+    <Scrubber {presentation} />
     <p class="caption" data-testid="now-sentence">
       {navigation.question?.ask ?? presentation.sentence}
     </p>

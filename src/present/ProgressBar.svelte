@@ -46,7 +46,7 @@
   class:more={part.to < beats.length}
   class:before={part.from > 0}
 >
-  {#each shown as { key, index, number, name, isAsked, begins } (key)}
+  {#each shown as { key, index, number, name, isAsked, begins, isHidden = false } (key)}
     <li class:passed={index <= at && index > 0} class:begins={begins !== null && index > 0}>
       {#if isAsked}
         {@const on = askedFor === index}
@@ -69,13 +69,14 @@
         class="beat"
         class:passed={isPassed(index)}
         aria-current={index === at && askedFor === null ? 'step' : undefined}
+        aria-label={isHidden && !isAsked ? name : undefined}
         title={begins ?? undefined}
         onclick={() => {
           onjump(index, 'beat');
         }}
       >
         <i></i><span>
-          {isAsked && index > at ? capitalized(t().answer) : name}
+          {isAsked && (index > at || isHidden) ? capitalized(t().answer) : isHidden ? '…' : name}
         </span>
       </button>
     </li>

@@ -7,10 +7,16 @@
   import SlideLink from './SlideLink.svelte';
 
   /**
-   * A title, section or summary slide. It fills its parent, which needs a height, and shrinks its content to fit.
+   * A slide. It fills its parent, which needs a height, and shrinks its content to fit.
    * `--u` is one pixel of a 1280x720 screen, and `--least` is an optional smallest font size.
    */
-  const { slide, tag }: { slide: PlaylistSlide; tag: 'h1' | 'h2' } = $props();
+  interface Props {
+    readonly slide: PlaylistSlide;
+    readonly tag: 'h1' | 'h2';
+    /** Makes buttons of a decision's choices. */
+    readonly onchoose?: (choice: number) => void;
+  }
+  const { slide, tag, onchoose }: Props = $props();
   const { picture } = $derived(slide);
   const lines = $derived(slideLines(slide));
   const code = $derived(codeLines(slide));
@@ -56,7 +62,23 @@
     >
       {#if lines.length + code.length > 0}
         <div class="words">
-          {#if slide.slide === 'summary' && lines.length > 1}
+          {#if slide.slide === 'decision'}
+            {#each lines as line, index (index)}
+              {#if onchoose === undefined}
+                <p class="choice"><b>{index + 1}</b> <span>{line}</span></p>
+              {:else}
+                <button
+                  type="button"
+                  class="choice"
+                  onclick={() => {
+                    onchoose(index);
+                  }}
+                >
+                  <b>{index + 1}</b> <span>{line}</span>
+                </button>
+              {/if}
+            {/each}
+          {:else if slide.slide === 'summary' && lines.length > 1}
             <ul>
               {#each lines as line, index (index)}<li>{line}</li>{/each}
             </ul>
@@ -166,6 +188,30 @@
     display: grid;
     gap: 0.5em;
     padding-left: 1.1em;
+  }
+  .choice {
+    display: flex;
+    align-items: center;
+    justify-content: start;
+    gap: 0.7em;
+    margin-top: 0.3em;
+    padding: 0.5em 0.7em;
+    border: 2px solid var(--ink3);
+    border-radius: 0.4em;
+    background: var(--surface);
+    color: var(--ink);
+    font-size: 1.15em;
+    text-align: start;
+    white-space: normal;
+  }
+  .choice b {
+    flex: none;
+    width: 1.7em;
+    border-radius: 50%;
+    background: var(--accent);
+    color: var(--on-accent);
+    line-height: 1.7;
+    text-align: center;
   }
   li::marker {
     color: var(--accent);

@@ -1,9 +1,11 @@
 import { present as t } from './messages/present';
-import { isSlide, isStep, type Playlist, type PlaylistSlide } from '../lessons/playlist';
+import { choiceOf, isSlide, isStep, type Playlist, type PlaylistSlide } from '../lessons/playlist';
 import type { Catalogue } from '../worker/protocol';
 import { charactersOf } from '../i18n/characters';
 import { scenarioOf } from '../app/run/scenario-of';
 import { shortenText } from '../app/ui/layout/text';
+import { lessonEnding } from '../app/ui/messages/lesson-ending';
+import { TRY_LABEL } from '../input/try-position';
 import { positionOf, type Stop } from './stops';
 
 /** One step of a presentation, as the progress bar and the schedule need it. */
@@ -17,6 +19,8 @@ export interface AgendaStep {
   readonly letters: number;
   /** Title of the scenario that begins here, in a playlist; null: it goes on, or there is only one. */
   readonly begins: string | null;
+  /** Whether its name could give an answer away. */
+  readonly isHidden?: boolean;
 }
 
 /** Each step is on screen for as long as it takes to say this many letters, in addition to its narration. */
@@ -37,6 +41,25 @@ export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
     }));
 }
 
+/** What follows those steps: a closing slide, and a Try it. */
+export function agendaOfEnding(
+  slide: PlaylistSlide | null,
+  { isWhatIf, hasTryIt }: { isWhatIf: boolean; hasTryIt: boolean },
+): readonly AgendaStep[] {
+  const closing = slide && {
+    ...agendaStepOfSlide(slide, 'takeaway'),
+    ...(isWhatIf && { name: t().causes }),
+  };
+  const tryIt = {
+    key: TRY_LABEL,
+    name: lessonEnding().tryIt,
+    isAsked: false,
+    letters: 0,
+    begins: null,
+  };
+  return [...(closing ? [closing] : []), ...(hasTryIt ? [tryIt] : [])];
+}
+
 /** The steps of a playlist. A step of an unknown scenario counts as having no narration. */
 export function agendaOfPlaylist(
   { items }: Playlist,
@@ -51,19 +74,26 @@ export function agendaOfPlaylist(
       previous !== undefined && (isSlide(previous) || previous.scenarioId === scenarioId);
     const scenario = scenarioOf(catalogue, scenarioId);
     const known = scenario?.beats.find(({ label }) => label === beat);
+    const choice = choiceOf(items, at);
     return {
       key: String(at),
-      name: known?.name ?? beat,
+      name: choice === null ? (known?.name ?? beat) : shortenText(choice, LABEL),
       isAsked: known?.isAsked ?? false,
       letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
-      begins: goesOn ? null : (scenario?.title ?? scenarioId),
+      begins: goesOn || choice !== null ? null : (scenario?.title ?? scenarioId),
     };
   });
 }
 
-export function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string): AgendaStep {
+function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string): AgendaStep {
   const name = shortenText(heading, LABEL);
   return { key, name, isAsked: false, letters: charactersOf(text + note), begins: null };
+}
+
+/** Hides the names from the first question that is still open, at or after the step `next`. */
+export function withoutAnswers(steps: readonly AgendaStep[], next: number): readonly AgendaStep[] {
+  const open = steps.findIndex(({ isAsked }, at) => isAsked && at >= next);
+  return steps.map((step, at) => (open >= 0 && at >= open ? { ...step, isHidden: true } : step));
 }
 
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */

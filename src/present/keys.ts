@@ -1,10 +1,13 @@
-import type { KeyPress } from '../app/ui/keys';
+import { actionOf, type KeyPress } from '../app/ui/keys';
 
 /** What a key asks for while presenting; everything else keeps its meaning of the page. */
 export type PresentAction =
-  | { readonly do: 'go'; readonly direction: -1 | 1 }
+  | { readonly do: 'go' | 'scrub'; readonly direction: -1 | 1 }
+  | { readonly do: 'end'; readonly which: 'start' | 'end' }
   | {
       readonly do:
+        | 'play'
+        | 'replay'
         | 'black'
         | 'zoom'
         | 'window'
@@ -25,6 +28,9 @@ const KEYS: Readonly<Record<string, PresentAction>> = {
   PageUp: { do: 'go', direction: -1 },
   ArrowLeft: { do: 'go', direction: -1 },
   ArrowUp: { do: 'go', direction: -1 },
+  '[': { do: 'scrub', direction: -1 },
+  ']': { do: 'scrub', direction: 1 },
+  r: { do: 'replay' },
   b: { do: 'black' },
   z: { do: 'zoom' },
   o: { do: 'window' },
@@ -46,4 +52,12 @@ export function presentActionOf(press: KeyPress, onStage: boolean): PresentActio
   const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;
   if (/^[1-9]$/.test(key)) return { do: 'broker', broker: Number(key) };
   return Object.hasOwn(KEYS, key) ? (KEYS[key] ?? null) : null;
+}
+
+/** In a talk, the page's playback keys would leave its order and pass its questions, so they act on the talk. */
+export function talkActionOf(press: KeyPress): PresentAction | null {
+  const action = actionOf(press);
+  if (action?.do === 'end') return action;
+  if (action?.do === 'beat') return { do: 'scrub', direction: action.direction };
+  return action?.do === 'play' ? { do: 'play' } : null;
 }

@@ -1,6 +1,9 @@
 import {
+  choiceOf,
+  decisionOf,
   isSlide,
   isStep,
+  type Decision,
   type Playlist,
   type PlaylistItem,
   type PlaylistPosition,
@@ -10,18 +13,19 @@ import {
 import { TRY_LABEL, tryLabel } from '../input/try-position';
 import type { FrameIndex } from '../core/ids';
 import { reachedStep } from '../engine/reached-step';
-import type { QuestionInfo, RunInfo } from '../worker/protocol';
+import type { QuestionInfo } from '../worker/protocol';
 import { firstSentence } from '../i18n/words';
 import { withUnitsJoined } from '../app/drawing/layout';
 import { scenarioOf } from '../app/run/scenario-of';
-import { agendaOfPlaylist, agendaOfStops, agendaStepOfSlide, type AgendaStep } from './agenda';
+import { agendaOfEnding, agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
 import type { Lookahead, StepReference } from './lookahead';
+import type { Movement } from './movement.svelte';
+import { itemFrom, itemOf, shows, startOf, stopsOfItem } from './talk-order';
 import { tryStopFrom, type TryStop } from './try-stops';
 import type { PresentationState } from './window-messages';
-import { stopFrom, stopsOf, stopsTo, type Stop, type PresentationPosition } from './stops';
+import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
 import type { RunContext } from '../app/run/context';
-import { lessonEnding } from '../app/ui/messages/lesson-ending';
 import type { Toast } from '../app/ui/toast.svelte';
 
 /** What comes after the current step: a slide, a frame of the open run, or a step of another. */
@@ -31,11 +35,15 @@ export type UpcomingStep = { readonly name: string } & (
   | StepReference
 );
 
+/** How an item is reached: by playing to its first stop, or by a jump to its question or its step. */
+type Arrival = 'play' | 'question' | 'beat';
+
 /** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
   asking = $state(false);
   /** The run whose takeaway is asked for; a URL can open another one meanwhile. */
   private concluded = $state<string | null>(null);
+  private guessing = $state<string | null>(null);
   private position = $state.raw<PlaylistPosition | null>(null);
   /** A what-if is presented like a run by itself, while the playlist waits. */
   private readonly following: PlaylistPosition | null = $derived.by(() =>
@@ -55,9 +63,21 @@ export class PresentationNavigator {
   /** The question currently on screen. */
   readonly question: QuestionInfo | null = $derived.by(() => {
     const { run } = this.context.session;
-    if (!this.asking) return null;
+    if (!this.asking || this.context.player.playing) return null;
     return run?.questions.find(({ askedAt }) => askedAt === this.reached) ?? null;
   });
+  /** Whether a Try it waits at its first frame, with an empty chart. Moving its slider opens another run, which ends that. */
+  readonly isGuessing: boolean = $derived.by(
+    () => this.guessing === this.context.session.run?.runId && this.context.session.position === 0,
+  );
+  /** The decision whose slide or consequence is on screen. */
+  readonly decision: Decision | null = $derived.by(
+    () => this.following && decisionOf(this.following.playlist.items, this.following.item),
+  );
+  /** The choice whose consequence is on screen. */
+  readonly choice: string | null = $derived.by(
+    () => this.following && choiceOf(this.following.playlist.items, this.following.item),
+  );
   readonly place: PresentationPosition = $derived.by(() => ({
     frame: this.reached,
     asking: this.question !== null,
@@ -81,19 +101,21 @@ export class PresentationNavigator {
   });
   /** The slide that takes the place of the stage. */
   readonly slide: PlaylistSlide | null = $derived.by(() => {
-    if (this.item !== null) return isSlide(this.item) ? this.item : null;
     const { run, lastFrame } = this.context.session;
+    const { item, decision } = this;
+    if (item !== null) {
+      // A decision stays until its consequence is open, so that no choice appears with another's outcome.
+      const shown =
+        decision && isStep(item) && !shows(run, item) ? this.playlist?.items[decision.at] : item;
+      return shown !== undefined && isSlide(shown) ? shown : null;
+    }
     if (this.concluded === null) return null;
     return this.concluded === run?.runId && this.reached === lastFrame ? this.takeaway : null;
   });
   /** Where the presentation stands still: in the open run, or on the way to this item of the playlist. */
   readonly stops: readonly Stop[] = $derived.by(() => {
-    const { run } = this.context.session;
-    if (this.following === null) return stopsOf(run);
-    const { item } = this;
-    return item !== null && isStep(item) && shows(run, item)
-      ? stopsTo(stopsOf(run), item.beat)
-      : [];
+    const { run, catalogue } = this.context.session;
+    return this.following === null ? stopsOf(run) : stopsOfItem(this.following, run, catalogue);
   });
   private readonly ownStops: readonly Stop[] = $derived.by(() =>
     this.stops.filter(({ asks }) => asks === null),
@@ -103,47 +125,31 @@ export class PresentationNavigator {
     stopFrom(this.stops, { ...this.place, frame: this.captioned }, 1),
   );
   /** The whole presentation, in its order. */
-  readonly beats: readonly AgendaStep[] = $derived.by(() =>
-    this.following === null
-      ? [
-          ...agendaOfStops(this.stops),
-          ...(this.takeaway === null
-            ? []
-            : [
-                {
-                  ...agendaStepOfSlide(this.takeaway, 'takeaway'),
-                  ...(this.context.session.run?.whatIf && { name: t().causes }),
-                },
-              ]),
-          ...(this.endsWithTryIt
-            ? [
-                {
-                  key: TRY_LABEL,
-                  name: lessonEnding().tryIt,
-                  isAsked: false,
-                  letters: 0,
-                  begins: null,
-                },
-              ]
-            : []),
-        ]
-      : agendaOfPlaylist(this.following.playlist, this.context.session.catalogue),
-  );
+  readonly beats: readonly AgendaStep[] = $derived.by(() => {
+    const { run, catalogue } = this.context.session;
+    if (this.following !== null) return agendaOfPlaylist(this.following.playlist, catalogue);
+    const ending = { isWhatIf: Boolean(run?.whatIf), hasTryIt: this.endsWithTryIt };
+    return [...agendaOfStops(this.stops), ...agendaOfEnding(this.takeaway, ending)];
+  });
   /** The index of the current step. */
   readonly at: number = $derived.by(() => {
     if (this.following !== null) return this.following.item;
     if (this.slide !== null) return this.ownStops.length;
     return reachedStep(this.ownStops, this.captioned) ?? 0;
   });
-  /** The step whose question is on screen, or null. */
+  /** The step whose question is on screen or is being played to, or null. */
   readonly askedFor: number | null = $derived.by(() => {
-    if (this.question === null) return null;
-    return this.following === null ? this.at + 1 : this.at;
+    if (this.following !== null) return this.asking ? this.at : null;
+    return this.question === null ? null : this.at + 1;
   });
   /** The next step; null after the last one. */
   readonly nextStep: UpcomingStep | null = $derived.by(() => {
     const { run } = this.context.session;
-    const at = this.askedFor ?? this.at + 1;
+    if (this.isGuessing) return { name: t().tryResult, frame: run?.tryIt?.frame ?? 0 };
+    if (this.choice !== null && this.next?.beat)
+      return { name: this.next.beat.name, frame: this.next.frame };
+    const at =
+      this.askedFor ?? (this.following === null ? this.at + 1 : itemFrom(this.following, 1));
     const { name, key } = this.beats[at] ?? {};
     if (name === undefined) return null;
     if (key === TRY_LABEL) return { name, scenarioId: run?.scenarioId ?? '', beat: TRY_LABEL };
@@ -181,6 +187,7 @@ export class PresentationNavigator {
     private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
     private readonly toast: Toast,
     private readonly lookahead: Lookahead,
+    private readonly movement: Movement,
     playlist: PlaylistPosition | null,
   ) {
     this.position = playlist;
@@ -202,12 +209,21 @@ export class PresentationNavigator {
 
   /** Opens the item with which the presentation begins; nothing to do where it follows no playlist. */
   begin(): void {
-    if (this.following !== null) this.toItem(this.following.item, 1);
+    if (this.following !== null) this.toItem(this.following.item, 'play');
   }
 
   /** One stop on or back, at once: the frames may still be on their way when the next press comes. */
   go(direction: -1 | 1): void {
     const { session } = this.context;
+    if (direction === 1 && this.slide === null && this.movement.isPaused) {
+      this.movement.resume();
+      return;
+    }
+    if (direction === 1 && this.slide === null && this.isGuessing) {
+      this.guessing = null;
+      this.movement.playTo(session.run?.tryIt?.frame ?? 0, { skipsOpening: true });
+      return;
+    }
     if (this.slide !== null || !session.run?.tryIt) {
       this.goByStep(direction);
       return;
@@ -223,7 +239,7 @@ export class PresentationNavigator {
   /** Where a press moves the Try it on screen; null if it leaves it, or there is none. */
   async tryStopFrom(direction: -1 | 1): Promise<TryStop | null> {
     const { tryIt, scenarioId } = this.context.session.run ?? {};
-    if (!tryIt || !scenarioId || this.slide !== null) return null;
+    if (!tryIt || !scenarioId || this.slide !== null || this.isGuessing) return null;
     return tryStopFrom(
       await this.lookahead.tryStopsOf(scenarioId).catch(() => []),
       tryIt,
@@ -249,40 +265,40 @@ export class PresentationNavigator {
       return;
     }
     const stop = this.stopFrom(direction);
-    if (stop !== null) this.goTo(stop);
-    else if (this.following !== null) this.toItem(this.following.item + direction, direction);
+    const arrival = direction === 1 ? 'play' : 'beat';
+    if (stop !== null) this.goTo(stop, arrival);
+    else if (this.following !== null)
+      this.toItem(itemFrom(this.following, direction), arrival, { isNext: true });
     else if (direction === 1) this.conclude();
     else this.leaveTryIt();
   }
 
   /** The stop that lies so, seen from the place that was asked for last; null: none in this run. */
   private stopFrom(direction: -1 | 1): Stop | null {
-    const from = { frame: this.context.player.target, asking: this.asking };
+    const from = { frame: this.movement.target, asking: this.asking };
     return stopFrom(this.stops, from, direction);
   }
 
-  goTo(stop: Stop): void {
+  private goTo(stop: Stop, arrival: Arrival, skipsOpening = false): void {
     this.asking = stop.asks !== null;
     this.concluded = null;
     if (stop.asks !== null && !this.hasSeen(stop.asks)) {
       this.asked = [...this.asked, this.keyOf(stop.asks)];
     }
-    void this.moveTo(stop.frame);
+    if (arrival === 'play') this.movement.playTo(stop.frame, { asks: this.asking, skipsOpening });
+    else this.movement.jumpTo(stop.frame);
   }
 
-  /** Plays to the run's next stop, and jumps to any other frame. Both windows decide this alike. */
-  async moveTo(frame: number): Promise<void> {
-    const { session, player } = this.context;
-    if (player.playing && frame === player.target) return;
-    const next = stopsOf(session.run).find((stop) => stop.frame > player.target);
-    if (frame === next?.frame) player.playToFrame(frame);
-    else player.seek(frame);
-    await session.seek(session.wanted);
+  /** Plays the consequence of a choice, which counts from 0. */
+  choose(choice: number): void {
+    const { decision } = this;
+    if (decision?.choices[choice] !== undefined)
+      this.toItem(decision.at + 1 + choice, 'play', { isChosen: true });
   }
 
   /** Goes to a step, or to the question before it. */
   jump(at: number, to: 'beat' | 'question' = 'beat'): void {
-    if (this.following !== null) this.toItem(at, to === 'beat' ? -1 : 1);
+    if (this.following !== null) this.toItem(at, to);
     else this.jumpInRun(at, to);
   }
 
@@ -298,7 +314,7 @@ export class PresentationNavigator {
     else if (stop === undefined) this.conclude();
     const asks = this.stops.find((one) => one.asks !== null && one.asks === stop?.answers);
     const wanted = to === 'question' ? asks : stop;
-    if (wanted !== undefined) this.goTo(wanted);
+    if (wanted !== undefined) this.goTo(wanted, to);
   }
 
   private conclude(): void {
@@ -313,9 +329,16 @@ export class PresentationNavigator {
 
   private openTryIt(): void {
     if (!this.endsWithTryIt) return;
+    void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? ''));
+  }
+
+  private async openForGuess(scenarioId: string): Promise<boolean> {
     const { session } = this.context;
-    const scenarioId = session.run?.scenarioId ?? '';
-    void this.hold(() => session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL }));
+    const run = await this.lookahead.runOf({ scenarioId, beat: TRY_LABEL }).catch(() => null);
+    // A lesson without a Try it can have an ordinary step with that label.
+    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL });
+    this.guessing = run.runId;
+    return session.open({ type: 'openRun', runId: run.runId, frame: 0 });
   }
 
   private leaveTryIt(): void {
@@ -329,9 +352,9 @@ export class PresentationNavigator {
   }
 
   /** What the other window has to know of this. */
-  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluded'> {
-    const { asking, asked, position: following, concluded } = this;
-    return { asking, asked, following, concluded };
+  state(): Pick<PresentationState, 'asking' | 'asked' | 'following' | 'concluded' | 'guessing'> {
+    const { asking, asked, position: following, concluded, guessing } = this;
+    return { asking, asked, following, concluded, guessing };
   }
 
   /** Takes over what the other window shows; the run comes from elsewhere. */
@@ -340,43 +363,70 @@ export class PresentationNavigator {
     asked,
     following,
     concluded,
+    guessing,
   }: ReturnType<PresentationNavigator['state']>): void {
     this.asking = asking;
     this.asked = asked;
     this.concluded = concluded;
+    this.guessing = guessing;
     this.position = following;
   }
 
-  /** Goes to a playlist item: forward to the question before it, if any, and backward to the step itself. */
-  private toItem(at: number, direction: -1 | 1): void {
+  /** `isNext`: a press leads there from the current item. */
+  private toItem(at: number, arrival: Arrival, { isNext = false, isChosen = false } = {}): void {
     if (this.following === null) return;
-    const next = { playlist: this.following.playlist, item: at };
+    const { playlist } = this.following;
+    const next = { playlist, item: at, ...(isChosen && { isChosen }) };
     const item = itemOf(next);
     if (item === null) return;
+    const { run, catalogue } = this.context.session;
+    const goesOn = isNext && this.slide === null && this.choice === null;
     this.position = next;
     this.asking = false;
-    if (isSlide(item)) this.prepare(next);
-    else if (shows(this.context.session.run, item)) this.arrive(direction);
-    else void this.hold(() => this.open(item, direction));
+    this.guessing = null;
+    if (isSlide(item)) {
+      this.prepare(next);
+      return;
+    }
+    const arrive = (skipsOpening: boolean): void => {
+      const stop = arrival === 'beat' ? this.stops.at(-1) : this.stops[0];
+      if (stop !== undefined && this.item === item) this.goTo(stop, arrival, skipsOpening);
+    };
+    if (item.beat === TRY_LABEL && (arrival === 'play' || !isNext))
+      void this.open(() => this.openForGuess(item.scenarioId));
+    else if (goesOn && shows(run, item)) arrive(false);
+    else {
+      const beat = arrival === 'beat' ? item.beat : startOf(next, item, catalogue);
+      this.show({ ...item, beat }, arrive.bind(null, true));
+    }
   }
 
   /**
-   * Behind a slide, goes to the step before the next one, so that it can play.
+   * Behind a slide, goes to where the next step starts.
    * After the last step it goes to that lesson's first, so that a closing what-if inherits no hidden fault.
    */
-  private prepare({ playlist: { items }, item }: PlaylistPosition): void {
-    const { session, player } = this.context;
-    const next = items.slice(item).find(isStep);
+  private prepare(position: PlaylistPosition): void {
+    const { catalogue } = this.context.session;
+    const { items } = position.playlist;
+    const next = items.slice(position.item).find(isStep);
     const step = next ?? items.findLast(isStep);
     if (step === undefined) return;
-    const beats = scenarioOf(session.catalogue, step.scenarioId)?.beats ?? [];
-    const index = next ? beats.findIndex(({ label }) => label === next.beat) - 1 : 0;
-    const at = beats[index]?.label ?? step.beat;
-    if (shows(session.run, { ...step, beat: at })) {
-      player.seek(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
-    } else {
-      void this.hold(() => session.open({ type: 'openScenario', scenarioId: step.scenarioId, at }));
+    const first = scenarioOf(catalogue, step.scenarioId)?.beats[0]?.label ?? step.beat;
+    // A Try it would open at its result.
+    const beat = next && next.beat !== TRY_LABEL ? startOf(position, next, catalogue) : first;
+    this.show({ ...step, beat });
+  }
+
+  /** Jumps to a step. `onshown` is called before that step is painted. */
+  private show(step: PlaylistStep, onshown = (): void => undefined): void {
+    const { session } = this.context;
+    const { scenarioId, beat: at } = step;
+    if (shows(session.run, step)) {
+      this.movement.jumpTo(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
+      onshown();
+      return;
     }
+    void this.open(() => session.open({ type: 'openScenario', scenarioId, at }, { onshown }));
   }
 
   /** Runs something that opens a run; what is pressed meanwhile comes after it. */
@@ -390,34 +440,14 @@ export class PresentationNavigator {
     }
   }
 
-  private arrive(direction: -1 | 1): void {
-    const stop = direction === 1 ? this.stops[0] : this.stops.at(-1);
-    if (stop !== undefined) this.goTo(stop);
-  }
-
-  private async open(item: PlaylistStep, direction: -1 | 1): Promise<void> {
-    const { session } = this.context;
-    const { scenarioId, beat } = item;
-    const beats = scenarioOf(session.catalogue, scenarioId)?.beats ?? [];
-    const index = beats.findIndex(({ label }) => label === beat);
-    // The step would reveal the answer, so a question is reached from the previous step.
-    const before = direction === 1 && beats[index]?.isAsked ? beats[index - 1]?.label : undefined;
-    const done = await session.open({ type: 'openScenario', scenarioId, at: before ?? beat });
-    if (!done) this.toast.show(session.failure?.reason ?? t().openFailed);
-    else if (itemOf(this.following) === item) this.arrive(direction);
+  private open(opening: () => Promise<boolean>): Promise<void> {
+    return this.hold(async () => {
+      if (!(await opening()) && this.item !== null && isStep(this.item))
+        this.toast.show(this.context.session.failure?.reason ?? t().openFailed);
+    });
   }
 
   private keyOf({ step }: QuestionInfo): string {
     return `${this.context.session.run?.runId ?? ''} ${step}`;
   }
-}
-
-function itemOf(place: PlaylistPosition | null): PlaylistItem | null {
-  return place?.playlist.items[place.item] ?? null;
-}
-
-/** Whether a run is the one that an item shows: the scenario's own, or one of its Try it. */
-function shows(run: RunInfo | null, item: PlaylistStep): boolean {
-  if (run === null || run.isOwn || run.scenarioId !== item.scenarioId) return false;
-  return (run.tryIt !== null) === (run.hasTryIt && item.beat === TRY_LABEL);
 }

@@ -9,6 +9,7 @@ import { pageLanguage } from '../app/ui/language.svelte';
 import { writeSaved, readSaved } from '../app/ui/local-storage';
 import { presenterUrl, presentationIdOfUrl } from '../app/ui/routes/window-url';
 import { Lookahead } from './lookahead';
+import { Movement } from './movement.svelte';
 import { PresentationNavigator } from './navigator.svelte';
 import type { PresentAction } from './keys';
 import { WindowLink, windowChannel } from './window-link.svelte';
@@ -35,8 +36,11 @@ export class Presentation {
   startedAt = $state(Date.now());
   targetMinutes = $state(Number(readSaved(TARGET_KEY)) || TARGET_MINUTES);
   private origin = $state.raw<PresentationState['origin']>(null);
+  /** A window that joins a presentation does not play what the audience has already seen. */
+  private hasJoined: boolean;
   readonly link: WindowLink;
   readonly lookahead: Lookahead;
+  readonly movement: Movement;
   readonly navigation: PresentationNavigator;
 
   /** The slide in the audience view. */
@@ -44,6 +48,8 @@ export class Presentation {
   /** The caption in the audience view. There is no inspector here, so it also says what a selected thing waits for. */
   readonly sentence: string = $derived.by(() => {
     const { session, player, caption } = this.context;
+    if (this.navigation.isGuessing) return t().guessFirst;
+    if (player.pace !== 'normal') return firstSentence(caption.text);
     return (player.playing ? undefined : session.selectedAnswer?.whyNot) ?? caption.text;
   });
   /** The speaker notes: a what-if's answer, the playlist's note, or else the text of the slide or of the step. */
@@ -60,7 +66,10 @@ export class Presentation {
   );
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player' | 'narrative' | 'caption'>,
+    private readonly context: Pick<
+      RunContext,
+      'session' | 'player' | 'narrative' | 'caption' | 'opening' | 'discovery'
+    >,
     private readonly ui: UiContext,
     role: WindowRole,
     playlist: PlaylistPosition | null = null,
@@ -68,7 +77,15 @@ export class Presentation {
     context.session.followsWriter = false;
     this.targetMinutes = playlist?.minutes ?? this.targetMinutes;
     this.lookahead = new Lookahead(context.session);
-    this.navigation = new PresentationNavigator(context, ui.toast, this.lookahead, playlist);
+    this.hasJoined = role === 'room';
+    this.movement = new Movement(context);
+    this.navigation = new PresentationNavigator(
+      context,
+      ui.toast,
+      this.lookahead,
+      this.movement,
+      playlist,
+    );
     this.link = new WindowLink({
       role,
       room: role === 'room' ? ownPresentationId() : presentationIdOfUrl(location.search),
@@ -101,6 +118,7 @@ export class Presentation {
 
   /** Opens the first item if the presentation follows a playlist. */
   readonly begin = (): void => {
+    this.context.discovery.forget();
     this.navigation.begin();
   };
 
@@ -117,11 +135,30 @@ export class Presentation {
 
   /** Jumps to a step or to the question before it. */
   readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
-    this.navigation.inTurn(() => {
+    this.move(() => {
       this.navigation.jump(at, to);
-      this.link.tell();
     });
   };
+
+  /** Takes the audience's choice at a decision. It counts from 0. */
+  readonly choose = (choice: number): void => {
+    this.move(() => {
+      this.navigation.choose(choice);
+    });
+  };
+
+  readonly scrubTo = (progress: number): void => {
+    this.move(() => {
+      this.movement.scrubTo(progress);
+    });
+  };
+
+  private move(action: () => void): void {
+    this.navigation.inTurn(() => {
+      action();
+      this.link.tell();
+    });
+  }
 
   /** Answers a question about the requested step, even if its frames have not arrived yet. */
   readonly ask = (whatIf: WhatIf): void => {
@@ -132,8 +169,18 @@ export class Presentation {
       const { run, partition } = session;
       if (run === null) return;
       const frame = Math.ceil(player.target);
-      const { asking, concluded } = navigation.state();
-      if (!run.whatIf) this.origin = { run: placeOfRun(run), frame, asking, concluded, partition };
+      const { asking, concluded, guessing } = navigation.state();
+      const movement = this.movement.state;
+      if (!run.whatIf)
+        this.origin = {
+          run: placeOfRun(run),
+          frame,
+          movement,
+          asking,
+          guessing,
+          concluded,
+          partition,
+        };
       player.seek(frame);
       const runId = whatIfId({ ...whatIf, runId: run.runId, frame });
       void navigation
@@ -168,6 +215,23 @@ export class Presentation {
       case 'go':
         this.go(action.direction);
         return true;
+      case 'end':
+        this.jump(action.which === 'start' ? 0 : this.navigation.beats.length - 1);
+        return true;
+      case 'play':
+        if (this.context.player.playing) this.movement.pause();
+        else this.go(1);
+        break;
+      case 'replay':
+        this.move(() => {
+          if (this.slide === null) this.movement.replay();
+        });
+        return true;
+      case 'scrub':
+        this.move(() => {
+          if (this.slide === null) this.movement.scrubBy(action.direction);
+        });
+        return true;
       case 'black':
         this.black = !this.black;
         break;
@@ -175,7 +239,8 @@ export class Presentation {
         this.zoom = this.zoom === null && this.canZoom ? this.brokerInFocus() : null;
         break;
       case 'broker':
-        this.zoomTo(action.broker);
+        if (this.navigation.decision === null) this.zoomTo(action.broker);
+        else this.choose(action.broker - 1);
         break;
       case 'notes':
         this.notes = !this.notes;
@@ -234,6 +299,7 @@ export class Presentation {
     return {
       run: placeOfRun(run),
       frame: this.context.player.target,
+      movement: this.movement.state,
       ...this.navigation.state(),
       black,
       zoom,
@@ -278,12 +344,17 @@ export class Presentation {
     this.startedAt = state.startedAt;
     this.targetMinutes = state.targetMinutes;
     this.origin = state.origin;
-    const follow = (): void => {
-      this.navigation.follow(state);
-    };
+    const endsWhatIf = this.whatIf !== null && state.origin === null;
+    const plays = this.hasJoined && !endsWhatIf;
+    this.hasJoined = true;
     // The slide that ends a what-if stays until the talk's run is on screen. Any other covers the change of run.
-    if (this.whatIf === null) follow();
-    await this.show(state.run, state.frame, follow);
+    if (this.whatIf === null) this.navigation.follow(state);
+    const { movement } = state;
+    const start = (plays ? movement?.start : null) ?? state.frame;
+    await this.show(state.run, Math.floor(start), () => {
+      this.navigation.follow(state);
+      this.movement.follow(movement, state.frame, { plays });
+    });
     await this.context.session.openPartition(state.partition ?? null);
   }
 
@@ -292,7 +363,7 @@ export class Presentation {
     const isOpen = session.run?.runId === run.runId;
     if (isOpen) {
       onshown();
-      await this.navigation.moveTo(frame);
+      await session.seek(session.wanted);
       return;
     }
     player.stop();

@@ -177,7 +177,13 @@ async function course(playlist: PlaylistPosition | null) {
   const presentation = new Presentation(context, ui, 'room', playlist);
   presentations.push(presentation);
   const arrived = () =>
-    waitUntil(() => !presentation.navigation.isOpening && session.position === session.wanted);
+    waitUntil(
+      () =>
+        !presentation.navigation.isOpening &&
+        !context.player.playing &&
+        session.position === session.wanted,
+    );
+  context.player.setSpeed(5);
   presentation.begin();
   await arrived();
   const go = async (direction: -1 | 1) => {
@@ -193,7 +199,7 @@ test('a talk shows each of its slides, and each step with its whole narration, i
   const { navigation } = presentation;
   for (const direction of [1, -1] as const) {
     for (const item of direction === 1 ? playlist.items : playlist.items.toReversed()) {
-      if (navigation.question !== null) await go(direction);
+      if (navigation.question !== null || navigation.isGuessing) await go(direction);
       if (isSlide(item)) expect(presentation.slide).toBe(item);
       else {
         const step = session.run?.beats.find(({ label }) => label === item.beat);
@@ -217,6 +223,8 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   const before = presentation.state();
   await go(1);
   expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
+  await go(1);
+  expect(presentation.sentence).toContain('Make a guess');
   await go(1);
   expect([presentation.slide, presentation.navigation.nextStep]).toEqual([null, null]);
   expect(presentation.sentence).toContain('The producer waits 4 s');
@@ -248,6 +256,7 @@ test('a clicker moves a Try it through every region, and the presenter sees each
   while (presentation.navigation.at < 2) {
     const preview = await previewOf(presentation, session);
     await go(1);
+    if (presentation.navigation.isGuessing) await go(1);
     expect(preview).toMatchObject({ caption: presentation.sentence });
     regions.push(session.run?.tryIt?.result.region ?? []);
     count ||= session.run?.tryIt?.regions.length ?? 0;

@@ -8,7 +8,7 @@ import {
   type PresentationState,
 } from './window-messages';
 
-const NAME = 'isrscope-talk/4';
+const NAME = 'isrscope-talk/5';
 /** How often a window looks whether it has something to say, in ms. */
 const LOOK_MS = 200;
 /** How often it asks whether the other is there, and after which silence the other is gone, in ms. */

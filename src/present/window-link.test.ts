@@ -6,6 +6,8 @@ import type { WindowMessage, WindowRole, PresentationState } from './window-mess
 const START: PresentationState = {
   run: { runId: 'a', scenarioId: 'a', isOwn: false },
   frame: 3,
+  movement: null,
+  guessing: null,
   asking: false,
   concluded: null,
   following: null,

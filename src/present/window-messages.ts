@@ -15,11 +15,26 @@ export interface StagePoint {
   readonly y: number;
 }
 
+/** The way between two stops of a run. */
+export interface MovementState {
+  readonly from: number;
+  readonly to: FrameIndex;
+  /** The position from which it was played; null after a pause or scrubbing. */
+  readonly start: number | null;
+  /** Whether it leads to a question. */
+  readonly asks: boolean;
+  /** Tells one replay from the next. */
+  readonly replays: number;
+}
+
 /** What both windows of a presentation show alike. */
 export interface PresentationState {
   readonly run: RunReference;
   readonly frame: FrameIndex;
+  readonly movement: MovementState | null;
   readonly asking: boolean;
+  /** The run of a Try it whose result the audience is guessing, or null. */
+  readonly guessing: string | null;
   /** The run whose takeaway is on screen, or null. */
   readonly concluded: string | null;
   /** The playlist that the presentation follows; null: the run alone. */
@@ -37,7 +52,7 @@ export interface PresentationState {
   /** Where the talk goes on after the what-if on screen; null without one. */
   readonly origin: Pick<
     PresentationState,
-    'run' | 'frame' | 'asking' | 'concluded' | 'partition'
+    'run' | 'frame' | 'movement' | 'asking' | 'guessing' | 'concluded' | 'partition'
   > | null;
 }
 

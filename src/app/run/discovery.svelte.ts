@@ -83,6 +83,14 @@ export class Discovery {
         this.visited.add(placeOf(key, option, at));
   }
 
+  /** Hides again what has been found, for an audience that has not seen it. */
+  forget(): void {
+    this.visited.clear();
+    this.revealed.clear();
+    this.last = null;
+    this.visit();
+  }
+
   readonly showAll = (): void => {
     this.revealed.add(this.key);
   };

@@ -41,7 +41,7 @@ export class Player {
   protected request = 0;
   /** The generation of the frames when the move began. A move must not continue in another run or after an undo. */
   protected generation = 0;
-  /** The frame that `playToNextStop` or `playToFrame` is playing to. */
+  /** The frame that `playToNextStop` or `playTowards` is playing to. */
   private destination: number | null = null;
   /** Seeks since the pointer was pressed; null while it is not pressed. */
   private pressSeeks: number | null = null;
@@ -112,10 +112,14 @@ export class Player {
   readonly playToFrame = (frame: number): void => {
     const isReduced = this.options.reducedMotion();
     this.seek(isReduced ? frame : this.target);
-    if (isReduced) return;
-    this.destination = frame;
-    void this.whilePlaying(() => this.animateToStop(frame));
+    if (!isReduced) this.playTowards(frame, () => this.animate(frame));
   };
+
+  /** Makes a frame the `target` for as long as `play` is on its way there. */
+  protected playTowards(frame: number, play: () => Promise<void>): void {
+    this.destination = frame;
+    void this.whilePlaying(play);
+  }
 
   /** Jumps to the next or previous stop, or else to that end. */
   readonly jump = (direction: -1 | 1): void => {
@@ -247,10 +251,6 @@ export class Player {
       if (!this.isCancelled(request)) await this.hold(holdMs, passedMs);
     }
     return false;
-  }
-
-  protected animateToStop(frame: number): Promise<void> {
-    return this.animate(frame);
   }
 
   /** Plays the transitions up to a frame, `hurry` times as fast as the chosen speed. */

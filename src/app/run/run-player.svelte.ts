@@ -1,7 +1,7 @@
 import type { Ms } from '../../core/ids';
 import { LivePlayback, NEAR_MS } from './live-playback';
 import { motionOf } from './motion';
-import { JUST_STARTED, STILL_MS, wait, readingHoldMs } from './pacing';
+import { JUST_STARTED, nextPaint, STILL_MS, wait, readingHoldMs } from './pacing';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
 import type { Prompts } from './prompts.svelte';
@@ -11,6 +11,16 @@ import type { Session } from './session.svelte';
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
+
+/** One part of the way to a frame. Its times are at normal speed. */
+export interface Segment {
+  readonly frame: number;
+  readonly pace: 'normal' | 'fast-forward' | 'rewind';
+  /** If the movement is shorter, its last picture stays for the rest of this time. */
+  readonly leastMs: number;
+  /** A longer movement is sped up to take this time. */
+  readonly mostMs: number;
+}
 
 interface RunPlayerOptions extends PlayerOptions {
   /** Whether playing and stepping through a lesson stop at questions. */
@@ -30,6 +40,8 @@ export class RunPlayer extends Player {
   isLive = $state(false);
   /** Whether the last move paused live play, so that Play resumes it. */
   hasPausedLive = $state(false);
+  /** The pace of the segment that is playing. */
+  pace = $state<Segment['pace']>('normal');
   /** False in an embed, which only shows a run. */
   allowsLive = true;
   /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
@@ -97,8 +109,33 @@ export class RunPlayer extends Player {
     const stills = isReduced ? REPLAY_STILLS.reducedMotion : REPLAY_STILLS.usual;
     const animates = !isReduced && lastFrame - index < REPLAY_FRAMES;
     void this.whilePlaying(() =>
-      animates ? this.animateBriefly(index, lastFrame) : this.showReplay(stills),
+      animates
+        ? this.animateBriefly(index - 1 + JUST_STARTED, lastFrame, REPLAY_MS)
+        : this.showReplay(stills),
     );
+  }
+
+  /** Plays segments in a row from a position. With reduced motion, it shows the end of each. */
+  playSegments(start: number, segments: readonly Segment[]): void {
+    const isReduced = this.options.reducedMotion();
+    const end = segments.at(-1)?.frame ?? start;
+    const isInstant = isReduced && segments.every(({ leastMs }) => leastMs === 0);
+    this.seek(isInstant ? end : start);
+    if (isInstant) return;
+    const { request, session } = this;
+    this.playTowards(end, async () => {
+      for (const { frame, pace, leastMs, mostMs } of segments) {
+        if (this.isCancelled(request)) return;
+        const startedAt = performance.now();
+        this.pace = pace;
+        if (isReduced || frame === session.wanted) await session.seek(frame);
+        else if (frame < session.wanted) await this.rewind(frame, mostMs);
+        else if (mostMs === Infinity) await this.animate(frame);
+        else await this.animateBriefly(session.wanted, frame, mostMs);
+        const leftMs = leastMs / this.rate - (performance.now() - startedAt);
+        if (leftMs > 0) await wait(leftMs);
+      }
+    });
   }
 
   override step(direction: -1 | 1): void {
@@ -124,6 +161,7 @@ export class RunPlayer extends Player {
     this.isLive = false;
     this.hasPausedLive = false;
     this.replaying = false;
+    this.pace = 'normal';
     super.cancel();
   }
 
@@ -215,25 +253,29 @@ export class RunPlayer extends Player {
     await this.livePlayback.play();
   }
 
-  /** No author has paced the steps of a what-if. */
-  protected override animateToStop(frame: number): Promise<void> {
-    const { run, wanted } = this.session;
-    return run?.whatIf
-      ? this.animateBriefly(Math.floor(wanted) + 1, frame)
-      : super.animateToStop(frame);
+  private async rewind(frame: number, ms: number): Promise<void> {
+    const { request, session } = this;
+    const distance = session.wanted - frame;
+    const startedAt = await nextPaint();
+    for (let left = 1; left > 0;) {
+      left = Math.max(0, 1 - (((await nextPaint()) - startedAt) * this.rate) / ms);
+      if (this.isCancelled(request)) return;
+      await session.seek(frame + distance * left);
+    }
   }
 
-  private async animateBriefly(index: number, lastFrame: number): Promise<void> {
+  private async animateBriefly(start: number, lastFrame: number, mostMs: number): Promise<void> {
     const { request, session } = this;
+    const index = Math.floor(start) + 1;
     this.moving = true;
-    void session.seek(index - 1 + JUST_STARTED);
+    void session.seek(Math.max(start, index - 1 + JUST_STARTED));
     let totalMs = 0;
     await session.attempt(async () => {
       const range = { from: index, to: lastFrame + 1 };
       const { durations } = await session.request({ type: 'durations', ...range });
       totalMs = durations.reduce((sum, ms) => sum + ms, 0);
     });
-    if (!this.isCancelled(request)) await this.animate(lastFrame, Math.max(1, totalMs / REPLAY_MS));
+    if (!this.isCancelled(request)) await this.animate(lastFrame, Math.max(1, totalMs / mostMs));
   }
 
   /** Shows at most `stills` evenly spaced frames, up to the last. */

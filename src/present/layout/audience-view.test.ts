@@ -7,6 +7,7 @@ import {
   PROJECTOR_STAGE,
   readableHeight,
   zoomTo,
+  TRY_STAGE_SHARE,
 } from './audience-view';
 import { progressBarSpace, progressBarWindow, sizeOfText } from './text-size';
 
@@ -17,6 +18,11 @@ test.each([1, 3, 6])('%i brokers fit at 1280x720 with type of 20 px', (count) =>
   for (const internals of [[], INTERNALS]) {
     expect(14 * stageLayout({ ...projector, brokers, internals }).scale).toBeCloseTo(20);
   }
+});
+
+test('the progress bar has room for fewer Chinese names than English ones of the same length', () => {
+  expect(progressBarSpace(['abcdefghij'])).toBe(8);
+  expect(progressBarSpace(['副本重新加入同步集合'])).toBe(5);
 });
 
 test.each([false, true])(
@@ -75,4 +81,12 @@ test('long captions use a smaller font, and long presentations show part of the 
   expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
   expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });
   expect(progressBarWindow({ total: 4, current: 2, room: 9 })).toEqual({ from: 0, to: 4 });
+});
+
+test.each([
+  { brokers: [1, 2, 3, 4] },
+  { brokers: [1, 2, 3], hasController: false, hasConditions: true },
+])('beside a chart, stage %# keeps its cards and its type', (contents) => {
+  const size = { width: 691, height: 720 * TRY_STAGE_SHARE, scale: 20 / 14, keepsScale: true };
+  expect(stageLayout({ ...size, ...contents })).toMatchObject({ hasCards: true, scale: 20 / 14 });
 });

@@ -34,8 +34,11 @@ const PROGRESS_BAR_WIDTH = 1110;
 
 /** How many progress bar labels fit side by side, at most nine. */
 export function progressBarSpace(labels: readonly string[]): number {
-  const longest = Math.max(1, ...labels.map(({ length }) => length));
-  return clamp(Math.floor(PROGRESS_BAR_WIDTH / (longest * 11.6 + 14)), { min: 3, max: 9 });
+  // A Chinese character or punctuation mark is as wide as the type is high.
+  const widthOf = (label: string): number =>
+    label.length * 11.6 + (label.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0) * (20 - 11.6);
+  const widest = Math.max(1, ...labels.map(widthOf));
+  return clamp(Math.floor(PROGRESS_BAR_WIDTH / (widest + 14)), { min: 3, max: 9 });
 }
 
 /** The part of `total` places that is shown around `current`: from (inclusive) to (exclusive). */

@@ -61,4 +61,11 @@ export const present = messages('present', {
   zoomedOnBroker: (zoom: Value) => `zoom on broker ${zoom}`,
   openFailed: 'This step could not be opened. Skip it, or remove it from the talk.',
   blackedOut: 'screen blacked out',
+  replay: 'Replay the last movement',
+  scrubberName: 'Position in the last movement',
+  fastForwarding: '»» Fast-forward',
+  rewinding: '«« Rewind',
+  guessFirst: 'What do you expect? Make a guess before we run it.',
+  tryResult: 'The first result in this Try it',
+  chosen: (choice: Value) => `Choice: ${choice}`,
 });

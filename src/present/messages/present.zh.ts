@@ -59,4 +59,11 @@ export const present: Translation<typeof english> = {
   zoomedOnBroker: (zoom) => `放大 broker ${zoom}`,
   openFailed: '这一项无法打开。',
   blackedOut: '黑屏',
+  replay: '重放上一段动画',
+  scrubberName: '上一段动画中的位置',
+  fastForwarding: '»» 快进',
+  rewinding: '«« 倒回',
+  guessFirst: '你觉得会怎样？先猜一猜，我们再运行。',
+  tryResult: '“试一试”的第一个结果',
+  chosen: (choice) => `选择：${choice}`,
 };

@@ -11,7 +11,11 @@
     type ChartLayout,
   } from './layout/chart';
 
-  const { layout, tryIt }: { layout: ChartLayout; tryIt: TryItInfo } = $props();
+  const {
+    layout,
+    tryIt,
+    hidesResult = false,
+  }: { layout: ChartLayout; tryIt: TryItInfo; hidesResult?: boolean } = $props();
 
   const { plot } = $derived(layout);
   const marker = $derived(markerOf(layout, tryIt));
@@ -57,37 +61,39 @@
   />
   <path d={layout.arrows} fill="none" stroke="var(--accent)" stroke-width="1.5" />
   {#each layout.dots as { x, y }, at (at)}<circle cx={x} cy={y} r="4" fill="var(--accent)" />{/each}
-  <line
-    x1={marker.x}
-    x2={marker.x}
-    y1={marker.y}
-    y2={plot.height}
-    stroke="var(--ink)"
-    stroke-dasharray="2 3"
-  />
-  <circle
-    cx={marker.x}
-    cy={marker.y}
-    r="7"
-    fill="var(--accent)"
-    stroke="var(--surface)"
-    stroke-width="2"
-  />
-  <rect
-    x={marker.labelX - marker.labelWidth / 2}
-    y={marker.y - 28}
-    width={marker.labelWidth}
-    height="20"
-    rx="6"
-    fill="var(--accent)"
-  />
-  <text
-    x={marker.labelX}
-    y={marker.y - 13}
-    font-weight="600"
-    fill="var(--on-accent)"
-    data-testid="try-result"
-  >
-    {tryIt.result.text}
-  </text>
+  {#if !hidesResult}
+    <line
+      x1={marker.x}
+      x2={marker.x}
+      y1={marker.y}
+      y2={plot.height}
+      stroke="var(--ink)"
+      stroke-dasharray="2 3"
+    />
+    <circle
+      cx={marker.x}
+      cy={marker.y}
+      r="7"
+      fill="var(--accent)"
+      stroke="var(--surface)"
+      stroke-width="2"
+    />
+    <rect
+      x={marker.labelX - marker.labelWidth / 2}
+      y={marker.y - 28}
+      width={marker.labelWidth}
+      height="20"
+      rx="6"
+      fill="var(--accent)"
+    />
+    <text
+      x={marker.labelX}
+      y={marker.y - 13}
+      font-weight="600"
+      fill="var(--on-accent)"
+      data-testid="try-result"
+    >
+      {tryIt.result.text}
+    </text>
+  {/if}
 </g>

@@ -19,8 +19,10 @@
     readonly tryIt: TryItInfo;
     readonly isCompact: boolean;
     readonly takesFocus?: boolean;
+    /** Leaves the chart empty while an audience guesses. */
+    readonly hidesResult?: boolean;
   }
-  const { tryIt, isCompact, takesFocus = false }: Props = $props();
+  const { tryIt, isCompact, takesFocus = false, hidesResult = false }: Props = $props();
   const context = getRunContext();
   const controls = new TryControls(context);
   const id = $props.id();
@@ -39,7 +41,12 @@
   const index = $derived(slider.values.indexOf(value));
   const last = $derived(slider.values.length - 1);
   const { discovery } = context;
-  const { chart, series } = $derived(discovery);
+  const { chart } = $derived(discovery);
+  const series = $derived(
+    hidesResult
+      ? discovery.series.map((each) => ({ ...each, points: each.points.map(() => null) }))
+      : discovery.series,
+  );
   /** The axis has room for the whole chart from the start, so that a curve never changes its shape. */
   const highest = $derived(Math.max(tryIt.result.outcome, highestOf(chart?.series ?? [])));
   const layout = $derived(
@@ -92,7 +99,7 @@
   <p class="key">
     <span>{outcome.label}</span>
     {#if chart?.isComplete !== true}<span role="status">{t().computing}</span>
-    {:else if !discovery.isWhole}
+    {:else if !discovery.isWhole && !hidesResult}
       <button
         type="button"
         onclick={() => {
@@ -121,7 +128,7 @@
       onpointermove={drag}
       onpointerup={drag}
     >
-      <OutcomeChart {layout} {tryIt} />
+      <OutcomeChart {layout} {tryIt} {hidesResult} />
     </svg>
   </div>
   <input

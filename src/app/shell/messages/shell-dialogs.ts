@@ -48,4 +48,7 @@ export const shellDialogs = messages('shell-dialogs', {
   savePicture: 'Download or copy a picture of the frame',
   exportVideo: 'Export a video of the run',
   exportVideoTitle: 'Export a video',
+  presentingReplay: 'While presenting: replay the last movement',
+  presentingScrub: 'While presenting: scrub back or forward in the last movement',
+  presentingChoice: 'At a talk’s decision: play that choice',
 });

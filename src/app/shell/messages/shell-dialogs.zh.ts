@@ -48,4 +48,7 @@ export const shellDialogs: Translation<typeof english> = {
   savePicture: '下载或复制当前帧的图片',
   exportVideo: '把运行导出为视频',
   exportVideoTitle: '导出视频',
+  presentingReplay: '演示中：重放上一段动画',
+  presentingScrub: '演示中：在上一段动画里后退或前进',
+  presentingChoice: '讲座中做决定时：播放该选项',
 };

@@ -1,0 +1,141 @@
+import type { RunContext } from '../app/run/context';
+import { JUST_STARTED, STILL_MS } from '../app/run/pacing';
+import { SLIDER_MAX, stepSlider } from '../app/run/step-slider';
+import { segmentsOf, type Span } from './segments';
+import { stopsOf } from './stops';
+import type { MovementState } from './window-messages';
+
+/** The longest movement in a run whose steps no author has paced. */
+const UNPACED_MS = 5_000;
+/** How long the caption of an omitted step stays before a question takes its place. */
+const BEFORE_QUESTION_MS = 3_000;
+
+/** The last movement on a presentation's stage, which can be played, paused, scrubbed and replayed. */
+export class Movement {
+  private last = $state.raw<{ state: MovementState | null; departures: number } | null>(null);
+
+  /** Null once something else, such as a URL, has moved the playhead away. */
+  private readonly current: MovementState | null = $derived.by(() => {
+    const { state } = this;
+    const { session, player } = this.context;
+    if (state === null || session.run === null) return null;
+    const isWithin = state.from <= session.position && session.position <= state.to;
+    return isWithin || (player.playing && player.target === state.to) ? state : null;
+  });
+  /** It ends at the current stop, so scrubbing cannot reveal an answer. */
+  private readonly span: Span = $derived.by(
+    () => this.current ?? this.spanTo(this.context.session.index),
+  );
+  private readonly slider = $derived.by(() =>
+    stepSlider(this.span, this.context.session.overview?.playing?.times),
+  );
+  readonly isEmpty: boolean = $derived(this.span.from === this.span.to);
+
+  constructor(private readonly context: Pick<RunContext, 'session' | 'player' | 'opening'>) {}
+
+  /** Null after a jump, and once another run has been opened. */
+  get state(): MovementState | null {
+    return this.last?.departures === this.context.session.departures ? this.last.state : null;
+  }
+
+  private set state(state: MovementState | null) {
+    this.last = { state, departures: this.context.session.departures };
+  }
+
+  /** From 0 to `SLIDER_MAX`. */
+  get progress(): number {
+    return Math.max(0, this.slider.valueAt(this.context.session.position));
+  }
+
+  /** Whether it was paused or scrubbed, and rests before its end. */
+  get isPaused(): boolean {
+    return this.current?.start === null && this.context.player.target < this.current.to;
+  }
+
+  /** The frame of the stop that was asked for last. */
+  get target(): number {
+    return this.isPaused ? this.span.to : this.context.player.target;
+  }
+
+  /** `skipsOpening` leaves out the picture of the lesson's problem, which only its first step explains. */
+  playTo(to: number, { asks = false, skipsOpening = false } = {}): void {
+    const { target } = this;
+    if (to === target) return;
+    const start = Math.max(this.context.session.wanted, skipsOpening ? JUST_STARTED : 0);
+    const span = to > target ? { from: target, to } : this.spanTo(to);
+    this.play({ ...span, start, asks, replays: 0 });
+  }
+
+  jumpTo(frame: number): void {
+    this.state = null;
+    this.context.player.seek(frame);
+  }
+
+  replay(): void {
+    if (!this.isEmpty) this.playFrom(this.span.from + JUST_STARTED);
+  }
+
+  resume(): void {
+    this.playFrom(this.context.session.wanted);
+  }
+
+  pause(): void {
+    this.restAt(this.context.session.wanted);
+  }
+
+  scrubTo(progress: number): void {
+    if (!this.isEmpty) this.restAt(this.slider.positionAt(Math.max(0, progress)));
+  }
+
+  scrubBy(direction: -1 | 1): void {
+    this.scrubTo(this.slider.valueAt(this.context.session.wanted) + (direction * SLIDER_MAX) / 20);
+  }
+
+  /** Does what the other window does. `frame` is where that one is, or is playing to. */
+  follow(state: MovementState | null, frame: number, { plays }: { plays: boolean }): void {
+    const { session, player } = this.context;
+    const isNew = JSON.stringify(state) !== JSON.stringify(this.state);
+    this.state = state;
+    if (plays && isNew && state?.to === frame && state.start !== null) {
+      // Two windows are never at quite the same point of a movement.
+      this.play(state, player.playing && state.replays === 0 ? session.wanted : state.start);
+    } else if (isNew || !player.playing || frame !== player.target) player.seek(frame);
+  }
+
+  private spanTo(to: number): Span {
+    const before = stopsOf(this.context.session.run).findLast(({ frame }) => frame < to);
+    return { from: before?.frame ?? 0, to };
+  }
+
+  private get resting(): MovementState {
+    return { asks: false, replays: 0, ...this.span, start: null };
+  }
+
+  private restAt(position: number): void {
+    const { from, to } = (this.state = this.resting);
+    this.context.player.seek(Math.min(to, Math.max(from + JUST_STARTED, position)));
+  }
+
+  private playFrom(start: number): void {
+    const { resting } = this;
+    this.play({ ...resting, start, replays: resting.replays + 1 });
+  }
+
+  private play(state: MovementState, start = state.start ?? state.from): void {
+    const { session, player, opening } = this.context;
+    const { run, catalogue } = session;
+    const steps = run?.beats.map(({ frame }) => frame) ?? [];
+    const isPaced =
+      !run?.whatIf && !run?.tryIt && !catalogue?.unlisted.some(({ id }) => id === run?.scenarioId);
+    const segments = segmentsOf({ ...state, start }, steps, {
+      leastMs: state.asks && steps.includes(state.to) ? BEFORE_QUESTION_MS : 0,
+      mostMs: isPaced ? Infinity : UNPACED_MS,
+    });
+    // A replay first rests on its start, which is all that reduced motion shows of the way.
+    const isReplay = state.replays > 0 && start === state.from + JUST_STARTED;
+    const still = { frame: start, pace: 'normal', leastMs: STILL_MS, mostMs: STILL_MS } as const;
+    this.state = state;
+    if (start > 0) opening.end();
+    player.playSegments(start, isReplay ? [still, ...segments] : segments);
+  }
+}

@@ -1,0 +1,65 @@
+/** How one item of a talk leads to the next. */
+import { scenarioOf } from '../app/run/scenario-of';
+import { TRY_LABEL } from '../input/try-position';
+import {
+  choiceOf,
+  decisionOf,
+  isStep,
+  type PlaylistItem,
+  type PlaylistPosition,
+  type PlaylistStep,
+} from '../lessons/playlist';
+import type { Catalogue, RunInfo } from '../worker/protocol';
+import { stopsOf, stopsTo, type Stop } from './stops';
+
+export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {
+  return position?.playlist.items[position.item] ?? null;
+}
+
+/** Whether a run is the one that an item shows: the scenario's own, or one of its Try it. */
+export function shows(run: RunInfo | null, item: PlaylistStep): boolean {
+  if (run === null || run.isOwn || run.scenarioId !== item.scenarioId) return false;
+  return (run.tryIt !== null) === (run.hasTryIt && item.beat === TRY_LABEL);
+}
+
+/** The index that a press leads to. Without a choice, all consequences play in turn. Going back returns to their decision. */
+export function itemFrom(
+  { playlist: { items }, item, isChosen }: PlaylistPosition,
+  direction: -1 | 1,
+): number {
+  if (direction === -1) return decisionOf(items, item - 1)?.at ?? item - 1;
+  const decision = isChosen === true ? decisionOf(items, item) : null;
+  return (decision === null ? item : decision.at + decision.choices.length) + 1;
+}
+
+/** The step from which an item is played: the last of its lesson that the audience has seen for certain, or else the first. */
+export function startOf(
+  { playlist: { items }, item }: PlaylistPosition,
+  { scenarioId, beat }: PlaylistStep,
+  catalogue: Catalogue | null,
+): string {
+  if (beat === TRY_LABEL) return beat;
+  const seen = items
+    .filter((_, at) => at < item && choiceOf(items, at) === null)
+    .filter(isStep)
+    .findLast((step) => step.scenarioId === scenarioId && step.beat !== TRY_LABEL);
+  return seen?.beat ?? scenarioOf(catalogue, scenarioId)?.beats[0]?.label ?? beat;
+}
+
+/** Where an item stops: at its question and its step. A consequence also stops at every step on the way. */
+export function stopsOfItem(
+  position: PlaylistPosition,
+  run: RunInfo | null,
+  catalogue: Catalogue | null,
+): readonly Stop[] {
+  const item = itemOf(position);
+  if (item === null || !isStep(item) || !shows(run, item)) return [];
+  const stops = stopsOf(run);
+  const [first = 0, last = 0] = [startOf(position, item, catalogue), item.beat].map((label) =>
+    stops.findIndex(({ beat }) => beat?.label === label),
+  );
+  const isConsequence = choiceOf(position.playlist.items, position.item) !== null;
+  return isConsequence && first < last
+    ? stops.slice(first + 1, last + 1)
+    : stopsTo(stops, item.beat);
+}
