@@ -87,3 +87,50 @@ test('a whole talk has complete notes, a next picture, and nothing but its slide
     (await presenter.page.getByTestId('slide').first().textContent()) ?? '',
   );
 });
+
+test('the audience decides, and either window scrubs and replays the consequence @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/playlists/talk-invent');
+  await page.getByRole('button', { name: /How many brokers keep/ }).click();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  await simulator.idle();
+  expect(await violationsInBothThemes(page)).toEqual([]);
+  const { page: presenter } = await openPresenterWindow(simulator);
+  await presenter.getByRole('button', { name: '2 Keep three copies' }).click();
+  await expect(page.getByTestId('lead')).toHaveText('Choice: Keep three copies');
+  await expect(presenter.getByRole('slider')).toHaveValue('100');
+  await presenter.getByRole('slider').click();
+  await expect(page.getByRole('slider')).toHaveValue('50');
+  await page.keyboard.press('[');
+  await expect(presenter.getByRole('slider')).toHaveValue('45');
+  await page.keyboard.press('r');
+  await expect(presenter.getByRole('slider')).toHaveValue('100');
+  await presenter.keyboard.press('ArrowRight');
+  await expect(audienceCaption(page)).toContainText('Broker 1 crashes');
+  await page.keyboard.press('1');
+  await expect(presenter.getByTestId('notes')).toContainText('We lose the three old orders');
+  await page.keyboard.press('End');
+  await expect(presenter.getByTestId('beat-number')).toHaveText(/Step (\d+) of \1$/);
+});
+
+test('a Try it waits for a guess, has its cards, and leaves the arrow keys to the clicker @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/playlists/talk-15');
+  await page
+    .getByRole('button', { name: /Try it/ })
+    .last()
+    .click();
+  await expect(audienceCaption(page)).toContainText('Make a guess');
+  await expect(page.getByTestId('try-result').or(page.getByTestId('region'))).toHaveCount(0);
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('try-result')).toBeVisible();
+  await expect(page.getByTestId('stage').getByText('acks=1').first()).toBeVisible();
+  await page.getByTestId('try-it').getByRole('slider').click();
+  await simulator.idle();
+  for (let presses = 0; presses < 4; presses += 1) await page.keyboard.press('ArrowRight');
+  await expect(page.getByTestId('slide')).toContainText('What to remember');
+});

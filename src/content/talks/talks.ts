@@ -1,4 +1,6 @@
 import type { COURSE } from '../course/order';
+import type { OBJECTIVES } from '../chapter';
+import { inventPlaylist } from './invent-talk';
 import { talks as t } from './messages/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
 
@@ -9,7 +11,10 @@ type Lesson = keyof typeof SECTIONS;
 interface Outline {
   readonly minutes: number;
   /** Starts the names of the texts on its title slide and its summary. */
-  readonly name: 'overview' | 'isr' | 'cluster' | 'course';
+  readonly name: 'overview' | 'isr' | 'cluster' | 'course' | 'chapter';
+  readonly modelId?: string;
+  /** The note on its title slide. */
+  readonly welcome?: Text;
   /** The speaker note for each step, by lesson and step label, in the order of the talk. */
   readonly notes: Partial<Record<Lesson, Readonly<Record<string, Text>>>>;
 }
@@ -33,7 +38,14 @@ const SECTIONS = {
   'disk-failure': 'disk',
   'reading-from-a-follower': 'zones',
   'moving-a-replica': 'move',
-} as const satisfies Partial<Record<(typeof COURSE)[number], string>>;
+  'three-predicates': 'conditions',
+  'two-ways-acks-all-fails': 'errors',
+  'min-insync': 'minimum',
+  'fence-a-stale-leader': 'epoch',
+  'restart-and-promote': 'limits',
+} as const satisfies Partial<
+  Record<(typeof COURSE)[number] | (typeof OBJECTIVES)[number]['id'], string>
+>;
 
 /** A playlist that comes with the application. */
 export interface Talk {
@@ -82,6 +94,7 @@ const OUTLINES: readonly Outline[] = [
         try: 'shrinkTry',
       },
       'follower-rejoins-the-isr': {
+        crash: 'rejoinCrash',
         fenced: 'rejoinFenced',
         'caught up': 'rejoinCaughtUp',
         proposed: 'rejoinProposed',
@@ -141,6 +154,7 @@ const OUTLINES: readonly Outline[] = [
       },
       'disk-failure': {
         start: 'diskStart',
+        fails: 'diskFails',
         offline: 'diskOffline',
         others: 'diskOthers',
         repaired: 'diskRepaired',
@@ -204,6 +218,7 @@ const OUTLINES: readonly Outline[] = [
       },
       'follower-rejoins-the-isr': {
         start: 'rejoinStart',
+        crash: 'rejoinCrash',
         fenced: 'rejoinFenced',
         missed: 'rejoinMissed',
         'caught up': 'rejoinCaughtUp',
@@ -258,34 +273,89 @@ const OUTLINES: readonly Outline[] = [
   },
 ];
 
-/** The ready-made talks in the current language, shortest first. `endingOf` gives the slides after a talk's summary. */
+const CHAPTER: Outline = {
+  minutes: 20,
+  name: 'chapter',
+  modelId: 'minikafka',
+  welcome: 'chapterWelcome',
+  notes: {
+    'three-predicates': {
+      start: 'conditionsStart',
+      near: 'conditionsNear',
+      far: 'conditionsFar',
+      'on time': 'conditionsOnTime',
+      late: 'conditionsLate',
+      removed: 'conditionsRemoved',
+      uncovered: 'conditionsUncovered',
+      covering: 'conditionsCovering',
+    },
+    'two-ways-acks-all-fails': {
+      shrink: 'errorsShrink',
+      before: 'errorsBefore',
+      wait: 'errorsWait',
+      after: 'errorsAfter',
+      twice: 'errorsTwice',
+    },
+    'min-insync': {
+      'one copy': 'minimumOneCopy',
+      'acks=1': 'minimumAcksOne',
+      refused: 'minimumRejected',
+    },
+    'fence-a-stale-leader': {
+      tail: 'epochTail',
+      promote: 'epochPromote',
+      late: 'epochLate',
+      early: 'epochEarly',
+      cut: 'epochTruncated',
+    },
+    'restart-and-promote': {
+      answer: 'limitsAcknowledged',
+      restart: 'limitsRestart',
+      promote: 'limitsPromote',
+      cut: 'limitsTruncated',
+    },
+  },
+};
+
+/** The ready-made talks in the current language. `endingOf` gives the slides after a talk's summary. */
 export function readyMadeTalks(
   endingOf: (talkId: string) => readonly PlaylistSlide[],
 ): readonly Talk[] {
-  return OUTLINES.map(({ minutes, name, notes }) => {
-    const id = `talk-${minutes}`;
-    const title = t()[`${name}Title`];
-    const items: PlaylistItem[] = [
-      { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t().welcome },
-      ...Object.entries(notes).flatMap(([scenarioId, steps]) => [
-        sectionSlide(scenarioId as Lesson),
-        ...Object.entries(steps).map(([beat, note]) => ({
-          modelId: 'kafka',
-          scenarioId,
-          beat,
-          note: t()[note],
-        })),
-      ]),
-      {
-        slide: 'summary',
-        heading: t().summaryHeading,
-        text: t()[`${name}Summary`],
-        note: t()[`${name}Closing`],
-      },
-      ...endingOf(id),
-    ];
-    return { id, minutes, playlist: { title, items } };
-  });
+  return [
+    ...OUTLINES.map((outline) => talkOf(`talk-${outline.minutes}`, outline)),
+    { id: 'talk-invent', minutes: 25, playlist: inventPlaylist() },
+    talkOf('talk-minikafka', CHAPTER),
+  ].map(({ id, minutes, playlist: { title, items } }) => ({
+    id,
+    minutes,
+    playlist: { title, items: [...items, ...endingOf(id)] },
+  }));
+}
+
+function talkOf(
+  id: string,
+  { minutes, name, notes, modelId = 'kafka', welcome = 'welcome' }: Outline,
+): Talk {
+  const title = t()[`${name}Title`];
+  const items: PlaylistItem[] = [
+    { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t()[welcome] },
+    ...Object.entries(notes).flatMap(([scenarioId, steps]) => [
+      sectionSlide(scenarioId as Lesson),
+      ...Object.entries(steps).map(([beat, note]) => ({
+        modelId,
+        scenarioId,
+        beat,
+        note: t()[note],
+      })),
+    ]),
+    {
+      slide: 'summary',
+      heading: t().summaryHeading,
+      text: t()[`${name}Summary`],
+      note: t()[`${name}Closing`],
+    },
+  ];
+  return { id, minutes, playlist: { title, items } };
 }
 
 function sectionSlide(lesson: Lesson): PlaylistSlide {

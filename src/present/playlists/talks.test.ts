@@ -28,7 +28,7 @@ test.each(['en', 'zh'] as const)(
     await tab.ask({ type: 'language', language });
     const { catalogue } = await tab.ask({ type: 'catalogue' });
     const talks = readyMadeTalks(toolSlides);
-    expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 30, 45]);
+    expect(talks.map(({ minutes }) => minutes)).toEqual([5, 15, 30, 45, 25, 20]);
     for (const { id, minutes, playlist } of talks) {
       expect(playlistProblem(catalogue, playlist), id).toBeNull();
       expect(Math.abs(playlistMinutes(catalogue, playlist) - minutes), id).toBeLessThanOrEqual(
@@ -53,8 +53,8 @@ test('no talk goes backwards within a lesson', () => {
   }
 });
 
-test('a talk has a title, a section heading before each new cluster, and a summary', () => {
-  for (const { minutes, playlist } of readyMadeTalks(toolSlides)) {
+test('a talk on the course has a title, a section heading before each new cluster, and a summary', () => {
+  for (const { minutes, playlist } of readyMadeTalks(toolSlides).slice(0, 4)) {
     const kinds = playlist.items.map((item) => (isSlide(item) ? item.slide : item.scenarioId));
     const parts = kinds.filter((kind, at) => kind !== kinds[at - 1]);
     const lessons = [...new Set(playlist.items.filter(isStep).map(({ scenarioId }) => scenarioId))];
@@ -66,4 +66,16 @@ test('a talk has a title, a section heading before each new cluster, and a summa
     ]);
     expect(playlist.items.filter(isStep).map(({ beat }) => beat)).toContain('try');
   }
+});
+
+test('a decision cannot be presented until each of its choices has a step', async () => {
+  const { catalogue } = await openTab({ scenarios }).ask({ type: 'catalogue' });
+  const slide = { slide: 'decision', heading: 'Which?', text: 'One\nTwo', note: '' } as const;
+  const step = { modelId: 'kafka', scenarioId: 'leader-failover', beat: 'crash', note: '' };
+  expect(playlistProblem(catalogue, { title: '', items: [slide, step] })).toContain(
+    'one step for each choice',
+  );
+  const whole = { title: '', items: [slide, step, step] };
+  expect(playlistProblem(catalogue, whole)).toBeNull();
+  expect(writePlaylist(whole)).toContain('isrscope-playlist/6');
 });

@@ -19,19 +19,19 @@ export const talks = messages('talks', {
     'Keep three replicas, and set min.insync.replicas=2.\nProduce with acks=all. With acks=1, a failover can lose records.\nLeave idempotence on, so that a retry writes no duplicate.\nLeave unclean leader election off, unless you can afford data loss.\nAlert on under-replicated partitions and on those under min ISR.',
   courseClosing:
     'Close with the checklist. The audience has now seen the reason for each item. A drill follows.',
-  commitTry: 'Ask: would a faster broker 3 help? Then move the slider.',
+  commitTry: 'Ask: would a faster broker 3 help? Then press Next.',
   acksTry:
-    'Ask how many brokers may be down, and then move the slider. Writes are rejected once the ISR is smaller than min.insync.replicas.',
+    'Ask how many brokers may be down, and then press Next for each result. Writes are rejected once the ISR is smaller than min.insync.replicas.',
   shrinkTry:
-    'Ask whether a longer outage always means a longer wait, and then move the slider. The wait stops growing once broker 3 is removed from the ISR.',
+    'Take guesses: does a longer outage always mean a longer wait? The wait stops growing once broker 3 leaves the ISR.',
   failoverTry:
-    'Ask how long a garbage collection pause may last, and then move the slider. The leader is replaced once its session expires.',
+    'Ask how long a garbage collection pause may last, and then press Next for each result. The leader is replaced once its session expires.',
   fencingTry:
-    'These writes use acks=1. Ask what a longer isolation costs, and then move the slider. With acks=all, the lost records would not have been acknowledged.',
+    'These writes use acks=1. Take guesses, and then watch the producer’s card. With acks=all, nothing is acknowledged.',
   restartTry:
-    'Ask how long people’s restart scripts wait, and then move the slider. The next stop is safe only once broker 1 is back in every ISR.',
+    'Ask how long people’s restart scripts wait, and then press Next for each result. The next stop is safe only once broker 1 is back in every ISR.',
   moveTry:
-    'Ask whether a lower throttle is always safer, and then move the slider. If the throttle is too low, the new replica does not catch up.',
+    'Ask whether a lower throttle is always safer, and then press Next for each result. If the throttle is too low, the new replica does not catch up.',
   replicasSection: 'Leader and followers',
   replicasQuestion: 'How does a record reach every replica?',
   commitSection: 'Committing a record',
@@ -53,16 +53,15 @@ export const talks = messages('talks', {
   retriesSection: 'Retries and idempotence',
   retriesQuestion: 'Is it safe to send a record again?',
   opening:
-    'Ask: when is a record safe? Each row is one broker’s copy of a partition. The leader has the crown, and the blue outline is the ISR.',
+    'Each row is one broker’s copy, and the blue outline is the ISR. The next press rewinds to show how we got here.',
   overviewClosing: 'Close with the first point. The others follow from it.',
-  isrClosing:
-    'Close with three points: the leader proposes ISR changes, the controller decides, and the leader epoch keeps a replaced leader from interfering. Take questions.',
+  isrClosing: 'Stress the second point, and take questions. W plays a what-if.',
   replicasStart:
     'Ask who has set acks or a replication factor without being sure what it guarantees. We will follow one partition and break it in several ways. Each row is one broker’s copy.',
   replicasAppend:
     'Point at the cell as it lands. For the moment, one broker has this record. Everything in this talk is about the time between now and the last copy.',
   replicasCopied:
-    'Stress the direction: followers pull. That choice comes back again and again, because a fetch is the only way the leader learns how a follower is doing.',
+    'Followers pull: each question mark is a fetch that waits at the leader. Stress this, because a fetch is the only way the leader learns how a follower is doing.',
   replicasBehind:
     'Leave the audience with a question: two brokers have this record and one does not. Is it safe? May a consumer see it? The next part answers both.',
   commitStart:
@@ -72,7 +71,7 @@ export const talks = messages('talks', {
   commitStored:
     'Point at the offset in the fetch request. One number does two jobs: it asks for the next record, and it confirms everything before it.',
   commitTracked:
-    'Show the two bars and the high watermark, which never advances past the shortest bar of an ISR member.',
+    'Each bar is a follower’s progress, and the question mark is a waiting fetch. The shortest bar holds the high watermark back.',
   commitInvisible:
     'Anyone who knows Raft will expect two of three to be enough. Kafka waits for the whole ISR instead. That is why any single member can take over later.',
   commitCommitted:
@@ -88,9 +87,9 @@ export const talks = messages('talks', {
   acksTwoLeft:
     'This is why three replicas and a minimum of two go together: you can restart one broker and keep writing. With a minimum of three, every restart would block acks=all.',
   acksRejected:
-    'Here Kafka gives up availability to protect durability. The error is a clean one: nothing was written, so a retry cannot create a duplicate.',
+    'Read the check aloud: one in-sync replica is less than two. Kafka gives up availability for durability. Nothing was written, so a retry is safe.',
   shrinkStart:
-    'Introduce the controller card. Then set up the question for this part: when a follower is stuck, who notices, who decides, and how does everyone else find out?',
+    'Introduce the controller card. When a follower is stuck, who notices, and who decides?',
   shrinkWaiting:
     'Broker 3 is healthy and still talks to the controller. Only the leader can see that something is wrong, because only the leader receives its fetches.',
   shrinkLagging:
@@ -100,14 +99,14 @@ export const talks = messages('talks', {
   shrinkAccepted:
     'Ask why the leader cannot simply stop waiting. Until this entry exists, the controller could still elect broker 3, and broker 3 does not have the record.',
   shrinkConfirmed:
-    'The record was committed because the ISR shrank, not because anyone copied it. From the outside, an ISR shrink often looks like one spike in produce latency.',
+    'Broker 3’s bar no longer counts, so the record is committed although nobody copied it. From the outside, this looks like one spike in produce latency.',
   shrinkPropagated:
     'People who ran Kafka with ZooKeeper will remember the controller pushing updates. With KRaft, brokers pull metadata, much as followers pull records.',
   shrinkMetrics:
     'Give the operators a rule of thumb. Under-replicated means that the safety margin is shrinking. Under min ISR means that acks=all writes are already failing.',
   rejoinStart:
     'There is a second way out of the ISR. The leader watches fetches, and the controller watches heartbeats. Whichever timer expires first removes the follower.',
-  rejoinFenced: 'This time broker 3 has crashed, and the controller acts without being asked.',
+  rejoinFenced: 'The controller acts without being asked, long before the lag limit.',
   rejoinMissed:
     'Point at the gap in broker 3’s log. If it were let back in now and then elected, two committed records would disappear. Warn the operators: an alert on IsrShrinksPerSec alone can miss a dead broker.',
   rejoinCaughtUp:
@@ -135,11 +134,11 @@ export const talks = messages('talks', {
   fencingProposed:
     'Broker 1 is following the normal rule for a lagging follower. If leaders could change the ISR on their own, we would now lose an acknowledged record.',
   fencingFenced:
-    'Pause here, because this is the central idea. The controller needs no clock and no knowledge of the network fault. It compares two integers.',
+    'Pause on the two hexagons, because this is the central idea. The controller needs no clock: it compares two integers. Press R to show it again.',
   fencingStaleFetch:
     'The same check protects replication between brokers. A few of these errors around a leader change are normal, and they show that fencing works.',
   fencingStepsDown:
-    'Because the producer used acks=all, it was never told that the write had succeeded. Ask what would have happened with acks=1.',
+    'With acks=all, the producer was never told that the write had succeeded. Press W to try acks=1.',
   fencingRecovered:
     'Two of three brokers had this record, and it was still removed. Only a commit makes a record safe, not the number of copies.',
   truncationIsolated:
@@ -209,7 +208,7 @@ export const talks = messages('talks', {
   crashStart:
     'Go along broker 2’s row, and name its role in each column. Ask the audience to guess which partition will suffer most.',
   crashCrash:
-    'Trace broker 2’s row. For the next nine seconds, the metadata still says that everything is fine.',
+    'Point at the controller’s counts. Until broker 2’s session expires, they say that everything is fine.',
   crashUnaffected:
     'A health check that always writes the same key could pass throughout this outage. Probe every partition instead.',
   crashFollower:
@@ -287,4 +286,71 @@ export const talks = messages('talks', {
     'Ask who has verified their last reassignment. A forgotten throttle shows up months later, as a broker that is slow to catch up.',
   moveVerified:
     'The option sounds as if it only checked something, but it also changes the configuration. Make it part of the procedure.',
+  chapterTitle: 'MiniKafka: the ISR and fencing',
+  chapterSubtitle: 'Chapter 6 in five experiments',
+  chapterWelcome:
+    'Say that MiniKafka is a small teaching model with no network and no controller. Nothing happens until we give a command. The captions say where Kafka differs.',
+  chapterSummary:
+    'An ISR member needs low lag, a recent fetch and every committed record.\nAfter an error, an acks=all record may still be in the log.\nmin.insync.replicas rejects only acks=all writes.\nThe leader epoch fences stale requests.\nTruncating to the high watermark can lose committed records.',
+  chapterClosing:
+    'Have the audience name the experiment behind each point. Then set the chapter’s own experiment as homework: shrink the ISR, recover it, and fence a request.',
+  rejoinCrash: 'The ring counts the time since the last heartbeat.',
+  conditionsSection: 'Three conditions for the ISR',
+  conditionsQuestion: 'When is a follower in sync?',
+  conditionsStart:
+    'Each row is one broker’s copy. Read the follower’s three conditions aloud. The next press rewinds, and we then break them one at a time.',
+  conditionsNear:
+    'In sync does not mean identical. Broker 2 has nothing, and as a member of the ISR it holds back the high watermark.',
+  conditionsFar:
+    'Nobody copied anything, and yet two records were committed. Press R, and have the audience watch only the high watermark.',
+  conditionsOnTime:
+    'Broker 2 has caught up, and then gone silent. Point at the time since its last fetch.',
+  conditionsLate:
+    'Ask why a complete log is not enough. On an idle partition, a dead follower would have no lag either.',
+  conditionsRemoved:
+    'We take broker 2 out by hand, so that the leader can commit a record without it.',
+  conditionsUncovered:
+    'The lag is 1, as in the first question, but the result differs. This time the missing record is committed, and promoting broker 2 would lose it.',
+  errorsSection: 'Two ways for acks=all to fail',
+  errorsQuestion: 'Does an error mean that nothing was written?',
+  errorsShrink:
+    'Compare the size of the ISR with the minimum. Ask people to count the records in broker 1’s log.',
+  errorsBefore:
+    'This is the harmless error. The check comes before the append, so a retry cannot create a duplicate.',
+  errorsWait:
+    'We skipped ahead through a successful retry. Now “c” has passed the same check, and is already in the log.',
+  errorsAfter:
+    'Point at the producer’s error, and then at “c”. The end of the error’s name is the important part.',
+  errorsTwice:
+    'Ask what a second “c” would mean if it were a payment. This is why producers need idempotence.',
+  minimumSection: 'The minimum ISR size',
+  minimumQuestion: 'Which writes does the minimum protect?',
+  minimumOneCopy: 'The operator has asked for two copies, and only one broker is in sync.',
+  minimumAcksOne:
+    'The operator’s setting did nothing here. Durability needs the application’s acks too.',
+  minimumRejected:
+    'Only the most careful producer gets an error. Ask who would be tempted to fix that by lowering acks.',
+  epochSection: 'Fencing with the leader epoch',
+  epochQuestion: 'What if a client has missed a leader change?',
+  epochTail: 'Point at the leader’s epoch. Ask people to remember “b”, which has only one copy.',
+  epochPromote:
+    'MiniKafka has no controller, so we choose the leader ourselves. Nobody has told the client.',
+  epochLate: 'Fencing needs no clock, and no help from the old leader. It compares two integers.',
+  epochTruncated:
+    'Come back to “b”. Fencing stops stale requests, but it cannot save a record that was never replicated.',
+  limitsSection: 'MiniKafka’s limits',
+  limitsQuestion: 'Does a committed record survive a restart and a promotion?',
+  limitsAcknowledged:
+    'The producer has done everything right. Ask for a show of hands: who thinks that this payment is safe?',
+  limitsRestart:
+    'No record has gone yet. MiniKafka has only forgotten which records were committed.',
+  limitsPromote:
+    'Each of the two shortcuts looks harmless alone. Together they delete a committed record.',
+  limitsTruncated:
+    'Pause on the three empty logs. This is a limit of the teaching model, and it shows what Kafka’s extra rules are for.',
+  diskFails: 'Have the audience find the replicas on that disk.',
+  conditionsCovering:
+    'All three conditions hold again. Ask which of them protects the data, and which two keep writes moving.',
+  epochEarly:
+    'Ask who is out of date when a request has a newer epoch than the broker. In a real cluster, it is the broker.',
 });

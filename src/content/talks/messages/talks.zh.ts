@@ -18,17 +18,17 @@ export const talks: Translation<typeof english> = {
   courseSummary:
     '保留三个副本，并设置 min.insync.replicas=2。\n用 acks=all 写入。使用 acks=1 时，故障转移可能丢失记录。\n保持幂等性开启，这样重试不会写入重复记录。\n除非能承受数据丢失，否则不要开启 unclean leader 选举。\n对副本不足的分区和低于最小 ISR 的分区设置告警。',
   courseClosing: '用这份清单收尾。听众已经看到了每一项的理由。接下来是一次演练。',
-  commitTry: '提问：broker 3 再快一些有用吗？然后移动滑块。',
+  commitTry: '提问：broker 3 再快一些有用吗？然后按“下一步”。',
   acksTry:
-    '先问最多可以停掉几个 broker，再移动滑块。一旦 ISR 小于 min.insync.replicas，写入就会被拒绝。',
-  shrinkTry:
-    '先问中断越久是否总是等得越久，再移动滑块。一旦 broker 3 被移出 ISR，等待时间就不再增长。',
-  failoverTry: '先问垃圾回收最多可以停顿多久，再移动滑块。会话一过期，leader 就会被替换。',
+    '先问最多可以停掉几个 broker，再逐次按“下一步”看结果。一旦 ISR 小于 min.insync.replicas，写入就会被拒绝。',
+  shrinkTry: '先让大家猜：中断越久就总是等得越久吗？一旦 broker 3 离开 ISR，等待时间就不再增长。',
+  failoverTry:
+    '先问垃圾回收最多可以停顿多久，再逐次按“下一步”看结果。会话一过期，leader 就会被替换。',
   fencingTry:
-    '这些写入使用 acks=1。先问隔离更久会有什么代价，再移动滑块。如果使用 acks=all，这些丢失的记录根本不会被确认。',
+    '这些写入使用 acks=1。先让大家猜，再看生产者卡片。换成 acks=all，这些记录都不会被确认。',
   restartTry:
-    '先问大家的重启脚本会等多久，再移动滑块。只有 broker 1 回到每个 ISR 之后，停下一个才安全。',
-  moveTry: '先问限流值是否越低越安全，再移动滑块。限流值太低，新副本就追不上。',
+    '先问大家的重启脚本会等多久，再逐次按“下一步”看结果。只有 broker 1 回到每个 ISR 之后，停下一个才安全。',
+  moveTry: '先问限流值是否越低越安全，再逐次按“下一步”看结果。限流值太低，新副本就追不上。',
   replicasSection: 'Leader 与 follower',
   replicasQuestion: '一条记录如何到达每个副本？',
   commitSection: '提交一条记录',
@@ -50,16 +50,15 @@ export const talks: Translation<typeof english> = {
   retriesSection: '重试与幂等性',
   retriesQuestion: '再发送一次记录安全吗？',
   opening:
-    '用一个问题开场：一条记录要经过什么才算安全？每一行是一个 broker 上的分区副本。戴王冠的是 leader，蓝色轮廓就是 ISR。',
+    '每一行是一个 broker 上的副本，蓝色轮廓就是 ISR。再按一下会倒回去，看看是怎么走到这一步的。',
   overviewClosing: '用第一点收尾，其余两点都由它而来。',
-  isrClosing:
-    '用三点收尾：leader 提议 ISR 变更，controller 做决定，leader epoch 让被替换的 leader 无法干扰。然后进入提问。',
+  isrClosing: '强调第二点，然后进入提问。按 W 可以演示“如果……”。',
   replicasStart:
     '先问问谁设置过 acks 或副本数，却说不准它保证了什么。我们会跟踪一个分区，用几种方式让它出故障。每一行是一个 broker 上的副本。',
   replicasAppend:
     '记录落下时指给大家看。此刻只有一个 broker 拥有它。整场讲座讲的都是从现在到最后一份副本写完之间的这段时间。',
   replicasCopied:
-    '强调方向：是 follower 主动拉取。这一点会反复出现，因为拉取请求是 leader 了解 follower 状况的唯一途径。',
+    '是 follower 主动拉取：每个问号都是在 leader 那里等待的拉取请求。强调这一点，因为拉取是 leader 了解 follower 状况的唯一途径。',
   replicasBehind:
     '给听众留一个问题：两个 broker 有这条记录，一个没有。它安全吗？消费者可以看到它吗？下一部分会回答这两个问题。',
   commitStart:
@@ -68,7 +67,8 @@ export const talks: Translation<typeof english> = {
     '把两种填充解释一次：斜线表示已写入，实心表示已提交。通往 broker 3 的链路是故意放慢的，这样我们可以停在中间观察。',
   commitStored:
     '指一下拉取请求里的偏移量。一个数字起两个作用：既请求下一条记录，也确认它之前的所有记录。',
-  commitTracked: '指出两根进度条和高水位。高水位不会越过 ISR 成员中最短的进度条。',
+  commitTracked:
+    '每根进度条是一个 follower 的进度，问号是等待中的拉取请求。最短的进度条拖住了高水位。',
   commitInvisible:
     '熟悉 Raft 的人会以为三个里有两个就够了。Kafka 等的却是整个 ISR。正因为如此，之后任何一个成员都能单独接任。',
   commitCommitted:
@@ -82,9 +82,8 @@ export const talks: Translation<typeof english> = {
   acksTwoLeft:
     '这就是三副本要搭配最小值 2 的原因：重启一个 broker 时仍然可以写入。如果最小值是 3，每次重启都会挡住 acks=all。',
   acksRejected:
-    '在这里，Kafka 为了持久性放弃了可用性。这个错误很干净：什么都没有写入，所以重试不会产生重复。',
-  shrinkStart:
-    '先介绍 controller 卡片，再提出这一部分的问题：follower 卡住时，谁来发现，谁来决定，其他人又怎么得知？',
+    '把画面上的比较念出来：一个同步副本，少于两个。Kafka 为了持久性放弃了可用性。什么都没写入，所以重试是安全的。',
+  shrinkStart: '先介绍 controller 卡片。follower 卡住时，谁来发现，谁来决定？',
   shrinkWaiting:
     'Broker 3 本身是健康的，也仍在和 controller 通信。只有 leader 能看出问题，因为只有 leader 接收它的拉取请求。',
   shrinkLagging:
@@ -94,14 +93,14 @@ export const talks: Translation<typeof english> = {
   shrinkAccepted:
     '问问大家：leader 为什么不能直接停止等待？因为在这条元数据写下之前，controller 仍可能选出 broker 3，而它没有这条记录。',
   shrinkConfirmed:
-    '这条记录得以提交，是因为 ISR 收缩了，而不是因为又有谁复制了它。从外面看，ISR 收缩往往只是生产延迟的一个尖峰。',
+    'Broker 3 的进度条不再算数，所以没有谁再复制，记录也提交了。从外面看，这只是生产延迟的一个尖峰。',
   shrinkPropagated:
     '用过 ZooKeeper 版 Kafka 的人会记得 controller 主动推送更新。在 KRaft 中，broker 自己拉取元数据，就像 follower 拉取记录一样。',
   shrinkMetrics:
     '给运维一条经验法则：副本不足表示安全余量在变小；低于最小 ISR 则表示 acks=all 的写入已经在失败。',
   rejoinStart:
     '离开 ISR 还有第二条路。leader 盯着拉取，controller 盯着心跳。哪个计时器先到期，就由哪一方移除 follower。',
-  rejoinFenced: '这一次 broker 3 是崩溃了，controller 不等请求就自己动手。',
+  rejoinFenced: 'controller 不等请求就自己动手，远早于滞后上限。',
   rejoinMissed:
     '指一下 broker 3 日志里的缺口。如果现在就让它回来，随后它又当选，两条已提交的记录就会消失。提醒运维：只对 IsrShrinksPerSec 设告警，可能会漏掉宕机的 broker。',
   rejoinCaughtUp:
@@ -128,11 +127,10 @@ export const talks: Translation<typeof english> = {
   fencingProposed:
     'Broker 1 只是在按常规处理落后的 follower。如果 leader 可以自行修改 ISR，我们现在就会丢掉一条已确认的记录。',
   fencingFenced:
-    '在这里停一下，因为这是核心思想。controller 不需要时钟，也不需要知道网络出了什么故障，它只比较两个整数。',
+    '在两个六边形上停一停，这是核心思想。controller 不需要时钟，只比较两个整数。按 R 再看一遍。',
   fencingStaleFetch:
     '同样的检查也保护着 broker 之间的复制。leader 变更前后出现几条这样的错误是正常的，说明隔离在起作用。',
-  fencingStepsDown:
-    '因为生产者用的是 acks=all，它从未被告知写入成功。问问大家：如果用的是 acks=1，会发生什么？',
+  fencingStepsDown: '使用 acks=all，生产者从未被告知写入成功。按 W 试试 acks=1。',
   fencingRecovered:
     '三个 broker 里有两个拥有这条记录，它还是被删掉了。让记录安全的是提交，而不是副本的份数。',
   truncationIsolated:
@@ -194,7 +192,7 @@ export const talks: Translation<typeof english> = {
   crashSection: '一个 broker 崩溃',
   crashQuestion: '为什么只有一部分请求失败？',
   crashStart: '沿着 broker 2 的那一行，说出它在每一列中的角色。请听众猜一猜哪个分区受的影响最大。',
-  crashCrash: '沿着 broker 2 的那一行看过去。接下来的九秒里，元数据仍然显示一切正常。',
+  crashCrash: '指一下 controller 的计数。在 broker 2 的会话过期之前，它们都显示一切正常。',
   crashUnaffected: '如果健康检查总是写同一个键，它可能在整个故障期间都能通过。应当探测每一个分区。',
   crashFollower:
     '多数人以为只有 leader 崩溃才有影响。使用 acks=all 时，follower 崩溃会让写入等待同样久。',
@@ -256,4 +254,53 @@ export const talks: Translation<typeof english> = {
   moveLeftOver:
     '问问谁验证过自己上一次的重新分配。被遗忘的限流会在几个月后现身，表现为某个 broker 追赶得特别慢。',
   moveVerified: '这个选项听起来只是做检查，其实它还会修改配置。要把它作为流程的一部分。',
+  chapterTitle: 'MiniKafka：ISR 与隔离',
+  chapterSubtitle: '用五个实验讲第 6 章',
+  chapterWelcome:
+    '说明 MiniKafka 是一个没有网络、也没有 controller 的小型教学模型，不下命令就什么都不会发生。字幕会指出 Kafka 的不同之处。',
+  chapterSummary:
+    'ISR 成员必须滞后小、最近拉取过，并拥有每条已提交的记录。\n报错之后，acks=all 的记录仍可能留在日志里。\nmin.insync.replicas 只拒绝 acks=all 的写入。\nleader epoch 隔离过期的请求。\n截断到高水位可能丢失已提交的记录。',
+  chapterClosing:
+    '请听众说出每一点对应哪个实验。再把本章自己的实验留作作业：收缩 ISR、恢复它，再隔离一个请求。',
+  rejoinCrash: '圆环显示距上次心跳的时间。',
+  conditionsSection: '加入 ISR 的三个条件',
+  conditionsQuestion: 'follower 怎样才算同步？',
+  conditionsStart:
+    '每一行是一个 broker 上的副本。把 follower 的三个条件念一遍。再按一下会倒回去，然后我们逐个打破它们。',
+  conditionsNear: '同步不等于完全相同。Broker 2 什么都没有，而它作为 ISR 成员拖住了高水位。',
+  conditionsFar: '没有人复制任何东西，两条记录却被提交了。按 R 重放，让大家只看高水位。',
+  conditionsOnTime: 'Broker 2 追上之后就没了动静。指一下它距上次拉取的时间。',
+  conditionsLate: '问问为什么日志完整还不够。在空闲的分区上，已经宕机的 follower 同样没有滞后。',
+  conditionsRemoved: '我们手动移除 broker 2，好让 leader 在没有它的情况下提交一条记录。',
+  conditionsUncovered:
+    '滞后和第一个问题一样是 1，结果却不同。这次缺的是已提交的记录，提升 broker 2 就会丢掉它。',
+  errorsSection: 'acks=all 的两种失败',
+  errorsQuestion: '报错就表示什么都没写入吗？',
+  errorsShrink: '比较 ISR 的大小和最小值。请大家数一数 broker 1 日志里的记录。',
+  errorsBefore: '这种错误无害。检查发生在追加之前，所以重试不会产生重复。',
+  errorsWait: '刚才快进了一次成功的重试。现在“c”通过了同一项检查，已经在日志里了。',
+  errorsAfter: '先指生产者的错误，再指“c”。错误名称的结尾才是重点。',
+  errorsTwice: '问问大家：如果“c”是一笔付款，第二个“c”意味着什么？这就是生产者需要幂等性的原因。',
+  minimumSection: 'ISR 的下限',
+  minimumQuestion: '最小值保护哪些写入？',
+  minimumOneCopy: '运维要求两份副本，可现在只有一个 broker 是同步的。',
+  minimumAcksOne: '运维的配置在这里没起作用。持久性还需要应用的 acks 配合。',
+  minimumRejected: '只有最谨慎的生产者收到了错误。问问谁会想靠调低 acks 来“修好”它。',
+  epochSection: '用 leader epoch 隔离',
+  epochQuestion: '客户端错过了 leader 变更会怎样？',
+  epochTail: '指一下 leader 的 epoch。请大家记住只有一份的“b”。',
+  epochPromote: 'MiniKafka 没有 controller，leader 由我们自己指定。没有人通知客户端。',
+  epochLate: '隔离不需要时钟，也不需要旧 leader 配合，只是比较两个整数。',
+  epochTruncated: '回到“b”。隔离能挡住过期的请求，却救不了从未被复制的记录。',
+  limitsSection: 'MiniKafka 的局限',
+  limitsQuestion: '已提交的记录能挺过重启和提升吗？',
+  limitsAcknowledged: '生产者每一步都做对了。请大家举手：谁认为这笔付款是安全的？',
+  limitsRestart: '还没有记录丢失，MiniKafka 只是忘了哪些记录已提交。',
+  limitsPromote: '两处简化单看都无害，合在一起却删掉了已提交的记录。',
+  limitsTruncated:
+    '在三份空日志上停一停。这是教学模型的局限，也说明了 Kafka 那些额外的规则为何存在。',
+  diskFails: '让听众找出这块磁盘上有哪些副本。',
+  conditionsCovering: '三个条件又都满足了。问问大家：哪一个保护数据，哪两个让写入不被拖住？',
+  epochEarly:
+    '问问大家：请求的 epoch 比 broker 的还新时，过期的是谁？在真实集群里，过期的是 broker。',
 };

@@ -1,0 +1,55 @@
+import type { Playlist, PlaylistItem } from '../../lessons/playlist';
+import { DAY_LABELS, FIGURE_LESSONS } from '../essay/figure-lessons';
+import { inventTalk as t } from './messages/invent-talk';
+
+const FIGURES = [
+  'copies',
+  'saved',
+  'repeats',
+  'waiting',
+  'minimum',
+  'election',
+  'list',
+  'truncation',
+] as const;
+
+/** The essay as a talk, in which the audience makes each decision. */
+export function inventPlaylist(): Playlist {
+  const { title } = t();
+  return {
+    title,
+    items: [
+      { slide: 'title', heading: title, text: t().subtitle, note: t().welcome },
+      { slide: 'section', heading: t().goalHeading, text: t().goalText, note: t().goalNote },
+      ...FIGURES.flatMap(itemsOf),
+      { slide: 'summary', heading: t().summaryHeading, text: t().summary, note: t().closing },
+    ],
+  };
+}
+
+/** The problem, the decision, the consequence of each choice, and Kafka's solution. */
+function itemsOf(name: (typeof FIGURES)[number]): readonly PlaylistItem[] {
+  const lessons = FIGURE_LESSONS.filter(({ figure }) => figure === name);
+  const choices = lessons.map(({ title }) => title()).join('\n');
+  return [
+    {
+      slide: 'section',
+      heading: t()[`${name}Heading`],
+      text: t()[`${name}Text`],
+      note: t()[`${name}Note`],
+    },
+    { slide: 'decision', heading: t()[`${name}Question`], text: choices, note: t()[`${name}Vote`] },
+    ...lessons.map(({ id, key }) => ({
+      modelId: 'kafka',
+      scenarioId: id,
+      beat: DAY_LABELS.last,
+      note: t()[key],
+    })),
+    {
+      slide: 'summary',
+      heading: t()[`${name}Name`],
+      text: t()[`${name}Rule`],
+      note: t()[`${name}Closing`],
+    },
+  ];
+}

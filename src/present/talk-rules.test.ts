@@ -1,0 +1,237 @@
+/** Gives talks with motion, and checks what the audience has seen by each stop. */
+import { setImmediate as nextTask } from 'node:timers/promises';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { contentsOf, stageLayout } from '../app/drawing/layout';
+import { createRunContext } from '../app/run/context';
+import { realSimulator } from '../app/run/testing/real-simulator';
+import { createUiContext } from '../app/ui/context';
+import { scenarios } from '../content/catalogue';
+import { readyMadeTalks } from '../content/talks/talks';
+import { firstSentence } from '../i18n/words';
+import { lessonStepsOf } from '../lessons/check';
+import { isStep, type PlaylistItem } from '../lessons/playlist';
+import { withoutAnswers } from './agenda';
+import { presentationScale, PROJECTOR_STAGE, TRY_STAGE_SHARE } from './layout/audience-view';
+import { Presentation } from './presentation.svelte';
+
+const PAINT_MS = 200;
+const TALKS = readyMadeTalks(() => []);
+const SLIDE = { slide: 'section', heading: 'Pause', text: '', note: '' } as const;
+const LESSON = 'follower-rejoins-the-isr';
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  // The worker yields with timers that have no delay, and must not wait for the test's clock.
+  const onClock = setTimeout;
+  vi.stubGlobal('setTimeout', (run: () => void, ms?: number) =>
+    ms === undefined ? setImmediate(run) : onClock(run, ms),
+  );
+  vi.stubGlobal('requestAnimationFrame', (paint: (now: number) => void) =>
+    setTimeout(() => {
+      paint(performance.now());
+    }, PAINT_MS),
+  );
+  vi.stubGlobal('BroadcastChannel', undefined);
+});
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+function step(beat: string, scenarioId = LESSON): PlaylistItem {
+  return { modelId: 'kafka', scenarioId, beat, note: '' };
+}
+
+async function talk(items: readonly PlaylistItem[], item = 0) {
+  const ui = createUiContext();
+  const { simulator } = realSimulator(undefined, { scenarios });
+  let pending = 0;
+  const context = createRunContext({
+    simulator: {
+      onNotice: (listener) => simulator.onNotice(listener),
+      ask(request) {
+        pending += 1;
+        return simulator.ask(request).finally(() => (pending -= 1));
+      },
+    },
+    ui,
+    reducedMotion: () => false,
+    asksQuestions: () => false,
+    discovers: () => true,
+  });
+  const { session, player } = context;
+  await session.start({ type: 'openScenario', scenarioId: LESSON, at: 'rejoined' });
+  const presentation = new Presentation(context, ui, 'room', {
+    playlist: { title: '', items },
+    item,
+  });
+  onTestFinished(presentation.end);
+  /** Every picture until the stage is at rest. The worker takes no time. */
+  async function watch() {
+    const pictures = [];
+    for (;;) {
+      do await nextTask();
+      while (pending > 0 || presentation.navigation.isOpening);
+      pictures.push({
+        position: session.position,
+        pace: player.pace,
+        headline: firstSentence(presentation.sentence),
+      });
+      if (!player.playing) return pictures;
+      vi.advanceTimersByTime(PAINT_MS);
+    }
+  }
+  const press = (direction: -1 | 1 = 1) => {
+    presentation.go(direction);
+    return watch();
+  };
+  presentation.begin();
+  await watch();
+  return { ...context, presentation, navigation: presentation.navigation, watch, press };
+}
+
+/** `items` begin and end with a slide. */
+async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
+  const { session, presentation, navigation, discovery, press } = await talk(items);
+  /** Where the audience last saw each run. */
+  const left = new Map<string, number>();
+  const visited = new Set([0]);
+  while (navigation.at < items.length - 1) {
+    const pictures = await press();
+    const isNewItem = !visited.has(navigation.at);
+    visited.add(navigation.at);
+    const { run, moment, position } = session;
+    if (presentation.slide !== null || run === null || moment === null) continue;
+    const where = `${run.runId} at ${position}`;
+    const size = run.tryIt
+      ? { width: 691, height: 720 * TRY_STAGE_SHARE, keepsScale: true }
+      : PROJECTOR_STAGE;
+    const layout = stageLayout({
+      ...size,
+      scale: presentationScale(PROJECTOR_STAGE),
+      ...contentsOf(moment.frame, []),
+    });
+    expect(layout.hasCards, where).toBe(true);
+    if (run.tryIt !== null) {
+      expect(navigation.isGuessing, where).toBe(isNewItem);
+      expect(presentation.sentence.includes(run.tryIt.result.headline), where).toBe(!isNewItem);
+      if (isNewItem) expect([position, discovery.isWhole], where).toEqual([0, false]);
+      continue;
+    }
+    const first = navigation.choice === null ? 0 : run.beats[1]?.frame;
+    const from = left.get(run.runId) ?? first ?? NaN;
+    left.set(run.runId, position);
+    // Frames without a movement take no time.
+    const skipped = { from: from + 1, to: Math.floor(pictures[0]?.position ?? NaN) + 1 };
+    expect(skipped.to, where).toBeGreaterThanOrEqual(skipped.from);
+    const { durations } = await session.request({ type: 'durations', ...skipped });
+    expect(durations.filter(Boolean), where).toEqual([]);
+    for (const { frame, text } of run.beats.filter(
+      (each) => from < each.frame && each.frame <= position,
+    )) {
+      const pace = frame < position ? 'fast-forward' : 'normal';
+      expect(pictures, where).toContainEqual({
+        position: frame,
+        pace,
+        headline: firstSentence(text ?? ''),
+      });
+    }
+    if (navigation.question !== null) {
+      const names = withoutAnswers(navigation.beats, navigation.askedFor ?? NaN);
+      expect(
+        names.findIndex(({ isHidden }) => isHidden),
+        where,
+      ).toBe(navigation.at);
+    } else if (navigation.beats[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
+  }
+  expect(visited.size).toBe(items.length);
+}
+
+test.each(TALKS)('$id never cuts, keeps its answers and draws its cards', async ({ playlist }) => {
+  await expectRules(playlist.items);
+});
+
+test('so does a talk with any steps of two lessons, in any order and between slides', async () => {
+  const lessons = scenarios.filter(
+    ({ chapter, modelId }) => chapter === 'The course' || modelId === 'minikafka',
+  );
+  const talks = fc.subarray(lessons, { minLength: 1, maxLength: 2 }).chain((chosen) => {
+    const steps = chosen.flatMap((lesson) =>
+      lessonStepsOf(lesson).map(({ beat }) => step(beat.label, lesson.id)),
+    );
+    return fc.array(fc.constantFrom(SLIDE, SLIDE, ...steps), { minLength: 3, maxLength: 8 });
+  });
+  await fc.assert(
+    fc.asyncProperty(talks, (items) => expectRules([SLIDE, ...items, SLIDE])),
+    { numRuns: 10, endOnFailure: true },
+  );
+});
+
+test('a press during a movement hurries through its rest', async () => {
+  const { presentation, session, press } = await talk([
+    step('fenced'),
+    step('missed'),
+    step('caught up'),
+  ]);
+  await press();
+  const { position } = session;
+  presentation.go(1);
+  const [first] = await press();
+  expect(first?.pace).toBe('fast-forward');
+  expect(first?.position).toBeLessThan(position + 2);
+  expect(presentation.sentence).toMatch(/^Broker 3 restarts/);
+});
+
+test('the other window follows a movement, scrubbing, resuming and each replay', async () => {
+  const items = [step('missed'), step('rejoined'), SLIDE];
+  const [one, other] = [await talk(items), await talk(items)];
+  const from = one.session.position;
+  async function followed() {
+    await other.presentation.follow(one.presentation.state() ?? expect.unreachable());
+    const pictures = await other.watch();
+    await one.watch();
+    expect(other.presentation.state()).toEqual(one.presentation.state());
+    return [pictures[0]?.position, pictures.at(-1)?.position];
+  }
+  one.presentation.go(1);
+  const played = await followed();
+  const to = one.session.position;
+  expect(played[0]).toBeLessThan(from + 2);
+  one.presentation.act({ do: 'scrub', direction: 1 });
+  expect(await followed()).toEqual([to, to]);
+  one.presentation.scrubTo(50);
+  const [middle = NaN] = await followed();
+  expect(from < middle && middle < to).toBe(true);
+  one.presentation.go(1);
+  expect(await followed()).toEqual([expect.closeTo(middle), to]);
+  for (let replays = 0; replays < 2; replays += 1) {
+    one.presentation.act({ do: 'replay' });
+    expect(await followed()).toEqual([expect.closeTo(from), to]);
+  }
+  one.presentation.act({ do: 'end', which: 'end' });
+  expect(one.navigation.at).toBe(2);
+});
+
+test('a choice plays only its consequence, and going back returns to the decision', async () => {
+  const items = TALKS.find(({ id }) => id === 'talk-invent')?.playlist.items ?? [];
+  const decision = items.findIndex(isStep) - 1;
+  const { presentation, navigation, press, watch } = await talk(items, decision);
+  for (const [broker, outcome] of [
+    [2, /is safe/],
+    [1, /are gone/],
+    [1, /are gone/],
+  ] as const) {
+    presentation.act({ do: 'broker', broker: 9 });
+    expect(navigation.at).toBe(decision);
+    presentation.act({ do: 'broker', broker });
+    await watch();
+    expect(presentation.sentence).toMatch(/^The shop sends/);
+    while (navigation.next !== null) await press();
+    expect(presentation.sentence).toMatch(outcome);
+    await press();
+    expect(presentation.slide?.slide).toBe('summary');
+    await press(-1);
+  }
+});
