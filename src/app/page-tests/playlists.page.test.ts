@@ -187,8 +187,8 @@ test.each(
 });
 
 test('a ready-made talk is presented in one click, and its copy can be edited @full', async () => {
-  await open('');
-  await click(link(/^Ready-made talks/));
+  await open('#/teach');
+  await click(link('Choose a talk'));
   await click(button('Present the 5-minute talk'));
   await expect.poll(() => location.hash).toBe('#/kafka/how-a-record-is-committed/0');
   await expectText('slide', /^Kafka replication in five minutes/);
@@ -197,7 +197,7 @@ test('a ready-made talk is presented in one click, and its copy can be edited @f
   await press('PageDown');
   await find('room-sentence');
   await press('n');
-  await expectText('room-sentence', /^Ask: when is a record safe/);
+  await expectText('room-sentence', /^Each row is one broker’s copy/);
 
   await load('#/playlists/talk-15');
   await click(button('Copy and edit'));
