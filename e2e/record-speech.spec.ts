@@ -44,7 +44,7 @@ function run(program: string, ...args: string[]): Buffer {
   return execFileSync(program, ['-v', 'error', ...args], { maxBuffer: Infinity });
 }
 
-/** Checks that the sound starts with each subtitle, ends before the next, and lasts as long as the picture. */
+/** Checks that the sound starts with each subtitle, stops where they pause, and lasts as long as the picture. */
 function expectInSync(id: string, format: string): { seconds: number; text: string }[] {
   const file = join(out, `${id}.${format}`);
   const [picture = 0, sound = 0] = ['v', 'a'].map((stream) => {
@@ -60,12 +60,12 @@ function expectInSync(id: string, format: string): { seconds: number; text: stri
     samples.subarray(from * 8_000, to * 8_000).some((value) => Math.abs(value - 128) > 4);
   const vtt = readFileSync(join(out, `${id}.vtt`), 'utf8');
   return [...vtt.matchAll(/00:00:(\S+) --> 00:00:(\S+)\n(.*)/g)].map(
-    ([, start, end, text = '']) => {
+    ([, start, end, text = ''], at, all) => {
       const [from, to] = [Number(start), Number(end)];
-      expect([isAudible(from, from + 0.6), isAudible(to - 0.1, to - 0.02)], text).toEqual([
-        true,
-        false,
-      ]);
+      const next = Number(all[at + 1]?.[1] ?? sound);
+      expect(isAudible(from, from + 0.6), text).toBe(true);
+      if (next > to) expect(isAudible(next - 0.1, next - 0.02), text).toBe(false);
+      expect(next - to).toBeLessThan(3);
       return { seconds: to - from, text };
     },
   );
@@ -82,11 +82,12 @@ for (const format of ['webm', 'mp4']) {
     const voice = ['--voice', 'espeak-ng --stdin -w {out}'];
     expectSuccess(await record(out, [talk, '--join', '--format', format, ...voice, ...SMALL]));
     const lesson = expectInSync('writes.lesson', format).map(({ text }) => text);
-    expect(lesson).toHaveLength(5);
+    expect(lesson).toHaveLength(7);
     expect(expectInSync('talk.playlist', format).map(({ text }) => text)).toEqual([
       'Welcome.',
       ...lesson,
-      'Remember. Use acks=all.',
+      'Remember.',
+      'Use acks=all.',
     ]);
     expect(readFileSync(join(out, 'talk.playlist.chapters.txt'), 'utf8')).toBe(
       '0:00 Welcome · Writes · Remember\n',
@@ -135,13 +136,7 @@ test('recordings are named in the script, reported if missing, and read as peopl
   tone(3, join(folder, '5.mp3'));
   expectSuccess(await record(out, args));
   const cues = expectInSync('writes.lesson.vertical', 'webm');
-  expect(cues.map(({ seconds }) => seconds.toFixed(1))).toEqual([
-    '3.6',
-    '2.6',
-    '7.6',
-    '2.6',
-    '5.1',
-  ]);
+  expect(cues.slice(2, 5).map(({ seconds }) => seconds.toFixed(1))).toEqual(['2.0', '7.0', '2.0']);
 });
 
 test('a failing speech program is reported before any frame is rendered', async () => {

@@ -56,7 +56,7 @@ export class Presentation {
   readonly spoken: string = $derived.by(() => {
     const { session, caption, narrative } = this.context;
     const { whatIf } = session.run ?? {};
-    if (whatIf) return [firstSentence(whatIf.outcome), ...whatIf.causes].join('\n');
+    if (whatIf) return whatIf.notes.join('\n');
     const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
     return this.navigation.note || text || t().noNotes;
   });

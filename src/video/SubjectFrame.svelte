@@ -1,5 +1,6 @@
 <script lang="ts">
   import ComparisonSlide from '../app/features/compare/ComparisonSlide.svelte';
+  import { freeSize, paddingOf, stageArea } from './layout/stage-area';
   import type { FrameContent } from './subject';
   import VideoFrame from './VideoFrame.svelte';
 
@@ -20,5 +21,7 @@
     {height}
   />
 {:else}
-  <ComparisonSlide {...compared} {showsTitle} {width} {height} />
+  <div style:padding={paddingOf(stageArea(content, null))}>
+    <ComparisonSlide {...compared} {showsTitle} {...freeSize(content)} />
+  </div>
 {/if}

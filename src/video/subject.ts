@@ -11,7 +11,7 @@ import { stageColumns } from '../app/drawing/layout';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import type { Size } from './layout/size';
-import { stageArea } from './layout/stage-area';
+import { freeSize, stageArea } from './layout/stage-area';
 import { comparisonFileName, scriptOfComparison } from './script-of-comparison';
 import { scriptOfRun } from './script-of-run';
 import { sweepOf, type TrySweep } from './try-sweep';
@@ -70,8 +70,8 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
     fileName: fileStemOf(run),
     lastFrame: run.frames - 1,
     step,
-    async script() {
-      const script = await scriptOfRun(session);
+    async script(size) {
+      const script = await scriptOfRun(session, size);
       if (script === null) throw new Error('No run is open.');
       return script;
     },
@@ -94,7 +94,7 @@ export function comparisonSubject(
     step: null,
     script: () => scriptOfComparison(session, source, info),
     scenes(size) {
-      const columns = columnsFor(info, slideLayout(size).stage);
+      const columns = columnsFor(info, slideLayout(freeSize(size)).stage);
       const moments = new ComparedMoments(session, { source, info }, columns);
       return async (position) => ({ compared: { info, moment: await moments.at(position) } });
     },

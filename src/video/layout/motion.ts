@@ -34,13 +34,13 @@ export function motionOf(
   const from = Math.max(1, range.from);
   return script.durations.slice(from, range.to + 1).flatMap((wholeMs, at) => {
     const frame = from + at;
-    const spans = script.spans?.[frame] ?? [{ ms: wholeMs, slowdownMax: 1, kind: 'change' }];
+    const spans = script.spans?.[frame] ?? [{ ms: wholeMs, kind: 'change' }];
     let doneMs = 0;
     const motion = spans.map((span): Move => {
       const progress = [doneMs / wholeMs, (doneMs + span.ms) / wholeMs] as const;
       doneMs += span.ms;
       const mostMs =
-        span.slowdownMax > 0 || span.kind === 'change' || span.detail !== undefined
+        span.slowdownMax !== 0 || span.kind === 'change' || span.detail !== undefined
           ? Infinity
           : STILL_MS_MAX;
       return { ...span, ms: Math.min(span.ms, mostMs), frame, moves: true, progress };
@@ -72,7 +72,7 @@ export function keyEventOf(
 
 /** Slows a motion down until it takes `ms`, or as far as it can be. */
 export function stretched(motion: readonly Move[], ms: Ms): readonly Move[] {
-  const limitOf = (move: Move): number => Math.max(1, move.slowdownMax);
+  const limitOf = (move: Move): number => Math.max(1, move.slowdownMax ?? 1);
   let [leftMs, pageMs] = [ms, videoMs(motion)];
   let slowdown = 1;
   for (const move of sort(motion, limitOf)) {

@@ -330,7 +330,7 @@ function earlyStart(
   );
   const leadUp = news < 0 ? motion : motion.slice(0, news);
   const movingMs = videoMs(
-    leadUp.slice(0, leadUp.findLastIndex(({ slowdownMax }) => slowdownMax > 0) + 1),
+    leadUp.slice(0, leadUp.findLastIndex(({ slowdownMax }) => slowdownMax !== 0) + 1),
   );
   const [taken, rest] = splitShots(
     motion,

@@ -90,7 +90,7 @@ export function joinedTextsOf(title: string, parts: readonly JoinedPart[]) {
     }
     transcripts.push(
       script === null
-        ? `## ${asMarkdown(isolate(name))} (${clock(fromMs)})\n\n${asMarkdown(cues[0]?.text ?? '')}\n`
+        ? `## ${asMarkdown(isolate(name))} (${clock(fromMs)})\n\n${asMarkdown(shots[0]?.line?.text ?? '')}\n`
         : transcriptOf(script, shots, fromMs),
     );
   }

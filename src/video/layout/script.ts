@@ -37,8 +37,8 @@ export interface Span {
   /** Playing time on the page at normal speed. */
   readonly ms: Ms;
   readonly kind: Phase['kind'];
-  /** How many times slower it can play and still be seen to move; 0 if nothing moves. */
-  readonly slowdownMax: number;
+  /** How many times slower it can play and still be seen to move; 0 if nothing moves. Absent: it plays as on the page. */
+  readonly slowdownMax?: number;
   /** What the camera moves in on. */
   readonly detail?: Detail | undefined;
 }
@@ -89,7 +89,7 @@ export interface Line {
 }
 
 /** A segment of the video in which one thing happens. */
-export interface Shot extends Partial<Pick<Span, 'detail' | 'slowdownMax'>> {
+export interface Shot extends Pick<Span, 'detail' | 'slowdownMax'> {
   /** The duration in ms of video. */
   readonly ms: Ms;
   readonly frame: FrameIndex;

@@ -1,6 +1,7 @@
 import type { RunInfo } from '../../worker/protocol';
 import { phoneStageHeight } from '../../app/drawing/layout';
 import { presentationScale, STAGE_SHARE } from '../../present/layout/audience-view';
+import type { Size } from './size';
 
 /** The area of a video frame that holds the stage. */
 export interface StageArea {
@@ -23,10 +24,7 @@ const VERTICAL = { units: 640, phoneWidth: 400, share: 0.68, shareAboveChart: 0.
 const APP_CONTROLS = { top: 0.08, right: 0.12, bottom: 0.17, left: 0.03 };
 
 /** How a picture of so many px is divided. A video cannot scroll, so a vertical stage shrinks until the run fits. */
-export function stageArea(
-  { width, height }: { width: number; height: number },
-  run: RunInfo | null,
-): StageArea {
+export function stageArea({ width, height }: Size, run: RunInfo | null): StageArea {
   if (height <= width) {
     const stage = { width, height: Math.round(height * STAGE_SHARE), phone: false };
     return {
@@ -37,10 +35,7 @@ export function stageArea(
     };
   }
   const { top, right, bottom, left } = APP_CONTROLS;
-  const free = {
-    width: Math.round(width * (1 - left - right)),
-    height: height * (1 - top - bottom),
-  };
+  const free = freeSize({ width, height });
   const stageHeight = Math.round(
     free.height * (run?.tryIt ? VERTICAL.shareAboveChart : VERTICAL.share),
   );
@@ -57,6 +52,16 @@ export function stageArea(
       bottom: bottom * height,
       left: left * width,
     },
+  };
+}
+
+/** What a frame's margins leave of it. */
+export function freeSize({ width, height }: Size): Size {
+  if (height <= width) return { width, height };
+  const { top, right, bottom, left } = APP_CONTROLS;
+  return {
+    width: Math.round(width * (1 - left - right)),
+    height: Math.round(height * (1 - top - bottom)),
   };
 }
 

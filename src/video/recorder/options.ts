@@ -21,7 +21,8 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
                     Silence at both ends is trimmed
   --script          records nothing: prints each recording's file name and text; with --voice, its spoken form
   --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
-  --vertical        the phone's layout at 1080x1920, or at a portrait --size; adds .vertical to the ID
+  --vertical        the phone's layout at 1080x1920, or at a portrait --size, with margins for a video app's
+                    controls; adds .vertical to the ID
   --lang NAME       en or zh (en); zh adds .zh to the ID
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;

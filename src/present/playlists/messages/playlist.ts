@@ -38,7 +38,8 @@ export const playlist = messages('playlist', {
   addPicture: 'Add a picture…',
   replacePicture: 'Replace the picture…',
   removePicture: 'Remove the picture',
-  pictureHint: (size: Value) => `PNG, JPEG, GIF, WebP or SVG, up to ${size} MiB`,
+  pictureHint: (size: Value) =>
+    `PNG, JPEG or WebP, which is scaled down to fit, or a GIF or SVG up to ${size} MiB`,
   pictureRejected: (name: Value, reason: Value) => `“${name}” was not added: ${reason}.`,
   noRoomForPicture:
     'the talk would be too large for a file. Remove another picture, or use smaller ones',

@@ -37,7 +37,7 @@ export const playlist: Translation<typeof english> = {
   addPicture: '添加图片…',
   replacePicture: '更换图片…',
   removePicture: '移除图片',
-  pictureHint: (size) => `PNG、JPEG、GIF、WebP 或 SVG，最大 ${size} MiB`,
+  pictureHint: (size) => `PNG、JPEG 或 WebP（会自动缩小），或不超过 ${size} MiB 的 GIF 或 SVG`,
   pictureRejected: (name, reason) => `未能添加“${name}”：${reason}。`,
   noRoomForPicture: '讲座会超出文件的大小上限。请移除另一张图片，或改用更小的图片',
   descriptionField: '图片描述',

@@ -52,6 +52,8 @@ function rateOf({ intervalMs }: ProducerClientView): string {
 
 function subtitleOf(producer: ProducerClientView): string {
   if (producer.intervalMs > 0) return rateOf(producer);
+  const acks = String(producer.settings['acks']);
+  if (acks === '0' || acks === '1') return `acks=${acks}`;
   return producer.settings['enable.idempotence'] === true ? t().idempotent : t().notIdempotent;
 }
 
