@@ -45,7 +45,7 @@ export interface Span {
 
 /** A slide as a playlist has it. */
 export interface Slide {
-  readonly slide: 'title' | 'section' | 'summary';
+  readonly slide: 'title' | 'section' | 'summary' | 'decision';
   readonly heading: string;
   readonly text: string;
   readonly note: string;
