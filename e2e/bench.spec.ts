@@ -1,4 +1,4 @@
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 
@@ -35,6 +35,4 @@ test('the benchmark takes every measurement', async () => {
     .map(([, name]) => name);
   expect(measured).toEqual(expect.arrayContaining(ROWS));
   expect(stdout).not.toContain('undefined');
-  const hasRelease = spawnSync('git', ['cat-file', '-e', 'a3a0c9c4']).status === 0;
-  expect(/Run hashes[ |]*([^ |\n]*)/.exec(stdout)?.[1]).toBe(hasRelease ? 'Same' : '');
 });

@@ -47,10 +47,10 @@ const USAGE = `npm run bench -- [options]
   --essay         measure only a changed choice in the essay, against its nine bare replays
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
   --partitions    measure only several partitions against one; needs no browser
-  --simulation    measure only ten minutes of a cluster, against release 0.3.0; needs no browser
+  --simulation    measure only ten minutes of a cluster; needs no browser
   --debrief       measure only the debrief of ten minutes with three faults; needs no browser
   --drills        measure only opening drills and grading homework; needs no browser
-  --logs          measure only the log reader, against release 0.3.0; needs no browser
+  --logs          measure only the log reader; needs no browser
   --cluster       measure only the story, what-ifs and restart plan of a whole cluster; needs no browser
   --check         measure only the configuration check; needs no browser
   --recorder      measure only the recorder's CPU time per moving second, and its memory against the video's length;
@@ -244,7 +244,6 @@ async function simulationReport() {
   console.error('Measuring the simulation');
   const { simulationTable } = await importTypeScript('scripts/bench/simulation.ts');
   const [head, ...rows] = await simulationTable({
-    root,
     size: size.simulation,
     build: buildCommandLine,
   });

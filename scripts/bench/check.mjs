@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { median } from 'd3';
 import { buildCommandLine, WORKER_ENTRIES } from '../package/build.mjs';
-import { importTypeScript } from '../typescript.mjs';
 
 const SAMPLE = fileURLToPath(new URL('check-sample.mjs', import.meta.url));
 const ENTRIES = {
@@ -60,10 +59,9 @@ export async function checkReport({ checkSettings, checkRows }) {
 /** A Markdown table of the default check here and in other checkouts, which take turns. Figures are medians. */
 export async function checkComparison({ checkSettings, checkRounds }, checkouts) {
   const parent = mkdtempSync(join(tmpdir(), 'isrscope-check-'));
-  const { pathIn } = await importTypeScript('scripts/bench/release.ts');
   const entriesIn = (checkout) =>
     Object.fromEntries(
-      Object.entries(ENTRIES).map(([name, file]) => [name, pathIn(checkout, file)]),
+      Object.entries(ENTRIES).map(([name, file]) => [name, resolve(checkout, file)]),
     );
   const builds = [
     { name: 'This build', entries: ENTRIES },

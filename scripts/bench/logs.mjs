@@ -4,39 +4,32 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildCommandLine } from '../package/build.mjs';
-import { importTypeScript } from '../typescript.mjs';
 import { LOG_WORKLOADS } from './log-workloads.mjs';
 
 const ROUNDS = 3;
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SAMPLE = fileURLToPath(new URL('log-sample.mjs', import.meta.url));
 
-/** A Markdown table that compares reading a log with splitting it into lines, with reading a tenth of it, and with a release. */
+/** A Markdown table that compares reading a log with splitting it into lines, and with reading a tenth of it. */
 export async function logsReport(megabytes, { roundsMax }) {
   const folder = mkdtempSync(join(tmpdir(), 'isrscope-logs-'));
   try {
-    const { pathIn, RELEASE, releaseIn } = await importTypeScript('scripts/bench/release.ts');
-    const builds = [];
-    for (const checkout of [ROOT, ...releaseIn(ROOT, join(folder, 'release'))]) {
-      const out = join(folder, String(builds.length));
-      await buildCommandLine(
-        {
-          reader: pathIn(checkout, 'src/tools/logs/read-streams.ts'),
-          packer: pathIn(checkout, 'src/tools/logs/page/reading/pack-reading.ts'),
-        },
-        out,
-      );
-      builds.push([join(out, 'reader.js'), join(out, 'packer.js')]);
-    }
+    const out = join(folder, 'build');
+    await buildCommandLine(
+      {
+        reader: 'src/tools/logs/read-streams.ts',
+        packer: 'src/tools/logs/page/reading/pack-reading.ts',
+      },
+      out,
+    );
+    const bundles = [join(out, 'reader.js'), join(out, 'packer.js')];
     const rows = LOG_WORKLOADS.map((workload) =>
-      measure(workload, megabytes, folder, builds, Math.min(ROUNDS, roundsMax)),
+      measure(workload, megabytes, folder, bundles, Math.min(ROUNDS, roundsMax)),
     );
     const head = [
       `Log of ${megabytes} MB`,
       'Splitting',
       'Reading',
       'Against a tenth',
-      `Speed against ${RELEASE.name.toLowerCase()}`,
       'Peak memory',
     ];
     return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
@@ -45,14 +38,13 @@ export async function logsReport(megabytes, { roundsMax }) {
   }
 }
 
-function measure({ name, piece }, megabytes, folder, [bundles, released], roundCount) {
+function measure({ name, piece }, megabytes, folder, bundles, roundCount) {
   const [long, short] = ['long.log', 'short.log'].map((file) => join(folder, file));
   write(long, piece, megabytes * 1e6);
   write(short, piece, megabytes * 1e5);
   const kinds = [[long], [long, ...bundles], [short, ...bundles]];
-  if (released !== undefined) kinds.push([long, ...released]);
   const rounds = Array.from({ length: roundCount }, () => kinds.map(sample));
-  const [split, read, tenth, release] = kinds.map((_, kind) =>
+  const [split, read, tenth] = kinds.map((_, kind) =>
     median(rounds.map((round) => round[kind].ms)),
   );
   const peak = Math.max(...rounds.map((round) => round[1].mb));
@@ -63,7 +55,6 @@ function measure({ name, piece }, megabytes, folder, [bundles, released], roundC
     ms(split),
     `${factor(read / split)} (${ms(read)})`,
     factor(read / tenth),
-    release === undefined ? '' : `${(release / read).toFixed(2)}×`,
     `${Math.round(peak)} MB`,
   ];
 }

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { hashesOf } from '../../compatibility/run-hashes';
 import type * as Main from '../../src/cli/main';
 import type { Installation } from '../../src/cli/subcommand';
 import type * as ReadFile from '../../src/files/read-file';
@@ -25,9 +24,8 @@ async function simulation() {
   const simulate = async () => {
     const track = await openTrack(run.modelId, run.config);
     for (const command of run.commands) track.perform(command);
-    return track;
   };
-  const track = await simulate();
+  await simulate();
   const processMs = cpuMs();
   let fastestMs = Infinity;
   for (let repeat = 0; repeat < Number(repeats); repeat += 1) {
@@ -35,7 +33,7 @@ async function simulation() {
     await simulate();
     fastestMs = Math.min(fastestMs, cpuMs() - startMs);
   }
-  return { processMs, fastestMs, hashes: hashesOf(track) };
+  return { processMs, fastestMs };
 }
 
 async function command() {
