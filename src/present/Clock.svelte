@@ -19,6 +19,8 @@
 
 <style>
   p {
+    /* Room for the pace, so that nothing moves when it appears. */
+    min-height: calc(58 * var(--u));
     color: var(--ink2);
     font-size: calc(20 * var(--u));
     line-height: 1.2;

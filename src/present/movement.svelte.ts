@@ -23,8 +23,10 @@ export class Movement {
     return isWithin || (player.playing && player.target === state.to) ? state : null;
   });
   /** It ends at the current stop, so scrubbing cannot reveal an answer. */
-  private readonly span: Span = $derived.by(
-    () => this.current ?? this.spanTo(this.context.session.index),
+  private readonly span: Span = $derived.by(() =>
+    this.current !== null && this.current.from < this.current.to
+      ? this.current
+      : this.spanTo(this.current?.to ?? this.context.session.index),
   );
   private readonly slider = $derived.by(() =>
     stepSlider(this.span, this.context.session.overview?.playing?.times),
@@ -64,6 +66,18 @@ export class Movement {
     const start = Math.max(this.context.session.wanted, skipsOpening ? JUST_STARTED : 0);
     const span = to > target ? { from: target, to } : this.spanTo(to);
     this.play({ ...span, start, asks, replays: 0 });
+  }
+
+  /** Fast-forwards what is left. */
+  hurry(): void {
+    const { target } = this;
+    this.play({
+      from: target,
+      to: target,
+      start: this.context.session.wanted,
+      asks: false,
+      replays: 0,
+    });
   }
 
   jumpTo(frame: number): void {

@@ -219,6 +219,11 @@ export class PresentationNavigator {
       this.movement.resume();
       return;
     }
+    // A question appears only at rest, and an early press must not skip it.
+    if (direction === 1 && this.asking && this.context.player.playing) {
+      this.movement.hurry();
+      return;
+    }
     if (direction === 1 && this.slide === null && this.isGuessing) {
       this.guessing = null;
       this.movement.playTo(session.run?.tryIt?.frame ?? 0, { skipsOpening: true });

@@ -184,6 +184,13 @@ test('a press during a movement hurries through its rest', async () => {
   expect(presentation.sentence).toMatch(/^Broker 3 restarts/);
 });
 
+test('a press on the way to a question leads to the question', async () => {
+  const { presentation, navigation, press } = await talk([step('start'), step('fenced')]);
+  presentation.go(1);
+  await press();
+  expect(navigation.question?.ask).toContain('What is the ISR');
+});
+
 test('the other window follows a movement, scrubbing, resuming and each replay', async () => {
   const items = [step('missed'), step('rejoined'), SLIDE];
   const [one, other] = [await talk(items), await talk(items)];

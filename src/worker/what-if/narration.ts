@@ -81,7 +81,12 @@ export function narrationOf(
       // The slide before has told the outcome, so the reasons come first here.
       const lines = fitted([t().whyHeading, ...reasons]).slice(1);
       const heading = fits([headline, ...lines]) ? headline : t().whyHeading;
-      const whatIf = { question, outcome: heading, causes: lines, notes: [headline, ...causes] };
+      const whatIf = {
+        question,
+        outcome: heading,
+        causes: lines,
+        notes: [headline, ...causes, ...narrated.opening()],
+      };
       return { language: chosen().language, beats, tryIt: null, whatIf };
     },
   };
