@@ -62,9 +62,7 @@ describe.each(COURSE)('the lesson %s', (id) => {
   });
 });
 
-const WITH_ONE_PARTITION: readonly string[] = ['reading-from-a-follower', 'moving-a-replica'];
-
-test.each(PART_TWO.filter((id) => !WITH_ONE_PARTITION.includes(id)))(
+test.each(PART_TWO.filter((id) => lessonOf(id).config.kafka?.topics !== undefined))(
   'every step of %s ends with the last frame of a group',
   async (id) => {
     const track = await play(id);
