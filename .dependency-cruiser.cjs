@@ -262,7 +262,7 @@ const TABLE = [
     path: src('video/recorder'),
     may: [
       src('i18n', 'files', 'video/(encoder|layout|messages)'),
-      '^src/site/document[.]ts$',
+      '^src/(site/document|content/essay/figure-lessons)[.]ts$',
       npm('mediabunny'),
     ],
     // Playwright is optional in the installed package, so only scripts/record/site.mjs loads it.

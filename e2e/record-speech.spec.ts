@@ -136,7 +136,24 @@ test('recordings are named in the script, reported if missing, and read as peopl
   tone(3, join(folder, '5.mp3'));
   expectSuccess(await record(out, args));
   const cues = expectInSync('writes.lesson.vertical', 'webm');
-  expect(cues.slice(2, 5).map(({ seconds }) => seconds.toFixed(1))).toEqual(['2.0', '7.0', '2.0']);
+  // Each card has two sentences.
+  const lines = [
+    [0, 2],
+    [2, 3],
+    [3, 4],
+    [4, 5],
+    [5, 7],
+  ].map((range) => cues.slice(...range));
+  expect(
+    lines.map((line) => line.reduce((sum, { seconds }) => sum + seconds, 0).toFixed(1)),
+  ).toEqual(['3.0', '2.0', '7.0', '2.0', '3.0']);
+});
+
+test('a talk with a figure of the essay has a script without --join', async () => {
+  const items = [{ modelId: 'kafka', scenarioId: 'invent-copies-one', beat: 'outcome' }];
+  const result = await record(out, [saved('talk.json', { title: 'A talk', items }), '--script']);
+  expectSuccess(result);
+  expect(result.text).toContain('01-title.wav');
 });
 
 test('a failing speech program is reported before any frame is rendered', async () => {

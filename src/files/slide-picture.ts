@@ -53,7 +53,7 @@ export function needsRedrawing(bytes: Uint8Array): boolean {
     type === 'jpeg' ||
     bytes.length > SLIDE_PICTURE_BYTES_MAX ||
     Math.max(width, height) > SLIDE_PICTURE_SIDE_MAX ||
-    /exif|adobe[.]xmp|xmpmeta/i.test(new TextDecoder('latin1').decode(bytes))
+    /eXIf|EXIF|XMP |tEXt|[iz]TXt/.test(new TextDecoder('latin1').decode(bytes))
   );
 }
 

@@ -4,6 +4,8 @@ import { COURSE } from '../content/course/order';
 import { sampled } from '../testing/sweep';
 import { Session } from '../app/run/session.svelte';
 import { realSimulator } from '../app/run/testing/real-simulator';
+import { bottomOf, rightOf } from '../app/ui/layout/geometry';
+import { cameraOf } from './layout/camera';
 import { linesOf } from './layout/captions';
 import { stillsOf, videoMs } from './layout/frames';
 import { frozenShareOf, keyEventOf } from './layout/motion';
@@ -43,6 +45,10 @@ test.each(LESSONS)(
       const text = frame === 0 ? whole?.slice(script.problem?.length).trim() : whole;
       const step = all.filter(({ words }) => words.kind === 'text' && words.text === text);
       expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
+      if (frame > 0)
+        expect(step.find((shot) => shot.frame === frame && !shot.moves)?.ms).toBeGreaterThanOrEqual(
+          600,
+        );
     }
   },
 );
@@ -88,6 +94,30 @@ test.each([
   ).toBeLessThan(0.03);
 });
 
+test.each(['deposed-leader-is-fenced', 'log-truncation'])(
+  'in %s, a close-up frames all of what happens, and no earlier rejection',
+  async (id) => {
+    const shots = spokenShots(await scriptOf(id));
+    const cameraAt = cameraOf(shots);
+    for (const [at, { detail, words, ms }] of shots.entries()) {
+      const camera = cameraAt(videoMs(shots.slice(0, at)) + ms / 2);
+      if (words.kind === 'text' && words.text.includes('steps down'))
+        expect(camera).toBeUndefined();
+      if (camera === undefined || !detail?.isNew) continue;
+      for (const box of detail.boxes) {
+        expect(
+          Math.min(
+            box.x - camera.x,
+            box.y - camera.y,
+            rightOf(camera) - rightOf(box),
+            bottomOf(camera) - bottomOf(box),
+          ),
+        ).toBeGreaterThanOrEqual(0);
+      }
+    }
+  },
+);
+
 test('without a comparison or a truncation, the camera stays', async () => {
   const stills = stillsOf(spokenShots(await scriptOf('how-a-record-is-committed')), 5);
   expect(stills.filter(({ shown }) => shown.camera)).toEqual([]);
@@ -124,6 +154,10 @@ test.each(
     expect(shots[stated]?.line?.text).toMatch(/^Answer [A-Z]\./);
   }
   expect(shots.map(({ words }) => words.kind).join()).toMatch(/^card,((text|question),)+card$/);
+});
+
+test('a figure of the essay leads back to the essay', async () => {
+  expect((await scriptOf('invent-copies-one')).path).toBe('learn/invent/');
 });
 
 test('a wait counts as motion only while its countdown is on the stage', async () => {

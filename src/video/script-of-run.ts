@@ -56,7 +56,8 @@ export async function scriptOfRun(
     ...closingLink(pathOfRun(run)),
     isLesson,
     problem: isLeadInCaption ? '' : problem,
-    problemAt: problem === undefined ? undefined : (run.symptomAt ?? undefined),
+    problemAt:
+      problem === undefined ? undefined : (run.symptomAt ?? (isLeadInCaption ? 0 : undefined)),
     takeaway: run.isOwn ? undefined : run.conclusion?.takeaway,
     scenario,
     modelTitle: run.modelTitle,

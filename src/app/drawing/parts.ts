@@ -15,7 +15,7 @@ export {
 } from './stage/layout/labels';
 export { laneHead, type Icon, type LaneMark } from './stage/layout/lanes';
 export type { Lane } from './stage/layout/layout';
-export { movementsOn, type Detail, type Movement } from './stage/layout/movement';
+export { movementsOn, type Movement } from './stage/layout/movement';
 export { linePath, polygonPath } from './stage/layout/paths';
 export { EMPTY_PICTURE, type Picture } from './stage/layout/picture';
 export type { Wording } from './stage/layout/wording';

@@ -30,3 +30,7 @@ export const FIGURE_LESSONS = OPTIONS.map((key) => {
   const [figure = '', option = ''] = key.split('-');
   return { id: `invent-${key}`, key, figure, option, title: (): string => t()[key] };
 });
+
+export function isFigureLesson(id: string): boolean {
+  return FIGURE_LESSONS.some((lesson) => lesson.id === id);
+}

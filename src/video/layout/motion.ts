@@ -12,6 +12,7 @@ import { firstIndex } from '../../core/first-index';
 import type { FrameIndex, Ms } from '../../core/ids';
 import { IMPORTANCE, mostImportant } from '../../engine/importance';
 import type { FrameSentence } from '../../worker/protocol';
+import { cameraOf } from './camera';
 import { splitShots, videoMs } from './frames';
 import type { Shot, Span, VideoScript } from './script';
 
@@ -23,8 +24,8 @@ const STILL_MS_MAX = 200;
 /** The share of a speech that passes at most before its key event. */
 const KEY_SHARE_MAX = 0.9;
 const AFTER_FAULT_MS = 500;
-/** How many times faster than on the page a motion plays to keep up with its headline, and at most before it becomes a time-lapse. */
-const SPEEDUP = { brisk: 2, most: 3 };
+/** How many times faster than on the page a motion plays to keep a routine or an important event with its headline, and at most before it becomes a time-lapse. */
+const SPEEDUP = { routine: 1.4, brisk: 2.5, most: 3 };
 
 /** The transitions to the frames `from` to `to` inclusive, at the page's speed, with a pause after each fault on the way. */
 export function motionOf(
@@ -70,6 +71,23 @@ export function keyEventOf(
   ];
 }
 
+/** The event by which a step is timed. A fault comes first anyway, so it gives way to what it leads to. */
+export function climaxOf(
+  script: VideoScript,
+  range: { from: FrameIndex; to: FrameIndex },
+): FrameSentence | undefined {
+  const key = keyEventOf(script, range);
+  const effect =
+    key?.importance === IMPORTANCE.fault
+      ? keyEventOf(script, { ...range, from: key.index + 1 })
+      : undefined;
+  return effect !== undefined &&
+    effect.importance >= IMPORTANCE.write &&
+    effect.importance !== IMPORTANCE.symptom
+    ? effect
+    : key;
+}
+
 /** Slows a motion down until it takes `ms`, or as far as it can be. */
 export function stretched(motion: readonly Move[], ms: Ms): readonly Move[] {
   const limitOf = (move: Move): number => Math.max(1, move.slowdownMax ?? 1);
@@ -109,7 +127,7 @@ interface Speech {
   /** When the motion should end, and when it must. */
   readonly targetMs: Ms;
   readonly latestMs: Ms;
-  /** How far a routine event may fall behind its headline: from 0, not at all, to 1, for an even speed. At 1, any other event may wait for the headline's end. */
+  /** How far a routine event may fall behind its headline: from 0, not at all, to 1, for an even speed.  */
   readonly slack: number;
 }
 
@@ -125,9 +143,7 @@ export function timedTo(
   if (key === undefined || motion.length === 0) return fitted(motion, targetMs, wholeMs);
   // The event is a comparison on the way, or else its change. Either shows once half of it has played.
   const change = motion.findLastIndex(({ frame, moves }) => frame <= key.index && moves);
-  const comparison = motion.findIndex(
-    ({ detail, kind }) => detail !== undefined && kind === 'handle',
-  );
+  const comparison = motion.findIndex(({ detail, kind }) => detail?.isNew && kind === 'handle');
   const at = comparison < 0 ? change : Math.min(change, comparison);
   const keyMsIn = (some: readonly Move[]): Ms =>
     videoMs(some.slice(0, at + 1)) - (some[at]?.ms ?? 0) / 2;
@@ -138,11 +154,11 @@ export function timedTo(
   );
   const isRoutine = key.importance < IMPORTANCE.proposal;
   // A comparison begins early, so that its result comes with the headline too.
-  const share = at < change ? 1 / 3 : slack < 1 ? 1 / 2 : 1;
+  const share = at < change ? 1 / 3 : 1 / 2;
   const soonMs = Math.min(
     evenMs,
     isRoutine
-      ? Math.max(headlineMs, keyMsIn(motion))
+      ? Math.max(headlineMs, keyMsIn(motion) / SPEEDUP.routine)
       : Math.max(headlineMs * share, keyMsIn(motion) / SPEEDUP.brisk),
   );
   const keyMs =
@@ -158,11 +174,23 @@ export function timedTo(
   return [...timed, ...shortened(rest.slice(untilKey.length), latestMs - videoMs(timed))];
 }
 
-/** Cards and questions aside, the share of a video in which nothing on the stage moves for half a second or more. */
+const SAMPLE_MS = 100;
+
+/** Cards and questions aside, the share of a video in which neither the stage nor the camera moves for half a second or more. */
 export function frozenShareOf(shots: readonly Shot[]): number {
-  const captioned = shots.filter(({ words }) => words.kind === 'text');
+  const cameraAt = cameraOf(shots);
   const stills = [0];
-  for (const { ms, slowdownMax = 0 } of captioned)
-    stills.push(slowdownMax > 0 ? 0 : ms + (stills.pop() ?? 0));
-  return sum(stills.filter((ms) => ms >= 500)) / videoMs(captioned);
+  let nowMs = 0;
+  for (const { ms, slowdownMax = 0, words } of shots) {
+    for (let doneMs = 0; words.kind === 'text' && doneMs < ms; doneMs += SAMPLE_MS) {
+      const [from, to] = [nowMs + doneMs, nowMs + Math.min(ms, doneMs + SAMPLE_MS)];
+      const moves = slowdownMax > 0 || cameraAt(from)?.width !== cameraAt(to)?.width;
+      stills.push(moves ? 0 : to - from + (stills.pop() ?? 0));
+    }
+    nowMs += ms;
+  }
+  return (
+    sum(stills.filter((ms) => ms >= 500)) /
+    videoMs(shots.filter(({ words }) => words.kind === 'text'))
+  );
 }

@@ -14,6 +14,7 @@ import { videoCaptions as t } from '../messages/video-captions';
 import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';
 import {
+  climaxOf,
   frozenShareOf,
   keyEventOf,
   motionOf,
@@ -43,6 +44,7 @@ const MOVING_SHARE = { least: 0.85, most: 0.98 };
 /** A lesson's motion keeps to its words as closely as this allows. Each slack trades some of that for more movement. */
 const FROZEN_SHARE_MAX = 0.25;
 const SLACKS = [0, 0.25, 0.5, 0.75];
+const NO_NEWS: readonly number[] = [IMPORTANCE.idle, IMPORTANCE.request];
 /** How long a motion may go on after its speech. */
 const OVERRUN_MS = 1_500;
 /** At any pace. The margin to 3 s is for a speaker's breath. */
@@ -274,7 +276,7 @@ function stepShots(
             latestMs: wholeMs + OVERRUN_MS,
           },
           part.motion,
-          keyEventOf(script, part),
+          climaxOf(script, part),
         );
   const holdMs = wholeMs === undefined && (beat?.text ?? null) !== null ? HOLD_MS : 0;
   const leastMs = to === script.beats.at(-1)?.frame ? HOLD_MS : REST_MS;
@@ -325,8 +327,7 @@ function earlyStart(
   const spareMs = (still.ms - HOLD_MS) * share;
   const news = motion.findIndex(
     ({ kind, frame }) =>
-      kind === 'handle' ||
-      (kind === 'change' && (frames[frame]?.importance ?? 0) > IMPORTANCE.request),
+      kind === 'handle' || (kind === 'change' && !NO_NEWS.includes(frames[frame]?.importance ?? 0)),
   );
   const leadUp = news < 0 ? motion : motion.slice(0, news);
   const movingMs = videoMs(

@@ -1,4 +1,4 @@
-import type { Detail } from '../../app/drawing/parts';
+import type { Box } from '../../app/ui/layout/geometry';
 import type { Phase } from '../../engine/playback/transition';
 import type { FrameIndex, Ms } from '../../core/ids';
 import type { StepInfo, FrameSentence, QuestionInfo, ScenarioSummary } from '../../worker/protocol';
@@ -41,6 +41,14 @@ export interface Span {
   readonly slowdownMax?: number;
   /** What the camera moves in on. */
   readonly detail?: Detail | undefined;
+}
+
+/** A comparison or a truncation on the stage. */
+interface Detail {
+  /** In shares of the stage's width and height. */
+  readonly boxes: readonly Box[];
+  /** It happens now, and is not left over from an earlier event. */
+  readonly isNew: boolean;
 }
 
 /** A slide as a playlist has it. */

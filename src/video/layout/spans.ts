@@ -12,12 +12,12 @@ const CHECKING_SLOWDOWN_MAX = 1.5;
 
 /** The transition to a frame, phase by phase. The spans add up to its playing time. */
 export function spansOf(
-  { transition, passage, subject }: FrameData,
+  { transition, passage, subject, event }: FrameData,
   movementIn: (phase: number) => Movement,
 ): readonly Span[] {
   const [topic] = (passage?.subject ?? subject).topics;
   return transition.phases.map(({ kind, durationMs: ms, flights }, phase): Span => {
-    const { distance, detail } = movementIn(phase);
+    const { distance, comparison, truncation } = movementIn(phase);
     // An accepted request is routine, unless the step is about it. Its effect needs the whole stage again.
     const isRoutine =
       flights.some(({ check }) => check?.error === null) &&
@@ -32,6 +32,10 @@ export function spansOf(
               min: 1,
               max: isChecking ? CHECKING_SLOWDOWN_MAX : Infinity,
             });
-    return { ms, kind, slowdownMax, ...(detail !== null && !isRoutine && { detail }) };
+    const boxes = [...truncation, ...(isRoutine ? [] : comparison)];
+    const isNew =
+      (isChecking && !isRoutine && comparison.length > 0) ||
+      (kind === 'change' && event.type === 'LogTruncated');
+    return { ms, kind, slowdownMax, ...(boxes.length > 0 && { detail: { boxes, isNew } }) };
   });
 }

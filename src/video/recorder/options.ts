@@ -8,7 +8,7 @@ const SIZES = ['1280x720', '1920x1080', '3840x2160'] as const;
 export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
   --join            with --course or one playlist: also joins the videos and slides into one, with a chapter for each
   --voice COMMAND   speaks each caption with a program that reads standard input and writes the WAV file {out}:
-                      eSpeak NG   "espeak-ng --stdin -w {out}"; add -v cmn for Chinese
+                      eSpeak NG   "espeak-ng --stdin -w {out}"; add -v cmn-latn-pinyin for Chinese
                       Piper       "python3 -m piper -m en_US-lessac-medium -f {out}", after pip install piper-tts
                                   and python3 -m piper.download_voices en_US-lessac-medium
                       macOS       "say -o {out} --data-format=LEF32@22050"

@@ -2,6 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isFigureLesson } from '../../content/essay/figure-lessons';
 import type { PlaylistToJoin, ResolvedNames } from '../../cli/subcommand';
 import { linkProblem } from '../../files/slide-link';
 import { loadLanguage } from '../../i18n/load';
@@ -92,6 +93,8 @@ const isSlide = (subject: Subject) => typeof subject !== 'string' && 'slide' in 
 /** A comparison is named by its URL hash, such as `kips/lost-record`. */
 const isComparison = (name: string) => /^(#\/)?(kips|versus|compare)\//.test(name);
 
+const isUnlisted = (name: string) => isComparison(name) || isFigureLesson(name);
+
 /** A joined playlist is recorded in its own order, with its slides. */
 function subjectsOf(
   all: readonly Listed[],
@@ -104,8 +107,8 @@ function subjectsOf(
       slide ? { id, slide } : (files.find((file) => file.id === id) ?? id),
     );
   const names = subjects.filter((one) => typeof one === 'string');
-  const scenarios = names.filter((name) => !isComparison(name));
-  const others = [...files, ...names.filter(isComparison)];
+  const scenarios = names.filter((name) => !isUnlisted(name));
+  const others = [...files, ...names.filter(isUnlisted)];
   if (others.length > 0 && scenarios.length === 0) return others;
   return [...scenariosOf(all, { ...options, scenarios }), ...others];
 }

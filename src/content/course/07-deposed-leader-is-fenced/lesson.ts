@@ -72,7 +72,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'The old leader proposes',
-        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. Its request is stuck in the network. If it succeeded, broker 1 would acknowledge “b”, which the real leader does not have.',
+        text: 'Broker 1 tries to remove broker 2, the real leader, from the ISR. Broker 1 sees only a lagging follower. Its request is stuck in the network. If it succeeded, broker 1 would acknowledge “b”, which the real leader lacks.',
         subject: { topics: ['alterPartition'], brokers: [1] },
       },
     },
@@ -82,7 +82,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'The controller rejects it',
-        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current one is 1. A fenced request has an old epoch, whereas a fenced broker has lost contact with the controller.',
+        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current one is 1. A fenced request has an old epoch, whereas a fenced broker has lost its session.',
         subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
       question: {

@@ -99,7 +99,7 @@ function stopsOf(pictures: Playback, follower: number) {
 describe('a fetch is a pull', () => {
   test.each([
     ['leader-and-followers', 'a'],
-    ['how-a-record-is-committed', 'a–b'],
+    ['how-a-record-is-committed', 'a,b'],
   ])('%s opens with the requests setting out', async (id, records) => {
     const frames = await framesOf(id);
     const first = stillAt(frames, 0);

@@ -27,7 +27,8 @@ export function batchOf(
   if (first === undefined) return null;
   const count =
     'count' in summary ? summary.count : (message.handling?.recordCount ?? records.length);
-  const values = `${first.value}–${records.at(-1)?.value}`;
+  // “a–d” would read as four records.
+  const values = `${first.value}${count === 2 ? ',' : '–'}${records.at(-1)?.value}`;
   const offsets =
     first.offset === null ? `×${count}` : `${first.offset}–${first.offset + count - 1}`;
   const text =

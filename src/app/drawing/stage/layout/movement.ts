@@ -5,10 +5,11 @@ import { clusterRequests } from '../../cluster/layout/requests';
 import { clusterScene, gridContents } from '../../cluster/layout/scene';
 import { emphasisOf } from './emphasis';
 import { remembering } from './keyframe';
+import { intersects } from './labels';
 import { stageLayout, type StageSize } from './layout';
 import { contentsOf, sceneOf } from './scene';
 import { max } from 'd3';
-import { bottomOf, grow, rightOf, type Box } from '../../../ui/layout/geometry';
+import { grow, type Box, type Point } from '../../../ui/layout/geometry';
 import { lengthOf, type Path } from './paths';
 import type { Picture } from './picture';
 import { keyOf } from './tween';
@@ -29,17 +30,12 @@ const INCIDENTAL = new Set([
   'line',
 ]);
 
-/** A comparison or a truncation, in shares of the stage's width and height. */
-export interface Detail extends Box {
-  /** It stays the same for as long as the same thing is shown. */
-  readonly key: string;
-}
-
 export interface Movement {
   /** How far the furthest mark travels, in the stage's units. */
   readonly distance: number;
-  /** At the phase's end. */
-  readonly detail: Detail | null;
+  /** Where these are at the phase's end, in shares of the stage's width and height. */
+  readonly comparison: readonly Box[];
+  readonly truncation: readonly Box[];
 }
 
 export function movementsOn(
@@ -54,27 +50,30 @@ export function movementsOn(
       const crowns = scene.columns.map(({ crown }) => ({ crown }));
       return {
         marks: { crowns, ...clusterRequests(keyframe, { scene, grid, emphasis }) },
-        detail: null,
+        comparison: [],
+        truncation: [],
       };
     }
     const layout = stageLayout({ ...size, ...contentsOf(frame, size.internals) });
     const { picture } = sceneOf(keyframe, layout);
-    const box = detailIn(picture);
-    const { width, height } = layout;
+    const inShares = ({ x, y, width, height }: Box): Box => ({
+      x: x / layout.width,
+      y: y / layout.height,
+      width: width / layout.width,
+      height: height / layout.height,
+    });
     return {
       marks: picture,
-      detail: box && {
-        key: box.key,
-        x: box.x / width,
-        y: box.y / height,
-        width: box.width / width,
-        height: box.height / height,
-      },
+      comparison: comparisonIn(picture).map(inShares),
+      truncation: truncationIn(picture).map(inShares),
     };
   });
   return (moment, phase) => {
-    const { marks, detail } = sceneAt(moment, phase, false);
-    return { distance: distanceBetween(sceneAt(moment, phase - 1, false).marks, marks), detail };
+    const { marks, ...details } = sceneAt(moment, phase, false);
+    return {
+      distance: distanceBetween(sceneAt(moment, phase - 1, false).marks, marks),
+      ...details,
+    };
   };
 }
 
@@ -115,24 +114,27 @@ function isFields(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Truncated records with their broker and the leader's log, or else a comparison with its request, in the stage's units. */
-function detailIn({ lanes, crown, comparisons }: Picture): Detail | null {
-  const truncated = lanes.flatMap(({ cells, box }) =>
-    cells.flatMap((cell) => (cell.truncated ? [cell.box, { ...box, width: 0 }] : [])),
-  );
-  const around = ({ x, y }: Pick<Box, 'x' | 'y'>): Box => grow({ x, y, width: 0, height: 0 }, 24);
-  const boxes =
-    truncated.length > 0
-      ? [...truncated, ...(crown === null ? [] : [around(crown)])]
-      : comparisons.flatMap(({ box, owner }) => [box, around(owner)]);
-  if (boxes.length === 0) return null;
-  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
-  const key = truncated.length > 0 ? 'truncation' : comparisons.map((each) => each.key).join();
-  return {
-    key,
-    x,
-    y,
-    width: Math.max(...boxes.map(rightOf)) - x,
-    height: Math.max(...boxes.map(bottomOf)) - y,
-  };
+/** Truncated records with their brokers, their labels and the leader's log. */
+function truncationIn({ lanes, crown, labels }: Picture): readonly Box[] {
+  const boxes = lanes.flatMap(({ cells, box }) => {
+    const records = cells.filter(({ truncated }) => truncated);
+    const notes = labels.filter((label) => intersects(label.box, box));
+    return records.length === 0
+      ? []
+      : [{ ...box, width: 0 }, ...[...records, ...notes].map((mark) => mark.box)];
+  });
+  return boxes.length === 0 || crown === null ? boxes : [...boxes, around(crown)];
+}
+
+/** Comparisons with their requests, and the follower whose fetch is checked. */
+function comparisonIn({ comparisons, fetches }: Picture): readonly Box[] {
+  return comparisons.flatMap(({ key, box, owner }) => [
+    box,
+    around(owner),
+    around(fetches.find((fetch) => fetch.key === key)?.line[0] ?? owner),
+  ]);
+}
+
+function around({ x, y }: Point): Box {
+  return grow({ x, y, width: 0, height: 0 }, 24);
 }
