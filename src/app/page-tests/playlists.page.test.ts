@@ -186,6 +186,27 @@ test.each(
   expect(await offered()).toEqual(expected);
 });
 
+async function openHandout(talk: string) {
+  await open(`#/handout/${talk}`);
+  await expect
+    .poll(() => document.querySelector('article')?.getAttribute('aria-busy'))
+    .toBe('false');
+}
+
+test('a handout’s first figure shows the problem that its caption tells', async () => {
+  await openHandout('talk-5');
+  const text = document.querySelector('figure')?.textContent;
+  expect(text).toContain('Your record has reached the leader');
+  expect(text).not.toContain('No records yet');
+});
+
+test('in a handout, decisions are questions, and their consequences are answers', async () => {
+  await openHandout('talk-invent');
+  expect(all('handout-question')).toHaveLength(8);
+  await click(field('Include the answers'));
+  expect(document.querySelectorAll('figure')).toHaveLength(0);
+});
+
 test('a ready-made talk is presented in one click, and its copy can be edited @full', async () => {
   await open('#/teach');
   await click(link('Choose a talk'));

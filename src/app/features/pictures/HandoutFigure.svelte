@@ -4,8 +4,8 @@
   import type { Language } from '../../../i18n/messages';
   import { paragraph } from '../../../i18n/words';
   import { captionText, clockText } from '../../drawing/layout';
-  import { answerLine, letterOf } from '../../../present/stops';
-  import { pictures as t } from './messages/pictures';
+  import { answerLine } from '../../../present/stops';
+  import HandoutChoices from './HandoutChoices.svelte';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';
 
@@ -22,8 +22,7 @@
 </script>
 
 {#if question !== undefined && asked !== null}
-  <!-- Any later figure could give the answer away, so a question ends its page. -->
-  <section data-testid="handout-question">
+  <HandoutChoices choices={question.choices.map(({ label }) => label)} lang={foreign(language)}>
     <Slide
       moment={asked}
       charted={null}
@@ -33,14 +32,7 @@
       description={asked.frame.sentence}
     />
     <h3 lang={foreign(language)}>{number}. {question.ask}</h3>
-    <ul class="inline" lang={foreign(language)}>
-      {#each question.choices as { label }, choice (choice)}<li>
-          <span aria-hidden="true">○</span> <b>{letterOf(choice)}</b>
-          {label}
-        </li>{/each}
-    </ul>
-    <p class="page-end muted">{t().guessFirst}</p>
-  </section>
+  </HandoutChoices>
 {/if}
 {#if question === undefined || showsAnswers}
   <figure>
@@ -76,43 +68,26 @@
 {/if}
 
 <style>
-  section {
-    break-after: page;
-  }
-  @media screen {
-    .page-end {
-      min-height: 40vh;
-      margin-top: var(--space-3);
-      border-bottom: 1px dashed var(--ink3);
-    }
-  }
-  figure,
-  section {
+  figure {
     margin: var(--space-4) 0 var(--space-5);
     break-inside: avoid;
   }
   h3 {
     margin-top: var(--space-2);
   }
-  ul {
-    gap: 2px var(--space-5);
-    overflow-wrap: anywhere;
-  }
   .time {
     margin-right: var(--space-1);
   }
   @media print {
     /* Three steps fit a sheet of A4 or Letter. */
-    figure,
-    section {
+    figure {
       margin: var(--space-2) 0 var(--space-3);
     }
-    :is(figure, section) > :global([role='img']) {
+    figure > :global([role='img']) {
       max-width: 14cm;
     }
     h3,
-    p,
-    ul {
+    p {
       margin-top: 2px;
       font-size: var(--text-xs);
     }

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { isFigureLesson } from '../../../content/essay/figure-lessons';
+  import { essayPath } from '../../../input/article-path';
   import { slideUrl } from '../../../files/slide-link';
   import { linkNameOf } from '../../../input/scenario-aliases';
   import { isUserLessonId } from '../../../lessons/user-lesson';
@@ -10,7 +12,9 @@
   const { runs }: { runs: readonly RunInfo[] } = $props();
   const titles = $derived(
     new Map(
-      runs.flatMap(({ modelId, scenarioId, title }) => {
+      runs.flatMap(({ modelId, scenarioId, title, language }) => {
+        if (isFigureLesson(scenarioId ?? ''))
+          return [[new URL(essayPath(language), location.href).href, t().essay] as const];
         const url =
           scenarioId === null || isUserLessonId(scenarioId)
             ? null

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import {
+    choiceOf,
     codeLines,
     hasMoreThanText,
     isSlide,
@@ -14,6 +15,7 @@
   import { Session } from '../../run/session.svelte';
   import { slideUrl } from '../../../files/slide-link';
   import SlideLink from '../../../present/SlideLink.svelte';
+  import HandoutChoices from './HandoutChoices.svelte';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
@@ -72,20 +74,24 @@
 <article aria-busy={isLoading}>
   <HandoutHeader
     title={playlist.title}
-    hasQuestions={figures.some(({ figure }) => figure.question !== undefined)}
+    hasQuestions={figures.some(({ figure }) => figure.question !== undefined) ||
+      playlist.items.some((_, at) => choiceOf(playlist.items, at) !== null)}
     {isLoading}
     bind:showsAnswers
   />
   {#each parts as part, index (index)}
     {#if 'figure' in part}
       {@const { figure, run } = part}
-      <HandoutFigure
-        {figure}
-        number={figures.indexOf(part) + 1}
-        internals={run.internals}
-        language={run.language}
-        {showsAnswers}
-      />
+      {#if showsAnswers || choiceOf(playlist.items, index) === null}<HandoutFigure
+          {figure}
+          number={figures.indexOf(part) + 1}
+          internals={run.internals}
+          language={run.language}
+          {showsAnswers}
+        />
+      {/if}
+    {:else if part.slide === 'decision'}
+      <HandoutChoices choices={slideLines(part)}><h2>{part.heading}</h2></HandoutChoices>
     {:else if showsAnswers || part.slide !== 'summary'}
       {@const code = codeLines(part).join('\n')}
       {@const url = slideUrl(part.link, location.href)}

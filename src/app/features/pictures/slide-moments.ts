@@ -1,3 +1,4 @@
+import { symptomOf } from '../../../content/course/guides';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
@@ -33,5 +34,8 @@ export async function loadFigure(
   const charted = figure.step === null ? null : await chartedTry(session, run);
   const question = run.questions.find(({ answeredAt }) => answeredAt === figure.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
-  return { ...figure, moment: await moments.at(figure.frame), charted, question, asked };
+  // A lesson's first caption is about its problem. A talk's handout reads a copy of the run, which has no `symptomAt`.
+  const symptom = run.beats.find(({ label }) => label === symptomOf(run.scenarioId));
+  const shown = figure.frame === 0 ? (symptom?.frame ?? 0) : figure.frame;
+  return { ...figure, moment: await moments.at(shown), charted, question, asked };
 }

@@ -22,4 +22,5 @@ export const pictures = messages('pictures', {
   moreSteps: (count: Value) => `Show more steps (${count} left)`,
   guessFirst: 'Make your guess before you turn the page.',
   playYourself: 'Play it yourself',
+  essay: 'The interactive essay',
 });

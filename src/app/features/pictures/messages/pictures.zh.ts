@@ -20,4 +20,5 @@ export const pictures: Translation<typeof english> = {
   moreSteps: (count) => `显示更多步骤（还有 ${count} 个）`,
   guessFirst: '先猜一猜，再翻页。',
   playYourself: '自己动手试试',
+  essay: '互动长文',
 };
