@@ -48,7 +48,7 @@ const NO_NEWS: readonly number[] = [IMPORTANCE.idle, IMPORTANCE.request];
 /** How long a motion may go on after its speech. */
 const OVERRUN_MS = 1_500;
 /** At any pace. The margin to 3 s is for a speaker's breath. */
-const SILENCE_MS_MAX = 2_500;
+const SILENCE_MS_MAX = 2_300;
 /** The silence after a spoken line. */
 const GAP_MS = 600;
 /** A slider takes about this long from end to end, without its pauses. */

@@ -126,13 +126,14 @@ function truncationIn({ lanes, crown, labels }: Picture): readonly Box[] {
   return boxes.length === 0 || crown === null ? boxes : [...boxes, around(crown)];
 }
 
-/** Comparisons with their requests, and the follower whose fetch is checked. */
-function comparisonIn({ comparisons, fetches }: Picture): readonly Box[] {
-  return comparisons.flatMap(({ key, box, owner }) => [
-    box,
-    around(owner),
-    around(fetches.find((fetch) => fetch.key === key)?.line[0] ?? owner),
-  ]);
+/** Comparisons with their requests. For a fetch, the names of the brokers at both ends belong to it. */
+function comparisonIn({ comparisons, fetches, lanes }: Picture): readonly Box[] {
+  return comparisons.flatMap(({ key, box, owner }) => {
+    const line = fetches.find((fetch) => fetch.key === key)?.line ?? [];
+    const ends = [...line.slice(0, 1), ...line.slice(-1)].map(around);
+    const rows = lanes.filter((lane) => ends.some((end) => intersects(end, lane.box)));
+    return [box, around(owner), ...ends, ...rows.map((lane) => ({ ...lane.box, width: 0 }))];
+  });
 }
 
 function around({ x, y }: Point): Box {
