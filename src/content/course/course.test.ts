@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
+import { settingsOf } from '../../models/kafka/defaults';
 import { defined } from '../../core/testing/defined';
 import { listMetrics, readingOf } from '../../core/metric';
 import { groupAround } from '../../engine/partitions/frame-group';
@@ -62,7 +63,7 @@ describe.each(COURSE)('the lesson %s', (id) => {
   });
 });
 
-test.each(PART_TWO.filter((id) => lessonOf(id).config.kafka?.topics !== undefined))(
+test.each(PART_TWO.filter((id) => settingsOf(lessonOf(id).config).topics !== undefined))(
   'every step of %s ends with the last frame of a group',
   async (id) => {
     const track = await play(id);
