@@ -1,107 +1,58 @@
 <script lang="ts">
-  import { offeredFaults, targetsIn, type AskedFault, type WhatIf } from '../lessons/what-if';
-  import { capitalized } from '../i18n/words';
-  import { questionOf, targetNamed } from '../lessons/what-if-question';
   import type { FrameData } from '../worker/protocol';
   import { getRunContext } from '../app/run/context';
   import Dialog from '../app/ui/Dialog.svelte';
   import { present as t } from './messages/present';
   import { whatIfDialog } from './messages/what-if-dialog';
   import type { Presentation } from './presentation.svelte';
+  import { subjectOf } from './what-if-subject';
+  import WhatIfQuestions from './WhatIfQuestions.svelte';
 
-  /** The questions that can be asked about a frame. */
+  /** Asks about the frame on screen, or on a slide about what came before it. */
   const { presentation, frame }: { presentation: Presentation; frame: FrameData } = $props();
-  const { view } = $derived(frame);
-  const leader = $derived(frame.cluster === undefined ? view.partition.leader : null);
   const { session } = getRunContext();
-  const settings = $derived(session.run?.otherSettings ?? []);
-
-  type Target = AskedFault['target'] | 'settings';
-  const targets = $derived(
-    [...targetsIn(view), 'settings' as const].filter((one) => offersFor(one).length > 0),
-  );
-  let chosen = $state<Target>();
-  const target = $derived(
-    [chosen, presentation.zoom, leader, ...targets].find((one) =>
-      targets.some((each) => each === one),
-    ) ?? 'settings',
-  );
-  let setting = $state('');
-  /** The dialog keeps its size, so that its buttons stay under the pointer. */
-  const places = $derived(Math.max(...targets.map((one) => offersFor(one).length)));
-
-  function offersFor(one: Target): readonly WhatIf[] {
-    if (one === 'settings') return settings.map((each) => ({ setting: each }));
-    return offeredFaults(one, view, frame.topics !== undefined).map((fault) => ({
-      fault,
-      target: one,
-    }));
-  }
+  const steps = $derived(presentation.whatIf === null ? presentation.seenSteps : []);
+  let chosen = $state(-1);
+  const step = $derived(steps[steps.length === 1 ? 0 : chosen]);
 </script>
 
 <Dialog title={t().whatIf} isWide onclose={() => (presentation.isChoosing = false)}>
-  <div class="inline" role="group" aria-label={t().whatIfTarget}>
-    {#each targets as one (one)}
-      {@const name =
-        one === 'settings' ? whatIfDialog().settingsButton : capitalized(targetNamed(one))}
-      <button
-        class="large"
-        type="button"
-        aria-pressed={one === target}
-        onclick={() => (chosen = one)}
-      >
-        {one === leader ? t().asLeader(name) : name}
-      </button>
-    {/each}
-  </div>
-  <div class="faults stack" style:--rows={Math.ceil(places / 2)}>
-    {#each offersFor(target) as offer (offer.fault ?? offer.setting)}
-      <button
-        class="large"
-        type="button"
-        onclick={() => {
-          presentation.ask({ ...(setting !== '' && { setting }), ...offer });
-        }}
-      >
-        {questionOf([{ ...offer, view }])}
-      </button>
-    {/each}
-  </div>
-  {#if settings.length > 0}
-    <label class="field" class:unused={target === 'settings'}>
-      {whatIfDialog().withSettingLabel}
-      <select bind:value={setting}>
-        <option value="">{whatIfDialog().noSettingOption}</option>
-        {#each settings as one (one)}<option>{one}</option>{/each}
-      </select>
-    </label>
+  {#if steps.length > 1}
+    <p id="what-if-choice">{whatIfDialog().whichChoice}</p>
+    <div class="inline" role="group" aria-labelledby="what-if-choice">
+      {#each steps as { choice }, at (at)}
+        <button
+          class="large"
+          type="button"
+          aria-pressed={at === chosen}
+          onclick={() => (chosen = at)}
+        >
+          {choice}
+        </button>
+      {/each}
+    </div>
+  {/if}
+  {#if step !== undefined}
+    {#await subjectOf(step, presentation.lookahead, session) then subject}
+      <p>{whatIfDialog().aboutSeenLesson(subject.run.title)}</p>
+      <WhatIfQuestions {presentation} run={subject.run} frame={subject.frame} {subject} />
+    {:catch}
+      <p role="alert">{t().openFailed}</p>
+    {/await}
+  {:else if steps.length === 0 && session.run !== null}
+    <p>{whatIfDialog().aboutLesson(session.run.title)}</p>
+    <WhatIfQuestions {presentation} run={session.run} {frame} />
   {/if}
 </Dialog>
 
 <style>
-  label {
-    width: fit-content;
-    max-width: 100%;
-  }
-  .unused {
-    visibility: hidden;
-  }
-  label,
-  .faults {
-    margin-top: var(--space-4);
-  }
+  p,
   button {
-    text-align: start;
     overflow-wrap: anywhere;
   }
   @media (width >= 1024px) {
-    .faults {
-      grid: repeat(var(--rows), 1fr) / auto auto;
-      grid-auto-flow: column;
-    }
-    button,
-    label,
-    select {
+    p,
+    button {
       font-size: var(--heading-s);
     }
   }

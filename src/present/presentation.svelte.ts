@@ -18,6 +18,8 @@ import type { PlaylistPosition, PlaylistSlide } from '../lessons/playlist';
 import { TRY_LABEL } from '../input/try-position';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
 import { present as t } from './messages/present';
+import { whatIfDialog } from './messages/what-if-dialog';
+import { stepsBeforeSlide, type SeenStep, type WhatIfSubject } from './what-if-subject';
 import type { RunContext } from '../app/run/context';
 import type { UiContext } from '../app/ui/context';
 
@@ -60,10 +62,20 @@ export class Presentation {
     const text = this.slide?.text ?? (caption.step ?? narrative.reachedStep)?.text ?? '';
     return this.navigation.note || text || t().noNotes;
   });
-  /** The question from the audience that is being answered. */
-  readonly whatIf: string | null = $derived.by(
-    () => this.context.session.run?.whatIf?.question ?? null,
-  );
+  /** What a question can be about while the talk is at a slide. */
+  readonly seenSteps: readonly SeenStep[] = $derived.by(() => {
+    const { following } = this.navigation.state();
+    return following === null ? [] : stepsBeforeSlide(following);
+  });
+  /** The question from the audience that is being answered, with its lesson if that was not on screen. */
+  readonly whatIf: string | null = $derived.by(() => {
+    const { run } = this.context.session;
+    if (!run?.whatIf) return null;
+    const { question } = run.whatIf;
+    return this.seenSteps.length === 0
+      ? question
+      : whatIfDialog().questionAbout(run.title, question);
+  });
 
   constructor(
     private readonly context: Pick<
@@ -160,8 +172,8 @@ export class Presentation {
     });
   }
 
-  /** Answers a question about the requested step, even if its frames have not arrived yet. */
-  readonly ask = (whatIf: WhatIf): void => {
+  /** Answers a question about `subject`, or else about the requested step, even if its frames have not arrived yet. */
+  readonly ask = (whatIf: WhatIf, subject?: WhatIfSubject): void => {
     const { navigation } = this;
     const { session, player } = this.context;
     this.isChoosing = false;
@@ -182,7 +194,12 @@ export class Presentation {
           partition,
         };
       player.seek(frame);
-      const runId = whatIfId({ ...whatIf, runId: run.runId, frame });
+      const asked = whatIf.fault === undefined ? subject?.seen : subject?.frame.index;
+      const runId = whatIfId({
+        ...whatIf,
+        runId: (subject?.run ?? run).runId,
+        frame: asked ?? frame,
+      });
       void navigation
         .hold(async () => {
           if (await session.open({ type: 'openRun', runId, frame: null })) {

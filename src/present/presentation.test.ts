@@ -6,6 +6,7 @@ import { breaking, lesson } from '../worker/testing/lesson';
 import { realSimulator } from '../app/run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
 import { previewOf } from './preview';
+import { subjectOf } from './what-if-subject';
 import { createRunContext } from '../app/run/context';
 import { createUiContext } from '../app/ui/context';
 import { scenarios } from '../content/catalogue';
@@ -327,3 +328,53 @@ test('preparing a lesson keeps the place at which it was left', async () => {
   expect(frame).toBeGreaterThan(0);
   expect(frame).toBe(context.session.index);
 });
+
+test('a question on a slide is about the lesson before it, which both windows name', async () => {
+  const slide = { slide: 'section', heading: 'Next', text: '', note: '' } as const;
+  const items = [
+    ...stepsOf('acks-and-min-isr', 'rejected'),
+    slide,
+    ...stepsOf('leader-failover', 'elected'),
+  ];
+  const { session, presentation, arrived } = await course({
+    playlist: { title: '', items },
+    item: 1,
+  });
+  const other = await course(null);
+  const before = presentation.state();
+  const step = presentation.seenSteps[0] ?? expect.unreachable();
+  const subject = await subjectOf(step, presentation.lookahead, session);
+  for (const [whatIf, answer] of [
+    [{ setting: 'min.insync.replicas=1' }, /“d” was acknowledged[^]*rejected/],
+    [{ fault: 'shutdown', target: 1 }, /^Nothing was lost/],
+  ] as const) {
+    presentation.ask(whatIf, subject);
+    await arrived();
+    await other.presentation.follow(presentation.state() ?? expect.unreachable());
+    for (const each of [presentation, other.presentation]) {
+      expect(each.spoken).toMatch(answer);
+      expect(each.whatIf).toContain(`${subject.run.title}: What if`);
+    }
+    presentation.endWhatIf();
+    await arrived();
+    expect([presentation.slide, presentation.state()]).toEqual([slide, before]);
+  }
+});
+
+test.each([
+  [0, []],
+  [2, []],
+  [3, ['Wait', 'Go on']],
+])(
+  'only a slide after a decision offers its choices for a question: item %i',
+  async (item, choices) => {
+    const slide = { slide: 'decision', heading: 'Which?', text: 'Wait\nGo on', note: '' } as const;
+    const items = [
+      slide,
+      ...stepsOf('follower-leaves-the-isr', 'healthy', 'waiting'),
+      { ...slide, slide: 'summary' } as const,
+    ];
+    const { presentation } = await course({ playlist: { title: '', items }, item });
+    expect(presentation.seenSteps.map(({ choice }) => choice)).toEqual(choices);
+  },
+);
