@@ -222,13 +222,13 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     script.cause(full);
     script.waitUntil(({ partition }) => partition.leader !== leader);
     script.wait(HOLD_MS);
-    script.give(...full.repair.slice(0, 1));
+    script.give(...full.repair.filter(({ type }) => type === 'repairLogDir'));
     // A broker that has kept running takes the directory back only when it starts again (SF-7).
     if (stateIn(script.view) === 'running') {
       script.cause(faults.shutdown(script.view, leader));
       if (!script.waitUntil((view) => stateIn(view) === 'stopped')) return false;
     }
-    script.give(...full.repair.slice(-1));
+    script.give(...full.repair.filter(({ type }) => type === 'start'));
     script.waitUntilInSync(leader);
     return true;
   },
