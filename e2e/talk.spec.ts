@@ -44,8 +44,8 @@ test('a what-if changes a setting, alone or with a fault', async ({ simulator, p
   await present(simulator, '#/kafka/deposed-leader-is-fenced/0');
   await page.keyboard.press('w');
   await page.getByRole('button', { name: 'Settings' }).click();
-  await page.getByRole('button', { name: 'What if that had been acks=1?' }).click();
-  await expect(audienceCaption(page)).toContainText('What if that had been acks=1?');
+  await page.getByRole('button', { name: 'What if we had used acks=1?' }).click();
+  await expect(audienceCaption(page)).toContainText('What if we had used acks=1?');
   await page.keyboard.press('End');
   await expect(currentStep(page)).toHaveText('Outcome');
   await page.keyboard.press('PageDown');

@@ -4,7 +4,7 @@ export const whatIfQuestions = messages('what-if-questions', {
   cluster: 'the cluster',
   controller: 'the controller quorum',
   ofFaults: (faults: string) => `What if ${faults}?`,
-  ofSettings: (settings: string) => `What if that had been ${settings}?`,
+  ofSettings: (settings: string) => `What if we had used ${settings}?`,
   ofBoth: (faults: string, settings: string) => `What if ${faults}, with ${settings}?`,
   andThen: (first: string, next: string) => `${first}, and then ${next}`,
   crash: (target: string) => `${target} crashes`,

@@ -7,6 +7,8 @@ export const whatIf = messages('what-if', {
   faultsLast: 'From here on, no fault ends by itself.',
   nothingLost: 'Nothing was lost, and no write waited longer than 1 s.',
   nothingMoreLost: 'Nothing more was lost, and no write waited longer than 1 s.',
+  onlyEarlierError: (record: Value) =>
+    `No new write was lost or stalled. Record ${record} got its error earlier.`,
   dependsOnTiming: (acks: Value) =>
     `With acks=${acks}, a leader change with different timing can lose records.`,
   noLoss: 'No acknowledged record was lost.',
@@ -27,7 +29,14 @@ export const whatIf = messages('what-if', {
     `In ${partitions}, writes waited behind the same producer’s writes to another partition.`,
   sameWithout: 'With nothing repaired, writes would fare the same without this what-if.',
   without: (outcome: Value) => `Without this what-if, and with nothing repaired: ${outcome}`,
-  whyHeading: 'Why?',
+  settingHeading: 'What the setting does',
+  'why.unharmed': 'Why writes continued',
+  'why.lost': 'Why records were lost',
+  'why.paused': 'Why writes waited',
+  'why.failed': 'Why writes got errors',
+  'why.stuck': 'Why reads stopped',
+  'why.duplicated': 'Why duplicates appeared',
+  'why.reordered': 'Why the order changed',
   standby: 'If only the active controller were gone, a standby would take over.',
   needsNoController:
     'Writes bypass the controller quorum, but no leader or ISR can change without it.',
@@ -38,7 +47,7 @@ export const whatIf = messages('what-if', {
   sameWrites: 'No write in this run has a different outcome.',
   changedWrite: (clause: Value) => `This time, ${clause}.`,
   originally: (clause: Value) => `Originally, ${clause}.`,
-  wasOffline: 'Originally, the partition had no leader at this point.',
+  wasOffline: 'Originally, the partition was left with no leader.',
   acknowledgedAfter: (record: Value, time: Value) => `${record} was acknowledged after ${time}`,
   'write.pending': (record: Value) => `${record} was still waiting`,
   'write.acknowledged': (record: Value) => `${record} was acknowledged`,

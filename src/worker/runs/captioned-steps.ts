@@ -37,17 +37,21 @@ interface Part {
   readonly isProbed?: boolean;
   /** Frames that the run is shown for, however little their events matter. */
   readonly needed?: readonly FrameIndex[];
+  /** Limits the other candidates. */
+  readonly isRelevant?: (frame: FrameIndex) => boolean;
 }
 
 /** The stretches that deserve a step, in order. */
 export function momentsOf(
   track: TrackHandle,
-  { after, most, isProbed = false, needed = [] }: Part,
+  { after, most, isProbed = false, needed = [], isRelevant = () => true }: Part,
 ): readonly Stretch[] {
   const candidates = candidatesAfter(track, after).filter(
     (frame) => !isProbed || (track.rows.importances[frame] ?? 0) >= IMPORTANCE.fault,
   );
-  const frames = [...new Set([...candidates, ...needed])].sort((one, other) => one - other);
+  const frames = [...new Set([...candidates.filter(isRelevant), ...needed])].sort(
+    (one, other) => one - other,
+  );
   const { importances, marks, subjects } = track.rows;
   const all = joined(track, frames);
   const kinds = all.map((moment) => {

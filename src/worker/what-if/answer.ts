@@ -1,5 +1,6 @@
 /** A what-if's outcome in the partition that fared worst, compared with the same run without the fault. */
 import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
+import { last } from '../../core/vector';
 import { brokerOf, type ClusterView } from '../../core/view';
 import { eachPartition } from '../../engine/partitions/each-partition';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -20,6 +21,8 @@ import { storyOf } from './story';
 
 export interface WhatIfAnswer {
   readonly outcome: string;
+  /** Heads the closing slide if the reasons leave no room for the outcome. */
+  readonly heading: string;
   /** What may follow the outcome's first sentence on its slide, and what the closing slide may say. The most important first. */
   readonly context: readonly string[];
   readonly reasons: readonly string[];
@@ -74,7 +77,9 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
     [...(worst ? elsewhere(track, worst, others) : []), ...further],
     [...(worst ? earlierWait(played, worst) : []), ...(anyway || setting ? [comparison] : [])],
   ];
+  const heading = t()[`why.${worst?.kind ?? 'unharmed'}`];
   return {
+    heading,
     outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
     context: [
       ...standby,
@@ -88,7 +93,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
       ...reasons.slice(0, 1),
       ...risk,
       ...reasons.slice(1),
-      ...(reasons.some((one) => fits([t().whyHeading, firstSentence(one)])) ? [] : [state]),
+      ...(reasons.some((one) => fits([heading, firstSentence(one)])) ? [] : [state]),
     ],
     causes: [...lines, ...notes.map((sentences) => paragraph(sentences.filter(Boolean)))].filter(
       Boolean,
@@ -136,7 +141,20 @@ function worstOutcomes(played: PlayedOut): readonly Outcome[] {
     .sort((one, other) => rankOf(other) - rankOf(one));
 }
 
-function outcomeText({ track }: PlayedOut, worst: Outcome | undefined): string {
+/** The record whose error was on the producer's card when the question was asked. */
+function earlierError({ track, start }: PlayedOut): string | null {
+  const { view, history } = track.frame(start).after;
+  const request = last(history.produceRequests.promises);
+  const [value] = request?.error
+    ? request.values
+    : (view.clients?.producers ?? []).flatMap(({ lastFailure }) => lastFailure?.value ?? []);
+  return value === undefined ? null : quoted([value]);
+}
+
+function outcomeText(played: PlayedOut, worst: Outcome | undefined): string {
+  const { track } = played;
+  const failed = earlierError(played);
+  if (worst === undefined && failed !== null) return t().onlyEarlierError(failed);
   const hasLoss = outcomesOf(track).some(({ kind }) => kind === 'lost');
   if (worst === undefined) return hasLoss ? t().nothingMoreLost : t().nothingLost;
   const text = headlineOfOutcome(track, worst);

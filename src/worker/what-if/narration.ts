@@ -54,7 +54,7 @@ export function narrationOf(
     asked,
     script: scriptOf(track, staging, stops),
     info() {
-      const { outcome, context, reasons, causes } = narrated.answer();
+      const { outcome, heading, context, reasons, causes } = narrated.answer();
       const question = questionOf(asked);
       const headline = firstSentence(outcome);
       const words = [
@@ -79,11 +79,10 @@ export function narrationOf(
         return { ...place, label: String(at), name, text };
       });
       // The slide before has told the outcome, so the reasons come first here.
-      const lines = fitted([t().whyHeading, ...reasons]).slice(1);
-      const heading = fits([headline, ...lines]) ? headline : t().whyHeading;
+      const lines = fitted([heading, ...reasons]).slice(1);
       const whatIf = {
         question,
-        outcome: heading,
+        outcome: fits([headline, ...lines]) ? headline : heading,
         causes: lines,
         notes: [headline, ...causes, ...narrated.opening()],
       };

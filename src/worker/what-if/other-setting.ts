@@ -1,8 +1,9 @@
 /**
- * Answers “What if that had been acks=1?” by replaying the whole lesson with the setting.
+ * Answers “What if we had used acks=1?” by replaying the whole lesson with the setting.
  *
  * Both runs have the same writes, so each write is compared with itself at every step. The answer is the gravest
  * difference, if possible of a write that the audience has seen, and the replay ends at the first step that shows it.
+ * A loss shows once the remaining copies are truncated.
  */
 import type { Command } from '../../core/command';
 import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
@@ -11,6 +12,7 @@ import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
 import { slice } from '../../core/vector';
 import { establishedLeader } from '../../core/view';
 import { IMPORTANCE } from '../../engine/importance';
+import { eachPartition } from '../../engine/partitions/each-partition';
 import type { Stretch } from '../../engine/stretch';
 import type { TrackHandle } from '../../engine/track-handle';
 import { quoted, roundedDuration } from '../../i18n/words';
@@ -182,18 +184,26 @@ function* gravestDifference({ original, varied, stops, asked }: Compared) {
 export function* comparing(compared: Compared): Work<Narrated> {
   const { original, varied, setting, stops, asked } = compared;
   const found = yield* gravestDifference(compared);
-  const step = found?.step ?? (asked || original.commands.length);
-  const track = varied.upTo(step);
+  // If only milliseconds differ, the answer is that the writes survive all that the audience has seen.
+  const isMinor = found !== undefined && found.gravity < 1;
+  const step = Math.max(isMinor ? asked : 0, found?.step ?? (asked || original.commands.length));
+  const lost = found && GRAVITY[found.is.status] === GRAVITY.lost ? found.is : undefined;
+  const later = [...stops, varied.commands.length].filter((stop) => stop > step);
+  const track = varied.upTo(lost ? stepWithFewestCopies(varied, lost, [step, ...later]) : step);
   // The outcome needs a frame of its own.
   track.perform({ type: 'advanceClock', ms: 0 });
-  const after = stops.findLast((stop) => stop < (found?.sent ?? step)) ?? 0;
+  const after = stops.filter((stop) => stop < (found?.sent ?? step)).at(isMinor ? 0 : -1) ?? 0;
   const start = track.lastFrameOf(after);
   const response = found?.states.find(({ status }) => status !== 'pending');
   const needed = response && response.frame < track.frameCount - 1 ? [response.frame] : [];
+  const isRelevant = relevanceIn(track, start, lost);
   return {
     track,
     start,
-    moments: withFaultsJoined(track, momentsOf(track, { after, most: MOMENTS_MAX, needed })),
+    moments: withFaultsJoined(
+      track,
+      momentsOf(track, { after, most: MOMENTS_MAX, needed, isRelevant }),
+    ),
     opening: () => [t().replaysFromHere],
     answer() {
       const state = clusterStateAt(track, track.frameCount - 1).text;
@@ -207,15 +217,46 @@ export function* comparing(compared: Compared): Work<Narrated> {
         : found
           ? [t().originally(clauseOf(found.was))]
           : [state];
-      const isLost = found !== undefined && GRAVITY[found.is.status] === GRAVITY.lost;
-      const isRisky = !isLost && (setting === 'acks=0' || setting === 'acks=1');
+      const isRisky = !lost && (setting === 'acks=0' || setting === 'acks=1');
       const reasons = [
         ruleOf(setting),
-        ...(isLost ? [t().leaderLacksIt] : []),
+        ...(lost ? [t().leaderLacksIt] : []),
         ...(isRisky ? [t().failoverCanLose] : []),
       ];
-      return { outcome, context, reasons, causes: [...context, ...reasons] };
+      const heading = t().settingHeading;
+      return { outcome, heading, context, reasons, causes: [...context, ...reasons] };
     },
+  };
+}
+
+function copiesAt(track: TrackHandle, frame: FrameIndex, { values }: WriteState): number {
+  return eachPartition(track)
+    .flatMap((one) => one.frame(frame).after.view.brokers)
+    .filter(({ log }) => slice(log.batches).some((batch) => batch.values[0] === values[0])).length;
+}
+
+/** Of equals, the first. */
+function stepWithFewestCopies(
+  track: TrackHandle,
+  lost: WriteState,
+  steps: readonly StepNumber[],
+): StepNumber {
+  const copies = (step: StepNumber): number => copiesAt(track, track.lastFrameOf(step), lost);
+  return steps.reduce((best, step) => (copies(step) < copies(best) ? step : best));
+}
+
+/**
+ * Whether a frame helps to explain the difference. Ordinary traffic does not. Network changes after the first matter
+ * only through their effects, which have their own steps. After a loss, only the removal of a copy is left to show.
+ */
+function relevanceIn(track: TrackHandle, start: FrameIndex, lost: WriteState | undefined) {
+  const { marks, importances, nowMs } = track.rows;
+  const firstLinkMs = nowMs[marks.indexOf('link', start + 1)];
+  return (frame: FrameIndex): boolean => {
+    if (lost && frame > lost.frame && marks[frame] !== 'lost')
+      return copiesAt(track, frame, lost) < copiesAt(track, frame - 1, lost);
+    if (marks[frame] === 'link') return nowMs[frame] === firstLinkMs;
+    return (importances[frame] ?? 0) >= IMPORTANCE.failure;
   };
 }
 

@@ -85,6 +85,38 @@ test.each([
   expect(await ask(id, at, { setting })).toMatch(outcome);
 });
 
+test('a setting stops at what explains a loss, and ends when the copies are gone', async () => {
+  const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'steps down');
+  const { beats } = await open({ setting: 'acks=1' });
+  expect(beats.map(({ name }) => name)).toMatchInlineSnapshot(`
+    [
+      "Before",
+      "Network change",
+      "Write acknowledged",
+      "Election",
+      "Truncation",
+      "Truncation",
+      "Outcome",
+    ]
+  `);
+});
+
+test('a harmless fault is told apart from an earlier error, under a heading that says so', async () => {
+  const lesson = defined(scenarios.find(({ id }) => id === 'deposed-leader-is-fenced'));
+  const { label } = defined(lesson.steps.findLast(({ beat }) => beat)?.beat);
+  const { open } = await lessonOpenAt(lesson.id, label);
+  const { beats, outcome } = await open({ fault: 'crash', target: 'controller' });
+  expect(beats.at(-1)?.text).toMatch(/^No new write was lost.*“b” got its error earlier/);
+  expect(outcome).toMatch(/^No new write/);
+});
+
+test('a difference of a few milliseconds does not end the replay before the faults that were seen', async () => {
+  const { open } = await lessonOpenAt('leader-failover', 'elected');
+  const { beats } = await open({ setting: 'acks=1' });
+  expect(beats.at(-1)?.text).toMatch(/after \d+ ms. Originally.*after \d+ ms/);
+  expect(beats.map(({ name }) => name)).toContain('Crash');
+});
+
 test('a setting holds for a fault, and the label names every change', async () => {
   const { open } = await lessonOpenAt('leader-failover', 0);
   const first = { setting: 'acks=1', fault: 'isolation', target: 1 } as const;
@@ -153,6 +185,7 @@ test.each(
       const { beats, outcome, causes, question } = await open(asked);
       const frames = beats.map(({ frame }) => frame);
       expect(frames, question).toEqual([...new Set(frames)].sort((one, other) => one - other));
+      expect(outcome.split(' ').length, question).toBeGreaterThan(2);
       expect(causes, question).not.toEqual([]);
       for (const slide of [
         ...beats.map(({ text }) => text ?? ''),
