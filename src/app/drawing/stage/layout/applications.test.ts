@@ -141,5 +141,15 @@ test('the note on lost records counts them if it cannot name them all', async ()
   const lost = defined(moment.frame.view.clients).scoreboard.lost;
   expect(lost).toBeGreaterThan(4);
   const { labels } = pictureOf(moment, { width: 1900, height: 600 });
-  expect(JSON.stringify(labels)).toContain(`The new leader lacks ${lost} records`);
+  expect(JSON.stringify(labels)).toContain(`Has records the leader lacks (${lost} lost)`);
+});
+
+test('the card keeps naming acks when a producer follows hand-made requests', async () => {
+  const frames = await framesOf('slow-follower', {
+    commands: [
+      { type: 'produce', acks: 'all', values: ['a'] },
+      { type: 'configureProducer', client: 'p', config: { acks: 'all' } },
+    ],
+  });
+  expect(cardAt(frames, 'producer')).toContain('Producer|acks=all');
 });

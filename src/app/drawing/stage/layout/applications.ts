@@ -50,10 +50,11 @@ function rateOf({ intervalMs }: ProducerClientView): string {
   return intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs));
 }
 
-function subtitleOf(producer: ProducerClientView): string {
+/** A card that has hand-made requests is headed by acks, and stays so when a producer takes over. */
+function subtitleOf(producer: ProducerClientView, hasRequests: boolean): string {
   if (producer.intervalMs > 0) return rateOf(producer);
   const acks = String(producer.settings['acks']);
-  if (acks === '0' || acks === '1') return `acks=${acks}`;
+  if (hasRequests || acks === '0' || acks === '1') return `acks=${acks}`;
   return producer.settings['enable.idempotence'] === true ? t().idempotent : t().notIdempotent;
 }
 
@@ -143,7 +144,8 @@ export function withProducers(
   ];
   return {
     ...handMade,
-    subtitle: producers.length === 1 ? { text: subtitleOf(first), tone: 'ink2' } : null,
+    subtitle:
+      producers.length === 1 ? { text: subtitleOf(first, request.length > 0), tone: 'ink2' } : null,
     description: describeProducers(producers),
     ...(records.length > 0 && {
       rows: [...request, ...records.toSorted((a, b) => a.id - b.id).flatMap(rowsOf)],
