@@ -119,10 +119,10 @@ async function audienceStage(simulator: SimulatorPage, frame: number): Promise<s
   await simulator.page.waitForFunction(() =>
     [...document.fonts].some(({ family, status }) => family === 'Inter' && status === 'loaded'),
   );
-  // The controls cover a corner until the pointer rests.
+  // The controls cover an edge until the pointer rests.
   await simulator.page.evaluate(() => {
     for (const node of document.querySelectorAll<HTMLElement>(
-      '.upper > :not(:has([data-testid="stage"]))',
+      '.upper > :not(:has([data-testid="stage"])), :has(> [type="range"])',
     ))
       node.style.visibility = 'hidden';
   });
