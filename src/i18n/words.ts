@@ -70,6 +70,11 @@ export function listed(parts: readonly (string | number)[]): string {
   return parts.length < 2 ? String(last) : t().and(series(parts.slice(0, -1)), last);
 }
 
+/** A few record values as the subject or object of a sentence: “a”, “b” and “c”. */
+export function quotedList(values: readonly RecordValue[]): string {
+  return listed(values.map((value) => quoted([value])));
+}
+
 /** Brokers inside a sentence: broker 2, brokers 2 and 3. */
 export function brokersNamed(brokers: readonly BrokerId[]): string {
   const list = listed(brokers);

@@ -131,12 +131,28 @@ export const SHOWN_IN_WORKBENCH: Shown = [
 ];
 
 /** Throws for a figure or an option that has no run. */
-export function storyRequest(name: string, option: string) {
-  const figure = FIGURES[name];
+export function storyRequest(name: string, option: string, figures = FIGURES) {
+  const figure = figures[name];
   const trial = figure?.options[option];
   if (figure === undefined || trial === undefined)
     throw new Error(
       `The essay’s figure “${name}” has no run for “${option}”. Add one to figures.ts.`,
     );
   return { trial, shown: figure.shown };
+}
+
+/** A talk has no figure on epochs, so it decides who keeps the list on the day that shows them. */
+const TALK_FIGURES: typeof FIGURES = {
+  ...FIGURES,
+  list: {
+    shown: ['isr', 'controller', 'ownList'],
+    options: {
+      leader: on('late-proposal', { ...SHORT_LAG, shrink: 'leader' }),
+      controller: on('late-proposal', SHORT_LAG),
+    },
+  },
+};
+
+export function talkRequest(name: string, option: string) {
+  return storyRequest(name, option, TALK_FIGURES);
 }

@@ -71,6 +71,18 @@ export const DEFAULT_PLAN: PlaybackPlan = {
   stepAt: () => undefined,
 };
 
+/** The transition with each flight replaced, or left out. */
+export function withFlights(
+  transition: Transition,
+  drawn: (flight: Flight) => Flight | [],
+): Transition {
+  return {
+    ...transition,
+    flights: transition.flights.flatMap(drawn),
+    phases: transition.phases.map((phase) => ({ ...phase, flights: phase.flights.flatMap(drawn) })),
+  };
+}
+
 export function transitionWith(phases: readonly Phase[], flights: readonly Flight[]): Transition {
   return { durationMs: phases.reduce((sum, phase) => sum + phase.durationMs, 0), phases, flights };
 }

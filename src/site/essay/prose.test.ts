@@ -30,7 +30,7 @@ const STATEMENTS = [
     'copies three',
     'the first broker gets everything back',
     '✓ Kept',
-    /Broker 2 becomes.*Broker 1 copies “a”, “b”, “c”, “d”/,
+    /Broker 2 becomes.*Broker 1 copies “a”, “b”, “c” and “d”/,
   ],
   [
     'saved leader',
@@ -71,7 +71,7 @@ const STATEMENTS = [
     'minimum one',
     'All four orders are gone',
     '✗ 4 orders lost',
-    /Broker 1 becomes.*Brokers 2 and 3 delete “a”, “b”, “c”/,
+    /Broker 1 becomes.*Brokers 2 and 3 delete “a”, “b” and “c”/,
   ],
   [
     'minimum two',
@@ -156,7 +156,7 @@ const STATEMENTS = [
     'elr last',
     'wipes out three orders',
     '✗ 3 orders lost',
-    /^(?!.*eligible).*Brokers 2 and 3 delete “a”, “b”, “c”.*1: ✗ Lost: “a”, “b”, “c”/,
+    /^(?!.*eligible).*Brokers 2 and 3 delete “a”, “b” and “c”.*1: ✗ Lost: “a”, “b”, “c”/,
   ],
   [
     'elr eligible',

@@ -7,11 +7,11 @@ import type { BrokerId } from '../../core/ids';
 import type { RecordValue } from '../../core/log';
 import { brokerOf } from '../../core/view';
 import type { TrackHandle } from '../../engine/track-handle';
-import { brokersNamed, capitalized, quoted } from '../../i18n/words';
+import { brokersNamed, capitalized, quoted, quotedList } from '../../i18n/words';
 import { story as t } from '../messages/story';
 import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';
-import { attemptsIn } from './figure-frames';
+import { resendIn } from './figure-frames';
 
 /** Something that brokers do. Where several do it in a row, they share one sentence. */
 interface BrokerAction {
@@ -40,8 +40,7 @@ interface Setting {
 
 export function captionsOf(frames: readonly FrameData[], setting: Setting): Story['captions'] {
   const { track } = setting;
-  const [, retry] = attemptsIn(frames);
-  const resentAt = frames.findIndex((frame) => attemptsIn([frame]).some((id) => id === retry));
+  const resentAt = resendIn(frames);
   const captions: { first: number; last: number; content: BrokerAction | string }[] = [];
   frames.forEach((frame, at) => {
     const before = frames[at - 1];
@@ -88,7 +87,7 @@ function sentenceOf(content: BrokerAction | string): string {
   const named = brokersNamed(brokers);
   return capitalized(
     verb === 'copies' || verb === 'deletes' || verb === 'truncatesToWatermark'
-      ? t()[verb](named, quoted(orders), brokers.length)
+      ? t()[verb](named, quotedList(orders), brokers.length)
       : t()[verb](named, brokers.length),
   );
 }
@@ -153,7 +152,12 @@ function ofLeadership(
       : t().elected(leader);
   }
   if (shown.includes('controller')) {
-    if (event.type === 'AlterPartitionAnswered' && event.error === 'FENCED_LEADER_EPOCH')
+    // A leader that decides alone has not waited for this response.
+    if (
+      design.shrink !== 'leader' &&
+      event.type === 'AlterPartitionAnswered' &&
+      event.error === 'FENCED_LEADER_EPOCH'
+    )
       return t().fenced;
     for (const { brokerId, internals } of view.brokers) {
       if (!internals?.proposal || brokerOf(before, brokerId)?.internals?.proposal) continue;

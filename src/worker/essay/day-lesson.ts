@@ -2,7 +2,7 @@
 import { MORNING, type Trial } from '../../content/essay/bad-days';
 import type { LinkedDesign } from '../../content/essay/design-link';
 import { DAY_LABELS, type FIGURE_LESSONS } from '../../content/essay/figure-lessons';
-import { SHOWN_IN_WORKBENCH, storyRequest, type Shown } from '../../content/essay/figures';
+import { SHOWN_IN_WORKBENCH, talkRequest, type Shown } from '../../content/essay/figures';
 import { designs } from '../../content/essay/messages/designs';
 import type { NamedSubject } from '../../core/subject';
 import { paragraph } from '../../i18n/words';
@@ -13,15 +13,10 @@ import { lessonFromRun } from '../lessons/from-run';
 import { replayLesson } from '../lessons/replay-lesson';
 import { cutAt, replayOf } from '../lessons/review';
 import { designTalk as t } from '../messages/design-talk';
-import type { Story } from '../protocol/essay';
+import { daySteps } from './day-steps';
 import { topicsOf } from './figure-frames';
-import { stepName } from './step-name';
 import { replayTrial } from './replay';
 import { storyOf } from './story';
-
-/** Captions that follow each other this quickly share a step, as far as they fit. */
-const SUCCESSION_MS = 500;
-const STEP_CAPTIONS_MAX = 3;
 
 export function dayLesson(trial: LinkedDesign): Promise<Scenario> {
   return lessonOf(t().title(designs()[trial.day]), trial, SHOWN_IN_WORKBENCH);
@@ -34,7 +29,7 @@ export async function figureLesson({
   option,
   title,
 }: (typeof FIGURE_LESSONS)[number]): Promise<Scenario> {
-  const { trial, shown } = storyRequest(figure, option);
+  const { trial, shown } = talkRequest(figure, option);
   const topics = topicsOf(shown);
   const marks = ['isr', 'minIsr', 'highWatermark', 'uncommitted'] as const;
   const subject = { topics: [...topics, 'network'] } as const;
@@ -53,8 +48,7 @@ async function lessonOf(
   { lastName = t().outcomeName, ...staging }: { lastName?: string; subject?: NamedSubject } = {},
 ): Promise<Scenario> {
   const track = await replayTrial(trial);
-  const story = await storyOf(trial, shown);
-  const passages = passagesOf(story);
+  const { steps, outcome } = daySteps(track, await storyOf(trial, shown));
   let lesson = lessonFromRun(title, track, null);
   lesson = withBeat(lesson, MORNING.length, {
     ...staging,
@@ -66,37 +60,21 @@ async function lessonOf(
     ...staging,
     label: DAY_LABELS.last,
     name: lastName,
-    text: story.result,
+    text: outcome,
   });
   // From the end, so that the earlier cuts stay valid.
-  for (const [at, { last, texts }] of [...passages.entries()].reverse()) {
-    const frame = track.lastFrameOf(MORNING.length) + last;
+  for (const [at, { frame, name, text, deletes }] of [...steps.entries()].reverse()) {
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = beatAt(lesson, cut.step);
     lesson = withBeat(lesson, cut.step, {
       label: `step-${at + 1}`,
-      name: stepName(story.frames.slice(passages[at - 1]?.last ?? 0, last + 1), track.commands),
+      name,
       ...staging,
+      ...(deletes && { subject: { topics: ['truncation', ...(staging.subject?.topics ?? [])] } }),
       ...later,
-      text: paragraph(texts.concat(later?.text ?? [])),
+      text: paragraph([text].concat(later?.text ?? [])),
     });
   }
   return { ...lesson, breaks: breaksOf(lesson, replayOf(await replayLesson(lesson))) };
-}
-
-function passagesOf({ captions, frames }: Story) {
-  const timeAt = (position: number): number => frames[position]?.view.nowMs ?? 0;
-  const passages: { last: number; texts: readonly string[] }[] = [];
-  for (const { first, last, text } of captions) {
-    const open = passages.at(-1);
-    if (
-      open !== undefined &&
-      open.texts.length < STEP_CAPTIONS_MAX &&
-      timeAt(first) - timeAt(open.last) < SUCCESSION_MS
-    )
-      Object.assign(open, { last, texts: [...open.texts, text] });
-    else passages.push({ last, texts: [text] });
-  }
-  return passages;
 }

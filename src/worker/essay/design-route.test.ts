@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { newSandbox } from '../../app/features/sandbox/new-sandbox';
 import { NINE_DAYS } from '../../content/essay/bad-days';
 import { clusterOf, KAFKA_DESIGN, producerConfigOf, type Design } from '../../content/essay/design';
-import { FIGURES, SHOWN_IN_WORKBENCH, storyRequest } from '../../content/essay/figures';
+import { FIGURES, SHOWN_IN_WORKBENCH, talkRequest } from '../../content/essay/figures';
 import { writeLesson } from '../../files/lesson-format';
 import { readAs } from '../../files/read-file';
 import { choose, ENGLISH } from '../../i18n/messages';
@@ -12,6 +12,10 @@ import { replayLesson } from '../lessons/replay-lesson';
 import { replayOf } from '../lessons/review';
 import { FIGURE_LESSONS } from '../../content/essay/figure-lessons';
 import { dayLesson, figureLesson } from './day-lesson';
+import { firstSentence } from '../../i18n/words';
+import { frameData } from '../frames/frame-data';
+import { scriptOf } from '../frames/subject/script';
+import { flightsIn } from './figure-frames';
 import { outcomeOf } from './replay';
 import { sandboxFile } from './sandbox';
 import { storyOf } from './story';
@@ -41,7 +45,7 @@ test.each(DESIGNS)(
 );
 
 test.each(DESIGNS.flatMap((design) => NINE_DAYS.map((day) => ({ design, day }))))(
-  'lesson %# tells all of $day and ends on its outcome',
+  'lesson %# tells the faults of $day and ends on its outcome',
   async (trial) => {
     const text = writeLesson(await dayLesson(trial));
     const lesson = readAs('lesson', { text, name: null });
@@ -51,19 +55,57 @@ test.each(DESIGNS.flatMap((design) => NINE_DAYS.map((day) => ({ design, day })))
     expect(problemsOf(lesson, replayOf(track))).toEqual([]);
     expect(outcomeOf(track)).toEqual(outcome);
     const names = lesson.steps.flatMap(({ beat }) => beat?.name ?? []);
-    expect(names.join()).toMatch(/^Before,.*(Crash|Disk lost|Network fault).*,Outcome$/);
-    expect(texts.join(' ')).toBe([...captions.map((caption) => caption.text), result].join(' '));
+    expect(names.join()).toMatch(/^Before,.*(Crash|Delete log|Network change).*,Outcome$/);
+    const narration = texts.join(' ');
+    for (const { text } of captions.filter(({ text }) => /crash|cut off|fails|“saved”/.test(text)))
+      expect(narration).toContain(text);
+    expect(texts.at(-1)).toContain(result);
   },
 );
+
+/** What the picture must have where a headline has these words. */
+const MARKS = [
+  ['crashes', /crashed/],
+  ['delete', /truncation.*LogTruncated/],
+  ['asks the controller', /"kind":"AlterPartition"/],
+  ['rejects', /"check":\{/],
+] as const;
 
 test.each(FIGURE_LESSONS)(
   '$id plays its figure, whose other options are lessons too',
   async (each) => {
-    const { trial, shown } = storyRequest(each.figure, each.option);
+    const { trial, shown } = talkRequest(each.figure, each.option);
     const lesson = await figureLesson(each);
     const track = await replayLesson(lesson);
     expect(problemsOf(lesson, replayOf(track))).toEqual([]);
-    expect(outcomeOf(track)).toEqual((await storyOf(trial, shown)).outcome);
+    const { outcome, captions } = await storyOf(trial, shown);
+    expect(outcomeOf(track)).toEqual(outcome);
+    const script = scriptOf(lesson, track, lesson.steps.length);
+    const frames = track
+      .frames({ from: 0, to: track.frameCount })
+      .map((frame) => frameData(track, frame, { columns: 8, script }));
+    const stops = lesson.steps.flatMap(({ beat }, at) =>
+      beat?.label.startsWith('step') ? { ...beat, frame: frames[track.lastFrameOf(at + 1)] } : [],
+    );
+    expect(stops.length).toBeLessThanOrEqual(5);
+    for (const { text, frame } of stops) {
+      const headline = firstSentence(text);
+      expect(captions.map((caption) => caption.text)).toContain(headline);
+      const pictured = JSON.stringify([
+        frame?.view.brokers.map(({ state }) => state),
+        frame?.transition.flights,
+        frame?.subject,
+      ]);
+      for (const [, mark] of MARKS.filter(([words]) => headline.includes(words)))
+        expect(pictured, headline).toMatch(mark);
+    }
+    const isAboutEpochs = each.key === 'list-controller';
+    expect(stops.some(({ text }) => text.startsWith('The controller rejects'))).toBe(isAboutEpochs);
+    expect(
+      flightsIn(frames).some(
+        ({ message, check }) => check !== null || message.kind === 'AlterPartition',
+      ),
+    ).toBe(isAboutEpochs);
     expect(
       FIGURE_LESSONS.filter(({ figure }) => figure === each.figure)
         .map(({ option }) => option)

@@ -4,6 +4,7 @@ import type { Shown } from '../../content/essay/figures';
 import { ORDER } from '../../content/lost-order';
 import { errorIn, isFetch, type Flight } from '../../core/flight';
 import { TOPICS, type Topic } from '../../core/subject';
+import { withFlights } from '../../engine/playback/transition';
 import type { TrackHandle } from '../../engine/track-handle';
 import { CLUSTER_COLUMNS } from '../../engine/window';
 import { frameData } from '../frames/frame-data';
@@ -81,14 +82,7 @@ export function figureFrames(track: TrackHandle, shown: Shown): readonly FrameDa
     ...frame,
 
     subject: { ...subject, topics: SUBJECT, brokers: track.config.brokers },
-    transition: {
-      ...transition,
-      flights: transition.flights.flatMap(drawn),
-      phases: transition.phases.map((phase) => ({
-        ...phase,
-        flights: phase.flights.flatMap(drawn),
-      })),
-    },
+    transition: withFlights(transition, drawn),
   }));
 }
 
@@ -97,10 +91,16 @@ export function flightsIn(frames: readonly FrameData[]): readonly Flight[] {
 }
 
 /** The ids of the produce requests that carry the day's order. */
-export function attemptsIn(frames: readonly FrameData[]): readonly number[] {
+function attemptsIn(frames: readonly FrameData[]): readonly number[] {
   const attempts = flightsIn(frames).filter(
     ({ message }) =>
       message.kind === 'Produce' && message.records.some(({ value }) => value === ORDER),
   );
   return [...new Set(attempts.map(({ message }) => message.id))];
+}
+
+/** The place of the frame in which the shop first sends its order again, or -1. */
+export function resendIn(frames: readonly FrameData[]): number {
+  const [, retry] = attemptsIn(frames);
+  return frames.findIndex((frame) => attemptsIn([frame]).some((id) => id === retry));
 }

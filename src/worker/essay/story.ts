@@ -5,7 +5,7 @@ import { ORDER } from '../../content/lost-order';
 import { errorIn } from '../../core/flight';
 import type { RecordValue } from '../../core/log';
 import { brokerOf } from '../../core/view';
-import { paragraph, quoted } from '../../i18n/words';
+import { paragraph, quoted, quotedList } from '../../i18n/words';
 import { story as t } from '../messages/story';
 import type { Story } from '../protocol/essay';
 import { captionsOf } from './captions';
@@ -39,7 +39,7 @@ export async function storyOf(trial: Trial, shown: Shown): Promise<Story> {
     result: paragraph([
       ...(shown.includes('epochs') && shown.includes('controller') ? proposalIn(frames) : []),
       shown.includes('epochEnd') && lost.length > 0
-        ? t().lostByHaste(quoted(lost))
+        ? t().lostByHaste(quotedList(lost))
         : resultOf(outcome, lost),
       ...reading,
     ]),
@@ -54,7 +54,7 @@ function proposalIn(frames: Story['frames']): readonly string[] {
 }
 
 function resultOf({ kind, waitMs }: Outcome, lost: readonly RecordValue[]): string {
-  if (kind === 'lost') return t().lost(quoted(lost), lost.length);
+  if (kind === 'lost') return t().lost(quotedList(lost), lost.length);
   const order = quoted([ORDER]);
   return kind === 'kept' && waitMs > 0
     ? t().keptAfter(order, Math.round(waitMs / 1_000))

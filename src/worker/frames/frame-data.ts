@@ -10,7 +10,7 @@ import { groupAround } from '../../engine/partitions/frame-group';
 import { metricTotalsAt } from '../../engine/partitions/metric-totals';
 import { showsWholeCluster } from '../../engine/playback/resting-flights';
 import { modelOf } from '../../models';
-import type { PlaybackPlan, Transition } from '../../engine/playback/transition';
+import { withFlights, type PlaybackPlan, type Transition } from '../../engine/playback/transition';
 import { transitionTo } from '../../engine/playback/transition-to';
 import type { Frame } from '../../engine/frame';
 import type { TrackHandle } from '../../engine/track-handle';
@@ -67,6 +67,7 @@ export function frameData(
     sentence: captionOf(track, frame),
     answer: frameAnswer(track, main),
   };
+  const transition = shownTransition(track, frame, script.plan);
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   return {
     index: frame.index,
@@ -88,7 +89,7 @@ export function frameData(
     lastRead: history.lastRead,
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
-    transition: shownTransition(track, frame, script.plan),
+    transition: script.drawn ? withFlights(transition, script.drawn) : transition,
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),

@@ -13,7 +13,7 @@ export const inventTalk = messages('invent-talk', {
     'Tell it as a story: the customer paid, she saw a green tick, and a server crashed. The heading is our whole specification. We will judge every choice by it.',
   copiesHeading: 'Disks die',
   copiesText:
-    'The shop sends each order to a server, called a broker.\nThe broker appends the order to its log.\nYou have two spare machines.',
+    'The shop, or producer, sends each order to a server, or broker.\nThe broker appends it to a log, and acknowledges it: “saved”.\nYou have two spare machines.',
   copiesNote:
     'Prepare the picture: each row will be a broker, and each square an order. The shop is labelled as the producer. Every day starts with “a”, “b” and “c”, and then brings “d”.',
   copiesQuestion: 'How many brokers keep each order?',
@@ -39,7 +39,7 @@ export const inventTalk = messages('invent-talk', {
   'saved-leader':
     'Stop when the shop hears “saved”, and count the copies of “d”. The next leader has never heard of that order. Press 2 to see what waiting changes.',
   'saved-everyone':
-    'Broker 1 still has to delete “d”. But we had promised nothing, so the shop sends the order again. The red check means that only two of the three brokers are ready.',
+    'Broker 1 still has to delete “d”. But we had promised nothing, so the shop sends the order again.',
   savedName: 'Wait for the copies: acks=all',
   savedRule:
     'An order that has all its copies is committed.\nThe high watermark marks where the committed orders end.\nOnly those are acknowledged, and only those can be read.',
@@ -124,9 +124,9 @@ export const inventTalk = messages('invent-talk', {
   listVote:
     'Make the case for the leader: it has the facts, and asking takes time. Then press 1 or 2. Choice 2 is the one to keep.',
   'list-leader':
-    'Point at the two crowns. The controller elects broker 2 from its own list, while broker 1 says “saved” from another. Press 2 to have only one list.',
+    'Compare “My list” in broker 1’s row with the controller’s card. Broker 1 says “saved” from one list, and the controller elects broker 2 from the other. Press 2 to have only one list.',
   'list-controller':
-    'Point at the two crowns. Broker 1 still thinks that it leads, but without the controller it can promise nothing. The shop takes its order to the real leader.',
+    'The request is stuck, so broker 1 promises nothing. The hexagon counts elections, and is called the epoch. The request arrives with the old number. The shop takes its order to the real leader.',
   listName: 'Ask the controller: AlterPartition',
   listRule:
     'The leader proposes a change, and the controller decides.\nEvery election raises a number, the leader epoch.\nA proposal from an old epoch is rejected.',

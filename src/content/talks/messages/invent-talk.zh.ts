@@ -12,7 +12,7 @@ export const inventTalk: Translation<typeof english> = {
     '像讲故事一样讲：顾客付了钱，看到了绿色对勾，然后服务器崩溃了。标题就是全部需求，每个选择都用它来检验。',
   copiesHeading: '磁盘会坏',
   copiesText:
-    '商店把每个订单发给一台服务器，叫作 broker。\nbroker 把订单追加到自己的日志里。\n你还有两台备用机器。',
+    '商店（生产者）把每个订单发给一台服务器（broker）。\nbroker 把订单追加到日志，然后确认：“已保存”。\n你还有两台备用机器。',
   copiesNote:
     '先交代画面：每一行是一个 broker，每个方格是一个订单，商店标为生产者。每一天开始时都已有“a”“b”“c”，然后来了“d”。',
   copiesQuestion: '每个订单存在几个 broker 上？',
@@ -34,8 +34,7 @@ export const inventTalk: Translation<typeof english> = {
   savedVote: '替速度说几句话，别让表决一边倒，然后按 1 或 2。最终采用的是选项 2。',
   'saved-leader':
     '商店听到“已保存”时停一下，数一数“d”有几份。下一任 leader 从没听说过这个订单。按 2 看看等待能改变什么。',
-  'saved-everyone':
-    'Broker 1 仍然得删掉“d”。但我们什么都没承诺过，商店会再发一次。红色的比较表示三个 broker 里只有两个就绪。',
+  'saved-everyone': 'Broker 1 仍然得删掉“d”。但我们什么都没承诺过，商店会再发一次。',
   savedName: '等副本都写完：acks=all',
   savedRule:
     '所有副本都有了的订单才算已提交。\n高水位标出已提交的订单到哪里为止。\n只有这些订单会被确认，也只有它们可以被读取。',
@@ -107,9 +106,9 @@ export const inventTalk: Translation<typeof english> = {
   listQuestion: '由谁把 follower 移出名单？',
   listVote: '替 leader 辩护一下：它最了解情况，而请示要花时间。然后按 1 或 2。最终采用的是选项 2。',
   'list-leader':
-    '指一下两顶王冠。controller 按自己的名单选出 broker 2，broker 1 却按另一份名单说了“已保存”。按 2 看只有一份名单的情形。',
+    '对比 broker 1 那一行的“我的名单”和 controller 的卡片。controller 按自己的名单选出 broker 2，broker 1 却按另一份名单说了“已保存”。按 2 看只有一份名单的情形。',
   'list-controller':
-    '指一下两顶王冠。Broker 1 还以为自己是 leader，但没有 controller 同意，它什么都承诺不了。商店把订单交给了真正的 leader。',
+    '请求卡在路上，所以 broker 1 什么都不承诺。六边形里是选举的次数，叫作 epoch。请求到达时，带的还是旧数字。商店把订单交给了真正的 leader。',
   listName: '请示 controller：AlterPartition',
   listRule:
     'leader 提议变更，controller 做决定。\n每次选举都会让一个数字加一，即 leader epoch。\n来自旧 epoch 的提议会被拒绝。',

@@ -1,8 +1,10 @@
 /** What a run's scenario says about the picture of each frame. */
+import { isFigureLesson } from '../../../content/essay/figure-lessons';
 import type { EventType } from '../../../core/event';
+import { errorIn, isFetch, type Flight } from '../../../core/flight';
 import type { FrameIndex } from '../../../core/ids';
 import { jmxNamesOf } from '../../../core/metric-name';
-import type { NamedSubject, Topic } from '../../../core/subject';
+import { topicOfMessage, TOPICS, type NamedSubject, type Topic } from '../../../core/subject';
 import { DEFAULT_PLAN, type PlaybackPlan } from '../../../engine/playback/transition';
 import type { TrackHandle } from '../../../engine/track-handle';
 import type { Scenario } from '../../../lessons/scenario';
@@ -26,6 +28,8 @@ export interface Script {
   readonly askedAt: readonly FrameIndex[];
   /** Those of them whose question is about the ISR. */
   readonly isrAskedAt: readonly FrameIndex[];
+  /** How a message is drawn, if at all. Absent: as it is. */
+  readonly drawn?: (flight: Flight) => Flight | [];
   stagingAt(frame: FrameIndex): Staging;
   stepEndingAt(frame: FrameIndex): EndingStep | undefined;
 }
@@ -100,18 +104,26 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   ].sort((one, other) => one.frame - other.frame);
   const beats = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
   const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
+  // The essay invents Kafka piece by piece, so its lessons show nothing that they do not name.
+  const isFigure = isScripted && isFigureLesson(scenario.id);
   const coloursEpochs =
     !keepsStage ||
     lessonTopics.length === 0 ||
     beats.some(({ text }) => /epoch/i.test(text)) ||
-    lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch');
+    (!isFigure && lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch'));
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
+  // The notes on a truncation speak of offsets and epochs, and a proposal is checked by its epoch.
+  const invented: readonly Topic[] = lessonTopics.filter(
+    (topic) => topic !== 'truncation' && (topic !== 'alterPartition' || coloursEpochs),
+  );
   const withheldAt = (frame: FrameIndex): readonly Topic[] =>
-    (scenario.withholds ?? []).filter(
-      (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
-    );
+    isFigure
+      ? TOPICS.filter((topic) => !invented.includes(topic))
+      : (scenario.withholds ?? []).filter(
+          (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
+        );
   const plan: PlaybackPlan = {
     hasLeadIn:
       track.rows.capabilities.network &&
@@ -133,6 +145,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   return {
     plan,
     stops,
+    ...(isFigure && { drawn: (flight: Flight) => inFigure(flight, invented) }),
     askedAt: scenario.steps
       .slice(0, shared)
       .flatMap(({ question }, before) => (question ? track.lastFrameOf(before) : [])),
@@ -156,6 +169,14 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
         ? solutionEndingAt(frame, scenario, track)
         : stops.find((step) => step.frame === frame),
   };
+}
+
+/** Orders and fetches travel without their errors and checks, which have Kafka's names on them. */
+function inFigure(flight: Flight, topics: readonly Topic[]): Flight | [] {
+  const { message } = flight;
+  const topic = topicOfMessage(message);
+  if (topic !== 'produce' && !isFetch(message)) return topics.includes(topic) ? flight : [];
+  return errorIn(message) === null && flight.state !== 'failed' ? { ...flight, check: null } : [];
 }
 
 /** Where an event solves a challenge, the still after that command is about it, even if an election came before. */

@@ -200,7 +200,7 @@ function healthyLinks(faults: readonly Fault[], backdrop: Backdrop): readonly Li
       ? [{ key: 'producer', owner: leader, peer: 'client' } as const]
       : []),
     ...view.brokers.flatMap(({ brokerId: owner, internals }) =>
-      internals?.proposal && !emphasis.isOutcome
+      internals?.proposal && !emphasis.isOutcome && !emphasis.withheld.includes('alterPartition')
         ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const)
         : [],
     ),

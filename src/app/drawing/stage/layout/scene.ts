@@ -202,7 +202,7 @@ export function sceneOf(
     comparisons,
     pending: pendingChanges(view).flatMap(({ brokerId, change }) => {
       const lane = laneOf(layout, brokerId);
-      return lane === undefined || change === 'removed'
+      return lane === undefined || change === 'removed' || emphasis.withheld.includes('isr')
         ? []
         : { key: `${brokerId}`, box: lane.box };
     }),
