@@ -8,6 +8,7 @@
   import { enterFullscreen, keepAwake, openPresenter, toggleFullscreen } from './screen';
   import { SmallScreen } from './small-screen.svelte';
   import { answerLine, letterOf } from './stops';
+  import { withoutHint } from './unanswered';
   import { Presentation } from './presentation.svelte';
   import ProgressBar from './ProgressBar.svelte';
   import AudienceControls from './AudienceControls.svelte';
@@ -45,7 +46,7 @@
 
   const { navigation } = presentation;
   const notes = $derived(presentation.notes ? presentation.spoken : null);
-  const words = $derived(notes ?? presentation.sentence);
+  const words = $derived(notes ?? withoutHint(presentation.sentence, context.discovery.hint));
   const { slide } = $derived(presentation);
   const showsOnlySlide = $derived(slide !== null && notes === null);
   const answered = $derived(notes === null ? navigation.answered : null);
@@ -125,6 +126,7 @@
   class:asleep={!awake}
   class:small={small.current}
   class:sideways={isSideways}
+  class:try={isTryIt}
   class:split={isSplit}
   class:slide={showsOnlySlide}
   {@attach presentation.prepareAhead}
@@ -285,6 +287,10 @@
     position: absolute;
     inset: 0 var(--toolbar-width) auto 0;
     translate: 0 -50%;
+  }
+  /* A Try it fills its stage to the edge. */
+  main.try:not(.small) .scrubber {
+    translate: none;
   }
   .asleep:not(.small) .scrubber:not(:global(:has(:focus-visible))) {
     opacity: 0;

@@ -2,6 +2,8 @@
   import { brokerZoom, PROJECTOR_STAGE, readableHeight } from './layout/audience-view';
   import { Stage } from '../app/drawing';
   import { contentsOf, phoneStageHeight, stageColumns } from '../app/drawing/layout';
+  import { figureWording } from './figure-wording';
+  import { unanswered } from './unanswered';
   import type { StagePoint } from './window-messages';
   import type { Presentation } from './presentation.svelte';
   import { observeSize } from '../app/ui/observe-size';
@@ -28,6 +30,8 @@
   } = $props();
   const { session, detail, opening } = getRunContext();
   const { moment } = $derived(opening.picture);
+  const { question } = $derived(presentation.navigation);
+  const wording = $derived(figureWording(session.run?.scenarioId ?? null));
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
   /** Beside a chart, the usual rows would make the type too small for a room. */
@@ -109,7 +113,13 @@
         style:transform={`translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.times})`}
       >
         <Stage
-          {moment}
+          moment={question === null
+            ? moment
+            : unanswered(
+                moment,
+                question.choices.map(({ answer }) => answer),
+              )}
+          {...wording}
           {width}
           height={stageHeight}
           {scale}

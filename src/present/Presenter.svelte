@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { getRunContext } from '../app/run/context';
   import { getUiContext } from '../app/ui/context';
-  import { clockText, plannedTimes } from './agenda';
+  import { clockText, plannedTimes, positionText } from './agenda';
   import type { PresentAction } from './keys';
   import { present as t } from './messages/present';
   import { Presentation } from './presentation.svelte';
@@ -92,7 +92,7 @@
   <header class="inline">
     <div class="title">
       <h1 data-testid="beat-number">
-        {whatIf ?? t().stepPosition(navigation.at + 1, navigation.beats.length)}
+        {whatIf ?? positionText(navigation.at, navigation.beats.length)}
       </h1>
       <small>{(presentation.slide && navigation.playlist?.title) ?? session.run?.title}</small>
     </div>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Catalogue } from '../worker/protocol';
-import { plannedTimes, agendaOfPlaylist, agendaOfStops } from './agenda';
+import { plannedTimes, agendaOfPlaylist, agendaOfStops, positionText } from './agenda';
 import { stopsOf } from './stops';
 
 const catalogue: Catalogue = {
@@ -74,4 +74,8 @@ test('a playlist says where another scenario begins; a note replaces the narrati
     { name: 'Crash', begins: 'Scenario b', letters: 50 },
     { name: 'start', begins: 'gone', letters: 0, isAsked: false },
   ]);
+});
+
+test('the position has no numbers until there are steps', () => {
+  expect([positionText(0, 0), positionText(0, 2)]).toEqual(['Loading the steps…', 'Step 1 of 2']);
 });

@@ -19,6 +19,8 @@ export interface AgendaStep {
   readonly letters: number;
   /** Title of the scenario that begins here, in a playlist; null: it goes on, or there is only one. */
   readonly begins: string | null;
+  /** Whether it plays one choice of a decision. */
+  readonly isConsequence?: boolean;
   /** Whether its name could give an answer away. */
   readonly isHidden?: boolean;
 }
@@ -78,6 +80,7 @@ export function agendaOfPlaylist(
     return {
       key: String(at),
       name: choice === null ? (known?.name ?? beat) : shortenText(choice, LABEL),
+      ...(choice !== null && { isConsequence: true }),
       isAsked: known?.isAsked ?? false,
       letters: note === '' ? (known?.letters ?? 0) : charactersOf(note),
       begins: goesOn || choice !== null ? null : (scenario?.title ?? scenarioId),
@@ -90,10 +93,21 @@ function agendaStepOfSlide({ heading, text, note }: PlaylistSlide, key: string):
   return { key, name, isAsked: false, letters: charactersOf(text + note), begins: null };
 }
 
-/** Hides the names from the first question that is still open, at or after the step `next`. */
+/**
+ * Hides the names from the first question or decision that is still open, at or after the step `next`. While a choice plays,
+ * its decision is open, and only that choice is named.
+ */
 export function withoutAnswers(steps: readonly AgendaStep[], next: number): readonly AgendaStep[] {
-  const open = steps.findIndex(({ isAsked }, at) => isAsked && at >= next);
-  return steps.map((step, at) => (open >= 0 && at >= open ? { ...step, isHidden: true } : step));
+  const playing = steps[next - 1]?.isConsequence === true ? next - 1 : null;
+  const open =
+    playing === null
+      ? steps.findIndex(
+          ({ isAsked, isConsequence }, at) => (isAsked || isConsequence === true) && at >= next,
+        )
+      : steps.findLastIndex(({ isConsequence }, at) => isConsequence !== true && at < playing) + 1;
+  return steps.map((step, at) =>
+    open >= 0 && at >= open && at !== playing ? { ...step, isHidden: true } : step,
+  );
 }
 
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */
@@ -116,4 +130,8 @@ export function clockText(ms: number): string {
   const seconds = Math.floor(Math.abs(ms) / 1_000);
   const two = (value: number): string => String(value).padStart(2, '0');
   return `${ms < 0 ? '-' : ''}${two(Math.floor(seconds / 60))}:${two(seconds % 60)}`;
+}
+
+export function positionText(at: number, total: number): string {
+  return total === 0 ? t().loadingSteps : t().stepPosition(at + 1, total);
 }

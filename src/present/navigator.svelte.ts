@@ -172,7 +172,11 @@ export class PresentationNavigator {
     return [...steps.filter(({ scenarioId }) => scenarioId === here), ...(next ? [next] : [])];
   });
   /** The note of the playlist at this item; empty where it has none. */
-  readonly note: string = $derived.by(() => this.item?.note ?? '');
+  readonly note: string = $derived.by(() => {
+    const note = this.item?.note ?? '';
+    const rewinds = note !== '' && this.slide === null && this.context.opening.isShown;
+    return rewinds ? `${note}\n${t().rewindsNext}` : note;
+  });
   /** The question that this step answers, if the audience has seen it. Like the caption, it shows on the way there. */
   readonly answered: QuestionInfo | null = $derived.by(() => {
     const { run, position } = this.context.session;
@@ -184,7 +188,7 @@ export class PresentationNavigator {
   });
 
   constructor(
-    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption'>,
+    private readonly context: Pick<RunContext, 'session' | 'player' | 'caption' | 'opening'>,
     private readonly toast: Toast,
     private readonly lookahead: Lookahead,
     private readonly movement: Movement,

@@ -234,11 +234,26 @@ test('a choice plays only its consequence, and going back returns to the decisio
     expect(navigation.at).toBe(decision);
     presentation.act({ do: 'broker', broker });
     await watch();
-    expect(presentation.sentence).toMatch(/^The shop sends/);
+    expect(presentation.sentence).toMatch(/^The shop hears/);
+    const named = withoutAnswers(navigation.beats, navigation.at + 1).flatMap(({ isHidden }, at) =>
+      at > decision && isHidden !== true ? at : [],
+    );
+    expect(named).toEqual([decision + broker]);
     while (navigation.next !== null) await press();
     expect(presentation.sentence).toMatch(outcome);
     await press();
     expect(presentation.slide?.slide).toBe('summary');
     await press(-1);
   }
+});
+
+test('the note at a lesson’s opening says that the next press rewinds', async () => {
+  const { navigation, opening, press } = await talk(
+    [step('start'), step('crash')].map((item) => ({ ...item, note: 'Mine.' })),
+  );
+  opening.isEnabled = true;
+  expect(navigation.note).toMatch(/^Mine.\nThe next press rewinds/);
+  opening.end();
+  await press();
+  expect(navigation.note).toBe('Mine.');
 });

@@ -83,6 +83,7 @@ const OUTLINES: readonly Outline[] = [
         append: 'commitAppend',
         tracked: 'commitTracked',
         committed: 'commitCommitted',
+        read: 'commitRead',
       },
       'follower-leaves-the-isr': {
         start: 'shrinkStart',
@@ -97,7 +98,6 @@ const OUTLINES: readonly Outline[] = [
         crash: 'rejoinCrash',
         fenced: 'rejoinFenced',
         'caught up': 'rejoinCaughtUp',
-        proposed: 'rejoinProposed',
         rejoined: 'rejoinRejoined',
       },
       'deposed-leader-is-fenced': {

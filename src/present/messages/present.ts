@@ -66,6 +66,9 @@ export const present = messages('present', {
   fastForwarding: '»» Fast-forward',
   rewinding: '«« Rewind',
   guessFirst: 'What do you expect? Make a guess before we run it.',
+  askForOutcome: 'What would give a different outcome?',
+  rewindsNext: 'The next press rewinds to show how we got here.',
+  loadingSteps: 'Loading the steps…',
   tryResult: 'The first result in this Try it',
   chosen: (choice: Value) => `Choice: ${choice}`,
 });

@@ -64,6 +64,9 @@ export const present: Translation<typeof english> = {
   fastForwarding: '»» 快进',
   rewinding: '«« 倒回',
   guessFirst: '你觉得会怎样？先猜一猜，我们再运行。',
+  askForOutcome: '怎样才能得到不同的结果？',
+  rewindsNext: '再按一下会倒回去，看看是怎么走到这一步的。',
+  loadingSteps: '正在加载步骤…',
   tryResult: '“试一试”的第一个结果',
   chosen: (choice) => `选择：${choice}`,
 };

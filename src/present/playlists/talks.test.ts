@@ -79,3 +79,12 @@ test('a decision cannot be presented until each of its choices has a step', asyn
   expect(playlistProblem(catalogue, whole)).toBeNull();
   expect(writePlaylist(whole)).toContain('isrscope-playlist/6');
 });
+
+test('no talk leaves the commit lesson before the producer has its acknowledgement', () => {
+  for (const { playlist } of readyMadeTalks(toolSlides)) {
+    const last = playlist.items
+      .filter(isStep)
+      .findLast(({ scenarioId }) => scenarioId === 'how-a-record-is-committed');
+    expect([undefined, 'read', 'try']).toContain(last?.beat);
+  }
+});

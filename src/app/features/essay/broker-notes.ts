@@ -32,7 +32,9 @@ const NOTES: Readonly<
     partition.eligibleLeaderReplicas?.includes(brokerId) === true ? t().eligible : null,
 };
 
-export function brokerNotes(story: Story): Wording['notes'] {
+export function brokerNotes(
+  story: Pick<Story, 'shown' | 'frames' | 'lost' | 'isOverwritten'>,
+): Wording['notes'] {
   const { shown, frames, lost } = story;
   const chosen = Object.entries(NOTES).filter(([name]) => shown.some((each) => each === name));
   return ({ view, index }) =>

@@ -52,8 +52,7 @@ export const talks = messages('talks', {
   uncleanQuestion: 'What if no in-sync replica is left?',
   retriesSection: 'Retries and idempotence',
   retriesQuestion: 'Is it safe to send a record again?',
-  opening:
-    'Each row is one broker’s copy, and the blue outline is the ISR. The next press rewinds to show how we got here.',
+  opening: 'Each row is one broker’s copy, and the blue outline is the ISR.',
   overviewClosing: 'Close with the first point. The others follow from it.',
   isrClosing: 'Stress the second point, and take questions. W plays a what-if.',
   replicasStart:

@@ -49,8 +49,7 @@ export const talks: Translation<typeof english> = {
   uncleanQuestion: '如果一个同步副本都不剩了呢？',
   retriesSection: '重试与幂等性',
   retriesQuestion: '再发送一次记录安全吗？',
-  opening:
-    '每一行是一个 broker 上的副本，蓝色轮廓就是 ISR。再按一下会倒回去，看看是怎么走到这一步的。',
+  opening: '每一行是一个 broker 上的副本，蓝色轮廓就是 ISR。',
   overviewClosing: '用第一点收尾，其余两点都由它而来。',
   isrClosing: '强调第二点，然后进入提问。按 W 可以演示“如果……”。',
   replicasStart:

@@ -67,3 +67,10 @@ test.each([
   );
   expect(labels.map(({ lines }) => lines.map(({ text }) => text).join(' '))).toContain(words);
 });
+
+test('a former leader that is ahead of its successor has no negative lag', async () => {
+  const { conditions } = pictureOf(
+    momentAt(await framesOf('fence-a-stale-leader'), ({ view }) => view.partition.leader === 2),
+  );
+  expect(conditions[0]?.texts[1]?.text).toBe('lag 0 ≤ 10000');
+});

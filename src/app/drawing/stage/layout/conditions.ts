@@ -74,12 +74,14 @@ function numbersOf(name: Name, { left, right, operator }: Comparison, state: Con
     ];
     return { named: between(`${age} s`, limit), bare: between(age, limit) };
   }
+  // A former leader can be ahead of its successor, which is no lag.
+  const value = Math.max(0, Number(left.value));
   return {
     named:
       name === 'close'
-        ? between(t().lag(left.value), right.value)
+        ? between(t().lag(value), right.value)
         : between(`LEO ${left.value}`, `HW ${right.value}`),
-    bare: between(left.value, right.value),
+    bare: between(value, right.value),
   };
 }
 
