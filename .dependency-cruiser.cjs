@@ -94,7 +94,7 @@ const FEATURE_EDGES = {
   'open-files': ['editor', 'playlists'],
   pictures: ['playlists', 'present', 'try-it'],
   playlists: ['present'],
-  present: ['try-it'],
+  present: ['essay', 'try-it'],
   recap: ['home', 'library'],
   teach: ['editor', 'library'],
   sandbox: ['configuration'],

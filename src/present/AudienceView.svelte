@@ -52,8 +52,10 @@
   const answered = $derived(notes === null ? navigation.answered : null);
   const isTryIt = $derived(slide === null && (session.run?.tryIt ?? null) !== null);
   const lead = $derived.by(() => {
-    if (presentation.whatIf !== null)
-      return words.startsWith(presentation.whatIf) ? '' : presentation.whatIf;
+    if (presentation.whatIf !== null) {
+      if (!words.startsWith(session.run?.whatIf?.question ?? '')) return presentation.whatIf;
+      return presentation.seenSteps.length > 0 ? (session.run?.title ?? '') : '';
+    }
     if (isTryIt) return null;
     if (player.pace !== 'normal')
       return player.pace === 'rewind' ? t().rewinding : t().fastForwarding;

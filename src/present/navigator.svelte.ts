@@ -412,7 +412,7 @@ export class PresentationNavigator {
 
   /**
    * Behind a slide, goes to where the next step starts.
-   * After the last step it goes to that lesson's first, so that a closing what-if inherits no hidden fault.
+   * After the last step it goes to that lesson's first.
    */
   private prepare(position: PlaylistPosition): void {
     const { catalogue } = this.context.session;
