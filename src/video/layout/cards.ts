@@ -6,7 +6,7 @@ import type { Caption, Slide, VideoScript } from './script';
 export type Card = Extract<Caption, { kind: 'card' }>;
 
 /** Joins texts so that a voice pauses between them. */
-export function asSentences(texts: readonly string[]): string {
+function asSentences(texts: readonly string[]): string {
   return paragraph(
     texts
       .map((text) => text.trim())

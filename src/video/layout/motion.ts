@@ -7,7 +7,6 @@
  *     words   | headline              | explanation                     |
  */
 import { sort, sum } from 'd3';
-import { clamp } from '../../app/ui/layout/geometry';
 import { firstIndex } from '../../core/first-index';
 import type { FrameIndex, Ms } from '../../core/ids';
 import { IMPORTANCE, mostImportant } from '../../engine/importance';

@@ -33,7 +33,8 @@ test('a step moves while its caption is read, and then holds its still', () => {
   const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
   expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
   expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
-  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false, ms: expect.closeTo(1_500) });
+  expect(step.at(-1)).toMatchObject({ frame: 2, moves: false });
+  expect(step.at(-1)?.ms).toBeCloseTo(1_500);
 });
 
 test('motion slows down only so far', () => {
