@@ -132,6 +132,7 @@
   class:split={isSplit}
   class:slide={showsOnlySlide}
   {@attach presentation.prepareAhead}
+  {@attach presentation.announceQuestion}
   style:--stage-height={`${(isTryIt ? TRY_STAGE_SHARE : STAGE_SHARE) * 100}%`}
   style:--slow-motion={player.pace === 'normal' ? undefined : 'hidden'}
   data-theme={theme.current === 'system' ? 'light' : theme.current}

@@ -341,6 +341,19 @@ export class Presentation {
     });
   };
 
+  /** Attach this to the audience view. */
+  readonly announceQuestion = (): void => {
+    if (this.navigation.question !== null) this.link.announceQuestion();
+  };
+
+  /** A window that lags behind would spend the next press on reaching the question, although the audience sees it. */
+  readonly hearQuestion = (): void => {
+    const { player } = this.context;
+    this.navigation.inTurn(() => {
+      if (this.navigation.asking && player.playing) player.seek(player.target);
+    });
+  };
+
   private async speak(language: Language): Promise<void> {
     await pageLanguage.show(language);
     await this.context.session.changeLanguage(language);

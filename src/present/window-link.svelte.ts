@@ -24,6 +24,8 @@ export interface LinkedPresentation {
   readonly language: Language;
   /** The audience view's language, sent repeatedly so that the presenter view follows it. */
   hearLanguage(language: Language): void;
+  /** The other window has arrived at a question. */
+  hearQuestion(): void;
 }
 
 /** A message without what every message says of its speaker. */
@@ -106,6 +108,10 @@ export class WindowLink {
     this.say({ type: 'laser', at });
   }
 
+  announceQuestion(): void {
+    this.say({ type: 'question' });
+  }
+
   /** Ends the link and says so. */
   readonly end = (): void => {
     for (const timer of this.timers) clearInterval(timer);
@@ -168,6 +174,9 @@ export class WindowLink {
         if (message.role === this.role) return;
         this.connected = false;
         this.presentation.laser = null;
+        return;
+      case 'question':
+        this.presentation.hearQuestion();
         return;
       case 'laser':
         this.presentation.laser = message.at;

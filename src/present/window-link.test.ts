@@ -43,6 +43,7 @@ function world() {
     channels.add(channel);
     const presentation = {
       language: 'en' as Language,
+      hearQuestion: () => undefined,
       hearLanguage(language: Language) {
         presentation.language = language;
       },

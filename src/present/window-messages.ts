@@ -85,6 +85,7 @@ export type WindowMessage =
       readonly revision: number;
       readonly state: PresentationState;
     })
+  | (Speaker & { readonly type: 'question' })
   | (Speaker & { readonly type: 'laser'; readonly at: StagePoint | null });
 
 /** Whether something heard is a message; another version of the page may speak another language. */
@@ -95,6 +96,7 @@ export function isWindowMessage(data: unknown): data is WindowMessage {
   if (data.type === 'hello' || data.type === 'here' || data.type === 'bye') {
     return 'since' in data && 'revision' in data && 'runId' in data && 'language' in data;
   }
+  if (data.type === 'question') return true;
   if (data.type === 'laser') return 'at' in data;
   return data.type === 'state' && 'revision' in data && 'state' in data && isState(data.state);
 }
