@@ -34,9 +34,11 @@
   const wording = $derived(figureWording(session.run?.scenarioId ?? null));
   let width = $state<number>(PROJECTOR_STAGE.width);
   let height = $state<number>(PROJECTOR_STAGE.height);
+  /** Above a chart, an upright phone has room for the cards and this many brokers. */
+  const PHONE_BROKERS_MAX = 3;
   /** Beside a chart, the usual rows would make the type too small for a room. */
   const keepsScale = $derived(
-    (!phone || isSplit) &&
+    (!phone || isSplit || (session.run?.config.brokers.length ?? 0) > PHONE_BROKERS_MAX) &&
       (session.run?.tryIt ?? null) !== null &&
       moment?.frame.cluster === undefined,
   );

@@ -54,7 +54,11 @@ export function narrationOf(
     asked,
     script: scriptOf(track, staging, stops),
     info() {
-      const { outcome, heading, context, reasons, causes } = narrated.answer();
+      const { outcome, context, reasons, causes, ...answer } = narrated.answer();
+      // The main reason matters more than its heading.
+      const heading = fits([answer.heading, firstSentence(reasons[0] ?? '')])
+        ? answer.heading
+        : t().shortHeading;
       const question = questionOf(asked);
       const headline = firstSentence(outcome);
       const words = [
