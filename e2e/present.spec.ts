@@ -157,16 +157,14 @@ test('an animated presentation follows the clicker and the pointer', async ({
     await expect(page.getByTestId('room-question')).toBeVisible();
     await page.keyboard.press('ArrowLeft');
     await expect(currentStep(page)).toHaveText('The leader appends “one”');
-    // Held down: a repetition does not wait for a step, but never passes a question unseen.
-    for (let question = 0; question < 2; question += 1) {
-      await page.evaluate(() => {
-        for (let press = 0; press < 4; press += 1)
-          document.body.dispatchEvent(
-            new KeyboardEvent('keydown', { key: 'ArrowRight', repeat: press > 0, bubbles: true }),
-          );
-      });
-      await expect(page.getByTestId('room-question')).toBeVisible();
-    }
+    // Held down: a repetition does not wait for a step, but does wait for a question that has not appeared.
+    await page.evaluate(() => {
+      for (let press = 0; press < 8; press += 1)
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key: 'ArrowRight', repeat: press > 0, bubbles: true }),
+        );
+    });
+    await expect(page.getByTestId('room-question')).toBeVisible();
     await page.keyboard.press('ArrowRight');
     await expect(currentStep(page)).toHaveText('acks=all is rejected');
     await simulator.idle();

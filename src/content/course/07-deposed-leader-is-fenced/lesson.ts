@@ -82,7 +82,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'The controller rejects it',
-        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current one is 1. A fenced request has an old epoch, whereas a fenced broker has lost its session.',
+        text: 'The controller rejects the AlterPartition request with FENCED_LEADER_EPOCH. The request carries leader epoch 0, and the current one is 1. A fenced request has an old epoch, whereas a fenced broker has lost contact with the controller.',
         subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
       question: {
