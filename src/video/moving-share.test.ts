@@ -13,10 +13,10 @@ import { readingMs, shotsOf } from './layout/pacing';
 import type { VideoScript } from './layout/script';
 import { scriptOfRun } from './script-of-run';
 
-async function scriptOf(scenarioId: string): Promise<VideoScript> {
+async function scriptOf(scenarioId: string, signal?: AbortSignal): Promise<VideoScript> {
   const session = new Session(realSimulator(undefined, { scenarios }).simulator);
   await session.start({ type: 'openScenario', scenarioId, at: 0 });
-  const script = await scriptOfRun(session);
+  const script = await scriptOfRun(session, undefined, signal);
   if (script === null) throw new Error(`${scenarioId} did not open`);
   return script;
 }
@@ -166,4 +166,8 @@ test('a wait counts as motion only while its countdown is on the stage', async (
   const slowdownOf = (wanted: string) => step?.find(({ kind }) => kind === wanted)?.slowdownMax;
   expect(slowdownOf('wait')).toBe(0);
   expect(slowdownOf('countdown')).toBeGreaterThan(1);
+});
+
+test('preparing a video can be cancelled', async () => {
+  await expect(scriptOf('leader-failover', AbortSignal.abort())).rejects.toThrow(/aborted/);
 });

@@ -1,3 +1,5 @@
+import type { FrameData, RunInfo } from '../worker/protocol';
+import type { Size } from './layout/size';
 import { isUserLessonId } from '../lessons/user-lesson';
 import { movementsOn } from '../app/drawing/parts';
 import { stageArea } from './layout/stage-area';
@@ -12,12 +14,15 @@ import type { Session } from '../app/run/session.svelte';
 /** More columns than any scenario has frames: nothing of the overview is thinned. */
 const EVERY_FRAME = 100_000;
 /** Finding what moves takes each picture's layout, so the later frames of a very long run play as on the page. */
-const SPREAD_FRAMES_MAX = 600;
+const MEASURED_FRAMES_MAX = 2_000;
+/** The page can respond between two requests for frames. */
+const FRAMES_AT_ONCE = 10;
 
 /** The video script of the open run, for frames of this shape; null if no run is open. Throws if the worker rejects a request. */
 export async function scriptOfRun(
   session: Session,
   size = { width: 1280, height: 720 },
+  signal?: AbortSignal,
 ): Promise<VideoScript | null> {
   const { run } = session;
   if (run === null) return null;
@@ -32,13 +37,6 @@ export async function scriptOfRun(
     run.frames,
     async (range) => (await session.request({ type: 'durations', ...range })).durations,
   );
-  const stage = { ...stageArea(size, run), internals: run.internals };
-  const columns = stageColumns({ ...stageArea(size, run), brokers: run.config.brokers });
-  const movementOf = movementsOn(stage);
-  const frames = await allPages(
-    Math.min(run.frames, SPREAD_FRAMES_MAX),
-    async (range) => (await session.request({ type: 'frames', ...range, columns })).frames,
-  );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   const scenario = known === null || run.isOwn ? own : known;
   const isLesson = !run.isOwn && run.beats.some(({ frame }) => frame > 0);
@@ -47,11 +45,10 @@ export async function scriptOfRun(
   const opensOnProblem = !isUserLessonId(scenario.id) || scenario.summary.trim() === '';
   const problem =
     isLesson && opensOnProblem && opening !== null ? firstSentence(opening) : undefined;
+  const spans = await spansOfRun(session, run, { size, signal });
   // The fetches that set out need their caption, and a lone sentence is all there is.
   const isLeadInCaption =
-    problem === opening &&
-    !isUserLessonId(scenario.id) &&
-    frames[1]?.transition.phases[0]?.kind === 'lead-in';
+    problem === opening && !isUserLessonId(scenario.id) && spans[1]?.[0]?.kind === 'lead-in';
   return {
     ...closingLink(pathOfRun(run)),
     isLesson,
@@ -63,13 +60,32 @@ export async function scriptOfRun(
     modelTitle: run.modelTitle,
     frames: sentences,
     durations,
-    spans: frames.map((frame, at) =>
-      spansOf(frame, (phase) => movementOf({ before: frames[at - 1] ?? null, frame }, phase)),
-    ),
+    spans,
     beats: run.beats,
     questions: run.questions,
     faults: overview.marks.filter(({ mark }) => GLYPHS[mark].isFault).map(({ frame }) => frame),
   };
+}
+
+function spansOfRun(
+  session: Session,
+  run: RunInfo,
+  { size, signal }: { size: Size; signal: AbortSignal | undefined },
+) {
+  const area = stageArea(size, run);
+  const columns = stageColumns({ ...area, brokers: run.config.brokers });
+  const movementOf = movementsOn({ ...area, internals: run.internals });
+  let before: FrameData | null = null;
+  return allPages(Math.min(run.frames, MEASURED_FRAMES_MAX), async ({ from, to }) => {
+    signal?.throwIfAborted();
+    const range = { from, to: Math.min(to, from + FRAMES_AT_ONCE) };
+    const { frames } = await session.request({ type: 'frames', ...range, columns });
+    return frames.map((frame) => {
+      const moment = { before, frame };
+      before = frame;
+      return spansOf(frame, (phase) => movementOf(moment, phase));
+    });
+  });
 }
 
 /** One item per frame. The worker limits the size of a response, so a long run takes several requests. */

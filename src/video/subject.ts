@@ -70,8 +70,8 @@ export function runSubject(session: Session, run: RunInfo, step: StepInfo | null
     fileName: fileStemOf(run),
     lastFrame: run.frames - 1,
     step,
-    async script(size) {
-      const script = await scriptOfRun(session, size);
+    async script(size, signal) {
+      const script = await scriptOfRun(session, size, signal);
       if (script === null) throw new Error('No run is open.');
       return script;
     },

@@ -27,7 +27,7 @@ const AFTER_FAULT_MS = 500;
 const SPEEDUP = { routine: 1.4, brisk: 2.5, most: 3 };
 
 /** The transitions to the frames `from` to `to` inclusive, at the page's speed, with a pause after each fault on the way. */
-export function motionOf(
+export function movesOf(
   script: VideoScript,
   range: { from: FrameIndex; to: FrameIndex },
 ): readonly Move[] {
@@ -71,7 +71,7 @@ export function keyEventOf(
 }
 
 /** The event by which a step is timed. A fault comes first anyway, so it gives way to what it leads to. */
-export function climaxOf(
+export function timedEventOf(
   script: VideoScript,
   range: { from: FrameIndex; to: FrameIndex },
 ): FrameSentence | undefined {
@@ -126,46 +126,53 @@ interface Speech {
   /** When the motion should end, and when it must. */
   readonly targetMs: Ms;
   readonly latestMs: Ms;
-  /** How far a routine event may fall behind its headline: from 0, not at all, to 1, for an even speed.  */
+  /** How far a routine event may fall behind its headline: from 0, not at all, to 1, for an even speed. */
   readonly slack: number;
 }
 
-/** A voice cannot wait, so the key event comes before the speech ends.  */
-export function timedTo(
-  speech: Speech,
+type KeyEvent = Pick<FrameSentence, 'index' | 'importance'>;
+
+/** When the key event shows at the page's speed, and when it should in the video. */
+function keyTimesOf(
+  { headlineMs, wholeMs, targetMs, latestMs, slack }: Speech,
   motion: readonly Move[],
-  key: Pick<FrameSentence, 'index' | 'importance'> | undefined,
-): readonly Move[] {
-  const { headlineMs, wholeMs, targetMs, latestMs, slack } = speech;
-  const fitted = (some: readonly Move[], least: Ms, most: Ms) =>
-    shortened(stretched(some, least), most);
-  if (key === undefined || motion.length === 0) return fitted(motion, targetMs, wholeMs);
+  key: KeyEvent,
+): { pageMs: Ms; keyMs: Ms } {
   // The event is a comparison on the way, or else its change. Either shows once half of it has played.
   const change = motion.findLastIndex(({ frame, moves }) => frame <= key.index && moves);
   const comparison = motion.findIndex(({ detail, kind }) => detail?.isNew && kind === 'handle');
-  const at = comparison < 0 ? change : Math.min(change, comparison);
+  const isComparison = comparison >= 0 && comparison < change;
+  const at = isComparison ? comparison : change;
   const keyMsIn = (some: readonly Move[]): Ms =>
     videoMs(some.slice(0, at + 1)) - (some[at]?.ms ?? 0) / 2;
+  const pageMs = keyMsIn(motion);
   const even = stretched(motion, targetMs);
   const evenMs = Math.min(
     wholeMs * KEY_SHARE_MAX,
     keyMsIn(even) * Math.min(1, latestMs / videoMs(even)),
   );
-  const isRoutine = key.importance < IMPORTANCE.proposal;
+  if (headlineMs >= wholeMs && !isComparison) return { pageMs, keyMs: evenMs };
+  if (key.importance < IMPORTANCE.proposal) {
+    const soonMs = Math.min(evenMs, Math.max(headlineMs, pageMs / SPEEDUP.routine));
+    return { pageMs, keyMs: soonMs + slack * (evenMs - soonMs) };
+  }
   // A comparison begins early, so that its result comes with the headline too.
-  const share = at < change ? 1 / 3 : 1 / 2;
-  const soonMs = Math.min(
-    evenMs,
-    isRoutine
-      ? Math.max(headlineMs, keyMsIn(motion) / SPEEDUP.routine)
-      : Math.max(headlineMs * share, keyMsIn(motion) / SPEEDUP.brisk),
-  );
-  const keyMs =
-    headlineMs >= wholeMs && at === change
-      ? evenMs
-      : soonMs + (isRoutine ? slack : 0) * (evenMs - soonMs);
-  const [before, after] = splitShots(motion, keyMsIn(motion));
-  const approach = fitted(before, keyMs, keyMs);
+  const inHeadlineMs = headlineMs / (isComparison ? 3 : 2);
+  return { pageMs, keyMs: Math.min(evenMs, Math.max(inHeadlineMs, pageMs / SPEEDUP.brisk)) };
+}
+
+/** A voice cannot wait, so the key event comes before the speech ends. */
+export function timedTo(
+  speech: Speech,
+  motion: readonly Move[],
+  key: KeyEvent | undefined,
+): readonly Move[] {
+  const { wholeMs, targetMs, latestMs } = speech;
+  if (key === undefined || motion.length === 0)
+    return shortened(stretched(motion, targetMs), wholeMs);
+  const { pageMs, keyMs } = keyTimesOf(speech, motion, key);
+  const [before, after] = splitShots(motion, pageMs);
+  const approach = shortened(stretched(before, keyMs), keyMs);
   const doneMs = videoMs(approach);
   const rest = stretched(after, targetMs - doneMs);
   const untilKey = rest.filter(({ frame }) => frame <= key.index);

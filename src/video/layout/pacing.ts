@@ -14,10 +14,10 @@ import { videoCaptions as t } from '../messages/video-captions';
 import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';
 import {
-  climaxOf,
+  timedEventOf,
   frozenShareOf,
   keyEventOf,
-  motionOf,
+  movesOf,
   scaled,
   shortened,
   stretched,
@@ -159,7 +159,7 @@ function shotsWith(
     const { to, beat, asks, answers } = part;
     const isUnnarrated = beat === null && answers === null;
     if (isWholeLesson && isUnnarrated && asks === null) break;
-    let motion = motionOf(script, part);
+    let motion = movesOf(script, part);
     const previous = shots.at(-1);
     if (isWholeLesson && previous?.words.kind === 'text') {
       const [early, rest] = earlyStart(
@@ -276,7 +276,7 @@ function stepShots(
             latestMs: wholeMs + OVERRUN_MS,
           },
           part.motion,
-          climaxOf(script, part),
+          timedEventOf(script, part),
         );
   const holdMs = wholeMs === undefined && (beat?.text ?? null) !== null ? HOLD_MS : 0;
   const leastMs = to === script.beats.at(-1)?.frame ? HOLD_MS : REST_MS;

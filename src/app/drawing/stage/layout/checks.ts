@@ -57,7 +57,8 @@ export interface ComparisonMark extends Tweened<{ texts: readonly Text[] }> {
   readonly tone: Tone;
   /** The request's value, the sign and the receiver's value, and then what they are, or the name of the error. */
   readonly texts: readonly Text[];
-  /** The middle of its request. */
+  /** Its request, and the middle of that. */
+  readonly request: Box;
   readonly owner: Point;
   readonly description: string;
 }
@@ -271,7 +272,16 @@ export function comparisonsOf(
     const enters = {
       texts: texts.map((text, place) => ({ ...text, ...(isOfEpochs && sources[place]) })),
     };
-    return { key, box: form.box, owner: centerOf(own), tone, texts, description, enters };
+    return {
+      key,
+      box: form.box,
+      request: own,
+      owner: centerOf(own),
+      tone,
+      texts,
+      description,
+      enters,
+    };
   });
 }
 

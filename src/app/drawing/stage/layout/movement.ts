@@ -27,6 +27,7 @@ const INCIDENTAL = new Set([
   'cards',
   'head',
   'details',
+  'request',
   'line',
 ]);
 
@@ -128,11 +129,11 @@ function truncationIn({ lanes, crown, labels }: Picture): readonly Box[] {
 
 /** Comparisons with their requests. For a fetch, the names of the brokers at both ends belong to it. */
 function comparisonIn({ comparisons, fetches, lanes }: Picture): readonly Box[] {
-  return comparisons.flatMap(({ key, box, owner }) => {
+  return comparisons.flatMap(({ key, box, request }) => {
     const line = fetches.find((fetch) => fetch.key === key)?.line ?? [];
     const ends = [...line.slice(0, 1), ...line.slice(-1)].map(around);
     const rows = lanes.filter((lane) => ends.some((end) => intersects(end, lane.box)));
-    return [box, around(owner), ...ends, ...rows.map((lane) => ({ ...lane.box, width: 0 }))];
+    return [box, request, ...ends, ...rows.map((lane) => ({ ...lane.box, width: 0 }))];
   });
 }
 
