@@ -104,6 +104,8 @@ test('a presentation has its own keys', async ({ simulator, page }) => {
       await expect(page.getByRole('button', { name: 'Exit' })).toBeAttached();
     }
     // R replays instead of running the clock, and ends where it began.
+    await page.keyboard.press('[');
+    await expect(page.getByRole('slider')).toHaveValue('95');
     await page.keyboard.press('r');
     await expect(page.getByRole('slider')).toHaveValue('100');
     await simulator.expectHash(hash);

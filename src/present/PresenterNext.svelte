@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { figureWording } from './figure-wording';
   import { Stage } from '../app/drawing';
   import { getRunContext } from '../app/run/context';
   import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
@@ -28,6 +29,7 @@
         {:else}
           <Stage
             moment={preview.moment}
+            {...figureWording(preview.scenarioId)}
             {...PROJECTOR_STAGE}
             scale={presentationScale(PROJECTOR_STAGE)}
             internals={detail.internals}

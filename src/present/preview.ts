@@ -14,6 +14,7 @@ import { stopsOf } from './stops';
 export type Preview = { readonly name: string } & (
   | { readonly slide: PlaylistSlide }
   | {
+      readonly scenarioId: string | null;
       readonly moment: Moment;
       readonly caption: string;
       /** The one that is asked on the way there. */
@@ -47,5 +48,5 @@ export async function previewOf(
   const columns = stageColumns({ ...size, brokers: run.config.brokers });
   const moment = await new Moments(session, columns, run.runId).at(step.frame);
   const caption = step.beat?.text ?? (moment.frame.summary ?? moment.frame).sentence;
-  return { name: next.name, moment, caption, question: step.answers };
+  return { name: next.name, scenarioId: run.scenarioId, moment, caption, question: step.answers };
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { figureWording } from '../present/figure-wording';
   import { video as t } from './messages/video';
   import { reachedStep } from '../engine/reached-step';
   import type { RunInfo } from '../worker/protocol';
@@ -41,6 +42,7 @@
   const room = $derived(stageArea({ width, height }, run));
   /** In a vertical frame, a Try it's chart is below the stage. */
   const chartHeight = $derived(room.phone && charted !== undefined ? Math.round(height / 4) : 0);
+  const wording = $derived(figureWording(scenario?.id ?? null));
   const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
   const index = $derived(moment?.frame.index ?? 0);
   const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
@@ -92,6 +94,7 @@
         >
           <Stage
             {moment}
+            {...wording}
             width={room.width}
             height={room.height}
             scale={room.scale}

@@ -203,6 +203,7 @@ test('a handout’s first figure shows the problem that its caption tells', asyn
 test('in a handout, decisions are questions, and their consequences are answers', async () => {
   await openHandout('talk-invent');
   expect(all('handout-question')).toHaveLength(8);
+  expect(document.querySelector('article')?.textContent).toContain('My list:');
   await click(field('Include the answers'));
   expect(document.querySelectorAll('figure')).toHaveLength(0);
 });

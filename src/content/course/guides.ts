@@ -21,6 +21,13 @@ export function symptomOf(scenarioId: string | null): string | undefined {
   return (inChapter ?? guides.get(scenarioId ?? '')?.())?.symptom;
 }
 
+export function symptomFrame(
+  scenarioId: string | null,
+  steps: readonly { label: string; frame: number }[],
+): number | null {
+  return steps.find(({ label }) => label === symptomOf(scenarioId))?.frame ?? null;
+}
+
 export function hasFigure(scenarioId: string, label: string): boolean {
   return guides.get(scenarioId)?.().withoutFigure?.includes(label) !== true;
 }

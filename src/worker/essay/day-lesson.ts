@@ -67,11 +67,17 @@ async function lessonOf(
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = beatAt(lesson, cut.step);
+    // The halo goes to the first topic, so those of the step's own event come first.
+    const own = track.subjectOf(track.frame(frame).event).topics;
+    const topics = (staging.subject?.topics ?? []).toSorted(
+      (one, other) => Number(own.includes(other)) - Number(own.includes(one)),
+    );
+    if (deletes) topics.unshift('truncation');
     lesson = withBeat(lesson, cut.step, {
       label: `step-${at + 1}`,
       name,
       ...staging,
-      ...(deletes && { subject: { topics: ['truncation', ...(staging.subject?.topics ?? [])] } }),
+      ...(topics.length > 0 && { subject: { topics } }),
       ...later,
       text: paragraph([text].concat(later?.text ?? [])),
     });

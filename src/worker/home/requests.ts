@@ -1,5 +1,5 @@
 /** The home page's pictures. Their runs are replayed for one response, and never opened or stored. */
-import { symptomOf } from '../../content/course/guides';
+import { symptomFrame } from '../../content/course/guides';
 import { CLUSTER_COLUMNS } from '../../engine/window';
 import { frameData } from '../frames/frame-data';
 import { scriptOf } from '../frames/subject/script';
@@ -24,8 +24,8 @@ export async function lessonPicture(
   if (lesson === null) throw notFound('scenario', scenarioId);
   const track = await replay(scenarioRun(lesson));
   const steps = scenarioSteps(lesson, track, lesson.steps.length);
-  const symptom = steps.find(({ label }) => label === symptomOf(scenarioId));
-  const frame = frameData(track, track.frame(symptom?.frame ?? 0), {
+
+  const frame = frameData(track, track.frame(symptomFrame(scenarioId, steps) ?? 0), {
     columns: CLUSTER_COLUMNS,
     script: scriptOf(lesson, track, lesson.steps.length),
   });

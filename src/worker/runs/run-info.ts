@@ -1,4 +1,4 @@
-import { symptomOf } from '../../content/course/guides';
+import { symptomFrame } from '../../content/course/guides';
 import type { Grader } from '../../lessons/grading';
 import type { StepNumber } from '../../core/ids';
 import { last as newest } from '../../core/vector';
@@ -65,10 +65,7 @@ export function runInfo(
     otherSettings: otherSettingsOf(track),
     tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,
-    symptomAt:
-      run.kind === 'own'
-        ? null
-        : (lesson.beats.find(({ label }) => label === symptomOf(run.scenarioId))?.frame ?? null),
+    symptomAt: run.kind === 'own' ? null : symptomFrame(run.scenarioId, lesson.beats),
     sources: lesson.sources,
     internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {

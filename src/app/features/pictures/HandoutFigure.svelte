@@ -18,7 +18,7 @@
     readonly showsAnswers: boolean;
   }
   const { figure, number, internals, language, showsAnswers }: Props = $props();
-  const { step, question, asked, charted, moment } = $derived(figure);
+  const { step, question, asked, charted, moment, scenarioId } = $derived(figure);
 </script>
 
 {#if question !== undefined && asked !== null}
@@ -27,6 +27,7 @@
       moment={asked}
       charted={null}
       {internals}
+      {scenarioId}
       caption={null}
       theme="light"
       description={asked.frame.sentence}
@@ -40,6 +41,7 @@
       {moment}
       {charted}
       {internals}
+      {scenarioId}
       caption={null}
       theme="light"
       description={charted === null

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { figureWording } from '../../../present/figure-wording';
   import type { Internal } from '../../../core/internals';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
@@ -12,12 +13,13 @@
     readonly moment: Moment;
     readonly charted: ChartedTry | null;
     readonly internals: readonly Internal[];
+    readonly scenarioId: string | null;
     readonly caption: string | null;
     readonly theme: 'light' | 'dark';
     /** The picture's accessible name. */
     readonly description: string;
   }
-  const { moment, charted, internals, caption, theme, description }: Props = $props();
+  const { moment, charted, internals, scenarioId, caption, theme, description }: Props = $props();
   const { width, height, lines } = $derived(slideLayout(caption));
 </script>
 
@@ -29,6 +31,7 @@
         <Stage
           {moment}
           {...SLIDE_STAGE}
+          {...figureWording(scenarioId)}
           {internals}
           selection={{ kind: 'frame' }}
           onselect={() => undefined}

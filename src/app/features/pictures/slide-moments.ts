@@ -1,4 +1,4 @@
-import { symptomOf } from '../../../content/course/guides';
+import { symptomFrame } from '../../../content/course/guides';
 import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
 import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
@@ -18,6 +18,7 @@ export function slideMoments(session: Session, run: RunInfo): Moments {
 }
 
 export interface LoadedFigure extends HandoutFigure {
+  readonly scenarioId: string | null;
   readonly moment: Moment;
   readonly charted: ChartedTry | null;
   /** The question that the figure answers, and the moment at which it is asked. */
@@ -34,8 +35,8 @@ export async function loadFigure(
   const charted = figure.step === null ? null : await chartedTry(session, run);
   const question = run.questions.find(({ answeredAt }) => answeredAt === figure.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
-  // A lesson's first caption is about its problem. A talk's handout reads a copy of the run, which has no `symptomAt`.
-  const symptom = run.beats.find(({ label }) => label === symptomOf(run.scenarioId));
-  const shown = figure.frame === 0 ? (symptom?.frame ?? 0) : figure.frame;
-  return { ...figure, moment: await moments.at(shown), charted, question, asked };
+  // A lesson's first caption is about its problem.
+  const { scenarioId, beats } = run;
+  const shown = figure.frame === 0 ? (symptomFrame(scenarioId, beats) ?? 0) : figure.frame;
+  return { ...figure, scenarioId, moment: await moments.at(shown), charted, question, asked };
 }
