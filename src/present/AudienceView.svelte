@@ -31,7 +31,7 @@
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { session, view, caption, player } = context;
+  const { session, view, caption, player, opening } = context;
   const { theme, toast } = ui;
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'room', mode.takePlaylist());
@@ -57,8 +57,9 @@
       return presentation.seenSteps.length > 0 ? (session.run?.title ?? '') : '';
     }
     if (isTryIt) return null;
-    if (player.pace !== 'normal')
-      return player.pace === 'rewind' ? t().rewinding : t().fastForwarding;
+    if (opening.isRewinding || player.pace === 'rewind') return t().rewinding;
+    if (player.pace === 'fast-forward') return t().fastForwarding;
+    if (opening.isShown && notes === null) return t().preview;
     if (answered === null && navigation.choice !== null) return t().chosen(navigation.choice);
     if (answered !== null) return answerLine(answered);
     // The audience must not take a run that was made from logs for what happened.
@@ -166,7 +167,7 @@
       {#if navigation.question !== null}
         <AudienceQuestion question={navigation.question} />
       {:else}
-        <CaptionBand moment={small.current || slide !== null ? null : session.moment}>
+        <CaptionBand moment={small.current || slide !== null ? null : opening.picture.moment}>
           <Narration
             text={words}
             letter={answered === null ? null : letterOf(answered.right)}
@@ -194,8 +195,8 @@
       onclick={() => presentation.act({ do: 'black' })}
     ></button>
   {/if}
-  {#if presentation.isChoosing && session.moment !== null}
-    <WhatIfDialog {presentation} frame={session.moment.frame} />
+  {#if presentation.isChoosing}
+    <WhatIfDialog {presentation} />
   {/if}
 </main>
 

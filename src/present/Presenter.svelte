@@ -122,8 +122,8 @@
       <PresenterNext {preview} />
     </div>
   </div>
-  {#if presentation.isChoosing && session.moment !== null}
-    <WhatIfDialog {presentation} frame={session.moment.frame} />
+  {#if presentation.isChoosing}
+    <WhatIfDialog {presentation} />
   {/if}
 </main>
 

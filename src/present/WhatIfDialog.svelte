@@ -1,5 +1,4 @@
 <script lang="ts">
-  import type { FrameData } from '../worker/protocol';
   import { getRunContext } from '../app/run/context';
   import Dialog from '../app/ui/Dialog.svelte';
   import { present as t } from './messages/present';
@@ -9,8 +8,9 @@
   import WhatIfQuestions from './WhatIfQuestions.svelte';
 
   /** Asks about the frame on screen, or on a slide about what came before it. */
-  const { presentation, frame }: { presentation: Presentation; frame: FrameData } = $props();
-  const { session } = getRunContext();
+  const { presentation }: { presentation: Presentation } = $props();
+  const { session, opening } = getRunContext();
+  const frame = $derived(opening.picture.moment?.frame);
   const steps = $derived(presentation.whatIf === null ? presentation.seenSteps : []);
   let chosen = $state(-1);
   const step = $derived(steps[steps.length === 1 ? 0 : chosen]);
@@ -39,7 +39,7 @@
     {:catch}
       <p role="alert">{t().openFailed}</p>
     {/await}
-  {:else if steps.length === 0 && session.run !== null}
+  {:else if steps.length === 0 && session.run !== null && frame !== undefined}
     <p>{whatIfDialog().aboutLesson(session.run.title)}</p>
     <WhatIfQuestions {presentation} run={session.run} {frame} />
   {/if}

@@ -206,6 +206,12 @@ export class PresentationNavigator {
     return this.opening > 0;
   }
 
+  /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
+  get poll(): string | null {
+    const waits = this.asking || this.isGuessing || this.decision?.at === this.at;
+    return waits ? `${this.at} ${this.movement.target}` : null;
+  }
+
   /** Whether the audience has seen a question. */
   hasSeen(question: QuestionInfo): boolean {
     return this.asked.includes(this.keyOf(question));

@@ -138,7 +138,10 @@ export class Presentation {
   readonly go = (direction: -1 | 1): void => {
     this.black = false;
     const { navigation } = this;
+    const { poll } = navigation;
     navigation.inTurn(() => {
+      // A press that has waited for a run must not answer what the audience had yet to see.
+      if (direction === 1 && navigation.poll !== null && navigation.poll !== poll) return;
       if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
       else navigation.go(direction);
       this.link.tell();
@@ -175,7 +178,7 @@ export class Presentation {
   /** Answers a question about `subject`, or else about the requested step, even if its frames have not arrived yet. */
   readonly ask = (whatIf: WhatIf, subject?: WhatIfSubject): void => {
     const { navigation } = this;
-    const { session, player } = this.context;
+    const { session, player, opening } = this.context;
     this.isChoosing = false;
     navigation.inTurn(() => {
       const { run, partition } = session;
@@ -193,12 +196,13 @@ export class Presentation {
           concluded,
           partition,
         };
+      const previewed = opening.isShown && frame === 0 ? run.symptomAt : null;
       player.seek(frame);
       const asked = whatIf.fault === undefined ? subject?.seen : subject?.frame.index;
       const runId = whatIfId({
         ...whatIf,
         runId: (subject?.run ?? run).runId,
-        frame: asked ?? frame,
+        frame: asked ?? previewed ?? frame,
       });
       void navigation
         .hold(async () => {

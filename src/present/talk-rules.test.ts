@@ -257,3 +257,31 @@ test('the note at a lesson’s opening says that the next press rewinds', async 
   await press();
   expect(navigation.note).toBe('Mine.');
 });
+
+test('a what-if at a lesson’s opening starts from the picture of its problem', async () => {
+  const { session, opening, presentation, watch } = await talk([
+    step('start', 'deposed-leader-is-fenced'),
+  ]);
+  opening.isEnabled = true;
+  presentation.ask({ fault: 'crash', target: 2 });
+  await watch();
+  expect(session.run?.whatIf).toBeDefined();
+  expect(session.moment?.frame.view.partition).toMatchObject({ leader: 2, leaderEpoch: 1 });
+  presentation.endWhatIf();
+  await watch();
+  expect(session.position).toBe(0);
+});
+
+test.each(['talk-invent', 'talk-5'])(
+  'in %s, presses that wait for a run stop where the audience is asked',
+  async (id) => {
+    const items = TALKS.find((each) => each.id === id)?.playlist.items ?? [];
+    const [patient, hasty] = [await talk(items), await talk(items)];
+    const { navigation } = patient;
+    while (navigation.question === null && navigation.decision === null) await patient.press();
+    void hasty.navigation.hold(nextTask);
+    for (let presses = 0; presses < 20; presses += 1) hasty.presentation.go(1);
+    await hasty.watch();
+    expect(hasty.navigation.state()).toEqual(navigation.state());
+  },
+);

@@ -64,6 +64,7 @@ export const present = messages('present', {
   replay: 'Replay the last movement',
   scrubberName: 'Position in the last movement',
   fastForwarding: '»» Fast-forward',
+  preview: 'Preview: how does it come to this?',
   rewinding: '«« Rewind',
   guessFirst: 'What do you expect? Make a guess before we run it.',
   askForOutcome: 'What would give a different outcome?',

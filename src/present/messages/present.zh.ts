@@ -62,6 +62,7 @@ export const present: Translation<typeof english> = {
   replay: '重放上一段动画',
   scrubberName: '上一段动画中的位置',
   fastForwarding: '»» 快进',
+  preview: '预告：怎么会走到这一步？',
   rewinding: '«« 倒回',
   guessFirst: '你觉得会怎样？先猜一猜，我们再运行。',
   askForOutcome: '怎样才能得到不同的结果？',
