@@ -171,3 +171,13 @@ test('a wait counts as motion only while its countdown is on the stage', async (
 test('preparing a video can be cancelled', async () => {
   await expect(scriptOf('leader-failover', AbortSignal.abort())).rejects.toThrow(/aborted/);
 });
+
+test.each(['log-truncation', 'deposed-leader-is-fenced'])(
+  'in %s, a comparison or a truncation that ends a step stays until its last word',
+  async (id) => {
+    const script = await scriptOf(id);
+    for (const { words, frame } of spokenShots(script))
+      if (words.kind === 'text' && script.spans?.[words.at]?.at(-1)?.detail !== undefined)
+        expect(frame, words.text).toBeLessThanOrEqual(words.at);
+  },
+);

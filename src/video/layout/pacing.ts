@@ -324,7 +324,8 @@ function earlyStart(
       motion.slice(leadIn.length),
     ];
   }
-  const spareMs = (still.ms - HOLD_MS) * share;
+  // A comparison or a truncation stays for as long as it is explained.
+  const spareMs = still.detail === undefined ? (still.ms - HOLD_MS) * share : 0;
   const news = motion.findIndex(
     ({ kind, frame }) =>
       kind === 'handle' || (kind === 'change' && !NO_NEWS.includes(frames[frame]?.importance ?? 0)),

@@ -23,6 +23,7 @@ test.each([
     'NOT_ENOUGH_REPLICAS after 1 s, 9.1 s or 5 ms',
     'not enough replicas after 1 second, 9.1 seconds or 5 milliseconds',
   ],
+  ['Its 9 s session expires.', 'Its 9-second session expires.'],
   ['Broker 1’s IsrShrinksPerSec\nin orders-0', 'Broker 1’s I S R Shrinks Per Sec in orders 0'],
   ['acks=all 时，ISR 等待 9 s。', 'acks 等于 all 时，I S R 等待 9 秒。'],
 ])('%j is spoken as %j', (written, spoken) => {

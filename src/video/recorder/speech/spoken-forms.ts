@@ -18,6 +18,7 @@ const SPOKEN_FORMS: readonly (readonly [written: RegExp, en: string, zh?: string
   [/\bkB\b/g, 'kilobytes', '千字节'],
   [/\bMB\b/g, 'megabytes', '兆字节'],
   [/(?<=\d) ?ms\b/g, ' milliseconds', ' 毫秒'],
+  [/(?<=\d) s(?= (?:session|limit|timeout|lag)\b)/g, '-second', ' 秒'],
   [/(?<=\d) ?s\b/g, ' seconds', ' 秒'],
   [/(?<=\d) min\b(?! in sync)/g, ' minutes', ' 分钟'],
   [/(?<![\d.,])1 (millisecond|second|minute|kilobyte|megabyte)s\b/g, '1 $1'],

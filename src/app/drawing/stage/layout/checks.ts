@@ -357,6 +357,13 @@ export function requestLabels(
         tooltip: mark.description,
       };
     });
-    return placeNear(forms, { message, reach: error === null ? 160 : Infinity }, backdrop) ?? [];
+    // A caption may speak of any of its subject's words, so they rather move away than get shorter.
+    const whole =
+      error === null && isOnSubject && emphasis.isNamed && words.length > 1
+        ? placeNear(forms.slice(0, 1), { message, reach: 100 }, backdrop)
+        : null;
+    return (
+      whole ?? placeNear(forms, { message, reach: error === null ? 160 : Infinity }, backdrop) ?? []
+    );
   });
 }

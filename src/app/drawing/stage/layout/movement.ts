@@ -5,7 +5,8 @@ import { clusterRequests } from '../../cluster/layout/requests';
 import { clusterScene, gridContents } from '../../cluster/layout/scene';
 import { emphasisOf } from './emphasis';
 import { remembering } from './keyframe';
-import { intersects } from './labels';
+import { intersects, textBox } from './labels';
+import type { LaneMark } from './lanes';
 import { stageLayout, type StageSize } from './layout';
 import { contentsOf, sceneOf } from './scene';
 import { max } from 'd3';
@@ -115,16 +116,21 @@ function isFields(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Truncated records with their brokers, their labels and the leader's log. */
-function truncationIn({ lanes, crown, labels }: Picture): readonly Box[] {
-  const boxes = lanes.flatMap(({ cells, box }) => {
-    const records = cells.filter(({ truncated }) => truncated);
-    const notes = labels.filter((label) => intersects(label.box, box));
-    return records.length === 0
-      ? []
-      : [{ ...box, width: 0 }, ...[...records, ...notes].map((mark) => mark.box)];
-  });
-  return boxes.length === 0 || crown === null ? boxes : [...boxes, around(crown)];
+/** Truncated records with their offsets, and the names and notes in their rows and the leader's. */
+function truncationIn({ lanes, crown, labels, ruler }: Picture): readonly Box[] {
+  const truncatedIn = (lane: LaneMark) => lane.cells.filter(({ truncated }) => truncated);
+  const [first] = lanes.flatMap(truncatedIn);
+  if (first === undefined) return [];
+  const rows = lanes.filter(
+    (lane) =>
+      truncatedIn(lane).length > 0 || (crown !== null && intersects(around(crown), lane.box)),
+  );
+  const notes = labels.filter(({ box }) => rows.some((row) => intersects(box, row.box)));
+  return [
+    ...ruler.slice(-1).map((offset) => ({ ...textBox(offset), x: first.box.x, width: 0 })),
+    ...rows.map(({ box }) => ({ ...box, width: 0 })),
+    ...[...rows.flatMap(truncatedIn), ...notes].map(({ box }) => box),
+  ];
 }
 
 /** Comparisons with their requests. For a fetch, the names of the brokers at both ends belong to it. */

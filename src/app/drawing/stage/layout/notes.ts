@@ -336,9 +336,14 @@ function watermarkNotes(view: View): readonly Note[] {
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
   const kind = { testId: 'held-back', topic: 'highWatermark', tone: 'warn' } as const;
   const uncommitted = { testId: 'uncommitted', topic: 'uncommitted', tone: 'warn' } as const;
+  // A new leader's high watermark can trail what its predecessor had committed.
+  const isInherited = leader.log.records.some(
+    ({ offset, leaderEpoch }) =>
+      offset >= leader.highWatermark && leaderEpoch < view.partition.leaderEpoch,
+  );
   return [
     ...slowestFollowers(view).map((id) => note(id, kind, t().holdsBack, t().holdsBackShort)),
-    note(leader.brokerId, uncommitted, t().notCommitted),
+    note(leader.brokerId, uncommitted, isInherited ? t().notReadable : t().notCommitted),
   ];
 }
 

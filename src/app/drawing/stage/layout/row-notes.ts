@@ -2,7 +2,7 @@
  * Chooses the notes of each broker and fits them into its row: at most one with a ring, and one other. A note gets shorter,
  * and in the end is left out, before it covers anything. Internals adds further notes where they fit.
  */
-import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
 import { series } from '../../../../i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
@@ -13,6 +13,7 @@ import type { Note } from './note';
 
 /** What has just happened is worth a note during playback too. Other notes would come and go with every event. */
 const NEWS = [
+  'epoch-end',
   'election',
   'session-expired',
   'isr-change',
@@ -105,12 +106,14 @@ function fit(
         ),
       )
       .filter(({ box }) => box.height <= lane.box.height + 2);
-    const inOne = hasRing ? [] : [formOf([{ text: series(texts), tone, bold: true }], bottom, 2)];
+    const inOne = [formOf([{ text: series(texts), tone, bold: true }], bottom, hasRing ? 10 : 2)];
+    const onEdge = (avoids: readonly Box[]) => space.place(inOne, { within: edge, avoids });
     const isLast = texts === wordings.at(-1) || (hasRing && texts === wordings.at(-2));
     const placed =
       space.place(forms, { within: row, avoids: [...slots, ...crossed] }) ??
-      space.place(inOne, { within: edge, avoids: [...slots, ...(isLast ? [] : crossed)] }) ??
-      (isLast ? space.place(forms, { within: row, avoids: slots }) : null);
+      (hasRing ? null : onEdge([...slots, ...(isLast ? [] : crossed)])) ??
+      // A ring is small on the edge, so it goes there only to keep its number.
+      (isLast ? (space.place(forms, { within: row, avoids: slots }) ?? onEdge(slots)) : null);
     if (placed !== null) return placed;
   }
   return null;

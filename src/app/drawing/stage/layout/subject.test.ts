@@ -1,9 +1,12 @@
+import { presentationScale, PROJECTOR_STAGE } from '../../../../present/layout/audience-view';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
 import { INTERNALS } from '../../../../core/internals';
 import { defined } from '../../../../core/testing/defined';
 import { centerOf, intersects } from './labels';
 import { faultWordings } from './links';
+import { movementsOn } from './movement';
+import { notesOf } from './notes';
 import { pointAlong } from './paths';
 import { DESKTOP, framesOf, momentAt, pictureOf, type Drawn } from './testing/pictures';
 import { errorsIn } from './testing/problems';
@@ -342,4 +345,52 @@ test('a solved challenge shows the event that solved it, not the election before
   const picture = pictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
   expect(haloedIn(picture)).toEqual(['duplicate 2']);
   expect(notesIn(picture)).toEqual({ 2: 'Retry recognized, not appended again' });
+});
+
+test('a record that an earlier leader may have committed is not called uncommitted', async () => {
+  const wordsAt = async (epoch: number) =>
+    (
+      await framesOf('leader-failover', {
+        commands: [
+          { type: 'produce', acks: 'all', values: ['a'] },
+          { type: 'advanceClock', ms: 6 },
+          { type: 'crash', node: 1 },
+          { type: 'advanceClock', ms: 12_000 },
+        ],
+      })
+    )
+      .filter(({ view }) => view.partition.leaderEpoch === epoch)
+      .flatMap(notesOf)
+      .flatMap(({ testId, wordings }) => (testId === 'uncommitted' ? wordings.flat() : []));
+  expect(new Set(await wordsAt(0))).toEqual(new Set(['Not committed yet']));
+  expect(new Set(await wordsAt(1))).toEqual(new Set(['Not readable yet']));
+});
+
+describe('on a projector', () => {
+  const size = {
+    ...PROJECTOR_STAGE,
+    scale: presentationScale(PROJECTOR_STAGE),
+    phone: false,
+    internals: [],
+  };
+
+  test('a fetch keeps the epoch that its caption names', async () => {
+    const picture = pictureOf(await stepOf('log-truncation', 'steps down'), size);
+    expect(messageLines(picture)).toContainEqual(['Fetch offset 3', 'last record: epoch 0']);
+  });
+
+  test('a ring keeps its seconds beside a held response', async () => {
+    const { labels } = pictureOf(await stepOf('replication-in-one-minute', 'proposed'), size);
+    expect(labels.find(({ testId }) => testId === 'lag')?.lines[0]?.text).toMatch(/11\ss/);
+  });
+
+  test('a truncation’s close-up reaches from the offsets to the leader’s reason', async () => {
+    const moment = await stepOf('log-truncation', 'truncated');
+    const { labels, ruler, layout } = pictureOf(moment, size);
+    const { truncation } = movementsOn(size)(moment, moment.frame.transition.phases.length);
+    const edges = truncation.flatMap(({ y, height }) => [y, y + height]);
+    const { box } = defined(labels.find(({ testId }) => testId === 'epoch-end'));
+    expect(Math.min(...edges) * layout.height).toBeLessThan(defined(ruler.at(-1)).y);
+    expect(Math.max(...edges) * layout.height).toBeCloseTo(box.y + box.height);
+  });
 });

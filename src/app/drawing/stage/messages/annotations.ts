@@ -55,6 +55,7 @@ export const annotations = messages('annotations', {
   lostWord: 'Lost',
   holdsBack: 'Holds the high watermark back',
   holdsBackShort: 'Behind',
+  notReadable: 'Not readable yet',
   notCommitted: 'Not committed yet',
   logEnd: (offset: number) => `Log end offset ${offset}`,
   inMemory: (count: number) => `${count} only in memory`,

@@ -56,6 +56,7 @@ export const annotations: Translation<typeof english> = {
   lostWord: '已丢失',
   holdsBack: '拖住了高水位',
   holdsBackShort: '落后',
+  notReadable: '暂不可读',
   notCommitted: '尚未提交',
   logEnd: (offset) => `日志末端偏移量 ${offset}`,
   inMemory: (count) => `${count} 条仅在内存中`,
