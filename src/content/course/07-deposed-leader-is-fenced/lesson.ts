@@ -186,8 +186,7 @@ export const scenario = defineScenario({
       },
       {
         name: 'Deposed, and loses records',
-        headline:
-          'The controller deposes broker 1, and {outcome} records that it acknowledged are lost.',
+        headline: 'Broker 1 is deposed, and {outcome} records that it acknowledged are lost.',
         tone: 'bad',
         when: [{ measure: 'lost', min: 1 }],
       },

@@ -53,7 +53,7 @@ export const scenario = defineScenario({
         subject: { topics: ['leaderEpoch', 'producer'], brokers: [1, 2] },
       },
       question: {
-        ask: 'Only broker 1 has the two acknowledged records. Which broker is the leader after its session expires?',
+        ask: 'Only broker 1 has the two acknowledged records. When its session expires, which broker is the leader?',
         corrects: 'M36',
         about: { of: 'leader' },
         choices: [
@@ -180,7 +180,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Your writes were acknowledged with acks=1, but never committed. The old leader used leader epochs to find where its log diverged, and truncated them. Use acks=all.',
+      'Your writes were acknowledged with acks=1, but never committed. The old leader truncated them, because leader epochs showed that its log diverged. Use acks=all.',
     challenge: {
       task: 'Make broker 2, the current leader, truncate a record.',
       hint: 'Isolate broker 2 and produce a record. Run the clock, and then restore its connections.',

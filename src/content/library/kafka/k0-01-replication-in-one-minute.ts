@@ -37,7 +37,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'committed',
         name: 'Commit',
-        text: 'Once every replica has “a”, the leader advances the high watermark.',
+        text: 'Once every in-sync replica has “a”, the leader advances the high watermark.',
         subject: { topics: ['highWatermark', 'producer'] },
       },
     },
@@ -57,7 +57,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'proposed',
         name: 'Lag',
-        text: 'Once broker 3 has lagged for 10 s, the leader proposes a smaller ISR.',
+        text: 'Once broker 3 has lagged for over 10 s, the leader proposes a smaller ISR.',
         subject: { topics: ['alterPartition', 'lag'] },
       },
     },

@@ -143,7 +143,7 @@ export const inventTalk = messages('invent-talk', {
   'truncation-watermark':
     'Keep the audience’s eyes on broker 3. It has “d”, but has not yet heard that “d” is committed. An order that was on three machines ends up on none. Press 1 to compare.',
   'truncation-epochs':
-    'Keep the audience’s eyes on broker 3. It gets no response from broker 2, so it deletes nothing, and still has “d” when it leads. Press 2 to see the careful choice fail.',
+    'Keep the audience’s eyes on broker 3. It gets no response from broker 2, so it deletes nothing, and still has “d” when it leads. Its high watermark trails the old leader’s, so “d” is hatched until a follower is back. Press 2 to see the careful choice fail.',
   truncationName: 'Ask first: truncation by leader epoch',
   truncationRule:
     'A follower’s high watermark trails the leader’s.\nSo the follower asks where its last epoch ends in the leader’s log.\nIt deletes only what comes after that.',

@@ -125,7 +125,7 @@ export const inventTalk: Translation<typeof english> = {
   'truncation-watermark':
     '让大家盯住 broker 3。它有“d”，却还没听说“d”已提交。三台机器上都有过的订单，最后一份不剩。按 1 对比。',
   'truncation-epochs':
-    '让大家盯住 broker 3。它得不到 broker 2 的响应，就什么都不删，接任时“d”还在。按 2 看看“稳妥”的选项如何失败。',
+    '让大家盯住 broker 3。它得不到 broker 2 的响应，就什么都不删，接任时“d”还在。它的高水位落后于旧 leader，所以在 follower 回来之前“d”带着斜线。按 2 看看“稳妥”的选项如何失败。',
   truncationName: '先问再删：按 leader epoch 截断',
   truncationRule:
     'follower 的高水位总是落后于 leader。\n所以它先问：我的最后一个 epoch 在 leader 日志里到哪里结束？\n它只删除这之后的部分。',

@@ -98,7 +98,7 @@ export const talks = messages('talks', {
   shrinkAccepted:
     'Ask why the leader cannot simply stop waiting. Until this entry exists, the controller could still elect broker 3, and broker 3 does not have the record.',
   shrinkConfirmed:
-    'Broker 3’s bar no longer counts, so the record is committed although nobody copied it. From the outside, this looks like one spike in produce latency.',
+    'Broker 3’s bar no longer counts, so the record is committed although broker 3 never copied it. From the outside, this looks like one spike in produce latency.',
   shrinkPropagated:
     'People who ran Kafka with ZooKeeper will remember the controller pushing updates. With KRaft, brokers pull metadata, much as followers pull records.',
   shrinkMetrics:
@@ -297,7 +297,7 @@ export const talks = messages('talks', {
   conditionsSection: 'Three conditions for the ISR',
   conditionsQuestion: 'When is a follower in sync?',
   conditionsStart:
-    'Each row is one broker’s copy. Read the follower’s three conditions aloud. The next press rewinds, and we then break them one at a time.',
+    'Each row is one broker’s copy. Read the follower’s three conditions aloud. We will break them one at a time.',
   conditionsNear:
     'In sync does not mean identical. Broker 2 has nothing, and as a member of the ISR it holds back the high watermark.',
   conditionsFar:

@@ -92,7 +92,7 @@ export const talks: Translation<typeof english> = {
   shrinkAccepted:
     '问问大家：leader 为什么不能直接停止等待？因为在这条元数据写下之前，controller 仍可能选出 broker 3，而它没有这条记录。',
   shrinkConfirmed:
-    'Broker 3 的进度条不再算数，所以没有谁再复制，记录也提交了。从外面看，这只是生产延迟的一个尖峰。',
+    'Broker 3 的进度条不再算数，所以尽管它从未复制，记录也提交了。从外面看，这只是生产延迟的一个尖峰。',
   shrinkPropagated:
     '用过 ZooKeeper 版 Kafka 的人会记得 controller 主动推送更新。在 KRaft 中，broker 自己拉取元数据，就像 follower 拉取记录一样。',
   shrinkMetrics:
@@ -265,7 +265,7 @@ export const talks: Translation<typeof english> = {
   conditionsSection: '加入 ISR 的三个条件',
   conditionsQuestion: 'follower 怎样才算同步？',
   conditionsStart:
-    '每一行是一个 broker 上的副本。把 follower 的三个条件念一遍。再按一下会倒回去，然后我们逐个打破它们。',
+    '每一行是一个 broker 上的副本。把 follower 的三个条件念一遍。接下来我们逐个打破它们。',
   conditionsNear: '同步不等于完全相同。Broker 2 什么都没有，而它作为 ISR 成员拖住了高水位。',
   conditionsFar: '没有人复制任何东西，两条记录却被提交了。按 R 重放，让大家只看高水位。',
   conditionsOnTime: 'Broker 2 追上之后就没了动静。指一下它距上次拉取的时间。',

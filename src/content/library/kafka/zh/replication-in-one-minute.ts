@@ -8,7 +8,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: { name: '拉取', text: 'follower 向 leader 请求新记录。' },
     fetched: { name: '复制', text: 'leader 追加“a”，两个 follower 都拉取到它。' },
-    committed: { name: '提交', text: '等每个副本都有了“a”，leader 就推进高水位。' },
+    committed: { name: '提交', text: '等每个同步副本都有了“a”，leader 就推进高水位。' },
     waiting: { name: '故障', text: 'broker 3 断开了，“b”要等全部同步副本（ISR）。' },
     proposed: {
       name: '落后',
