@@ -181,7 +181,8 @@ async function expectAnswers(page: Page): Promise<void> {
   await expect(page.locator('main').getByRole('button')).toHaveCount(0);
 }
 
-test('on paper, every figure gives all of its answers', async ({ page }) => {
+test('on paper, every figure gives all of its answers', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright cannot emulate its media');
   await page.goto(ESSAY);
   await liveFigure(page, 'copies');
   await page.emulateMedia({ media: 'print' });

@@ -12,6 +12,7 @@ export async function reduceMotionInFirefox(context: BrowserContext): Promise<vo
     window.matchMedia = (query) => {
       const list = match(query);
       if (!query.includes('prefers-reduced-motion: reduce')) return list;
+      addEventListener(flag, () => list.dispatchEvent(new Event('change')));
       return Object.defineProperty(list, 'matches', {
         get: () => Reflect.get(window, flag) !== true,
       });
@@ -25,7 +26,7 @@ export async function setAnimation(page: Page, isOn: boolean): Promise<void> {
     await page.emulateMedia({ reducedMotion: isOn ? 'no-preference' : 'reduce' });
     return;
   }
-  const script = `window.${FLAG} = ${String(isOn)}`;
+  const script = `window.${FLAG} = ${String(isOn)}; dispatchEvent(new Event('${FLAG}'))`;
   await page.addInitScript(script);
   await page.evaluate(script);
 }

@@ -208,7 +208,10 @@ function watch(page: Page, problems: string[]): void {
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(`console: ${message.text()}`);
   });
-  page.on('pageerror', (error) => problems.push(`page: ${error.message}`));
+  page.on('pageerror', ({ message }) => {
+    // Firefox reports a font whose download a navigation has cancelled (NS_BINDING_ABORTED).
+    if (!/^download failed .*status=2152398850/.test(message)) problems.push(`page: ${message}`);
+  });
   page.on('request', (request) => {
     const url = new URL(request.url());
     if (['data:', 'blob:', 'about:'].includes(url.protocol)) return;
