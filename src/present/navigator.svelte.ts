@@ -208,8 +208,8 @@ export class PresentationNavigator {
 
   /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
   get poll(): string | null {
-    const waits = this.asking || this.isGuessing || this.decision?.at === this.at;
-    return waits ? `${this.at} ${this.movement.target}` : null;
+    if (this.asking) return `${this.at} ${this.movement.target}`;
+    return this.isGuessing || this.decision?.at === this.at ? String(this.at) : null;
   }
 
   /** Whether the audience has seen a question. */

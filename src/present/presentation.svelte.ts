@@ -140,7 +140,7 @@ export class Presentation {
     const { navigation } = this;
     const { poll } = navigation;
     navigation.inTurn(() => {
-      // A press that has waited for a run must not answer what the audience had yet to see.
+      // A press that has waited for a run must not skip a question that the audience has not seen.
       if (direction === 1 && navigation.poll !== null && navigation.poll !== poll) return;
       if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
       else navigation.go(direction);

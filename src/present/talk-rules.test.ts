@@ -8,6 +8,7 @@ import { realSimulator } from '../app/run/testing/real-simulator';
 import { createUiContext } from '../app/ui/context';
 import { scenarios } from '../content/catalogue';
 import { readyMadeTalks } from '../content/talks/talks';
+import { defined } from '../core/testing/defined';
 import { firstSentence } from '../i18n/words';
 import { lessonStepsOf } from '../lessons/check';
 import { isStep, type PlaylistItem } from '../lessons/playlist';
@@ -275,7 +276,7 @@ test('a what-if at a lesson’s opening starts from the picture of its problem',
 test.each(['talk-invent', 'talk-5'])(
   'in %s, presses that wait for a run stop where the audience is asked',
   async (id) => {
-    const items = TALKS.find((each) => each.id === id)?.playlist.items ?? [];
+    const { items } = defined(TALKS.find((each) => each.id === id)).playlist;
     const [patient, hasty] = [await talk(items), await talk(items)];
     const { navigation } = patient;
     while (navigation.question === null && navigation.decision === null) await patient.press();

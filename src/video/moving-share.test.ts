@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { scenarios } from '../content/catalogue';
 import { COURSE } from '../content/course/order';
 import { sampled } from '../testing/sweep';
@@ -168,16 +168,23 @@ test('a wait counts as motion only while its countdown is on the stage', async (
   expect(slowdownOf('countdown')).toBeGreaterThan(1);
 });
 
-test('preparing a video can be cancelled', async () => {
-  await expect(scriptOf('leader-failover', AbortSignal.abort())).rejects.toThrow(/aborted/);
+test('preparing a video can be cancelled after it has begun', async () => {
+  const { signal } = new AbortController();
+  vi.spyOn(signal, 'throwIfAborted')
+    .mockReturnValueOnce()
+    .mockImplementation(() => {
+      throw new Error('cancelled');
+    });
+  await expect(scriptOf('leader-failover', signal)).rejects.toThrow('cancelled');
 });
 
 test.each(['log-truncation', 'deposed-leader-is-fenced'])(
   'in %s, a comparison or a truncation that ends a step stays until its last word',
   async (id) => {
     const script = await scriptOf(id);
-    for (const { words, frame } of spokenShots(script))
-      if (words.kind === 'text' && script.spans?.[words.at]?.at(-1)?.detail !== undefined)
-        expect(frame, words.text).toBeLessThanOrEqual(words.at);
+    const framesAhead = spokenShots(script).flatMap(({ words, frame }) =>
+      words.kind === 'text' && script.spans?.[words.at]?.at(-1)?.detail ? frame - words.at : [],
+    );
+    expect(Math.max(...framesAhead)).toBe(0);
   },
 );

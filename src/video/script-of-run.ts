@@ -1,3 +1,4 @@
+import { figureWording } from '../present/figure-wording';
 import type { FrameData, RunInfo } from '../worker/protocol';
 import type { Size } from './layout/size';
 import { isUserLessonId } from '../lessons/user-lesson';
@@ -74,7 +75,10 @@ function spansOfRun(
 ) {
   const area = stageArea(size, run);
   const columns = stageColumns({ ...area, brokers: run.config.brokers });
-  const movementOf = movementsOn({ ...area, internals: run.internals });
+  const movementOf = movementsOn(
+    { ...area, internals: run.internals },
+    figureWording(run.scenarioId),
+  );
   let before: FrameData | null = null;
   return allPages(Math.min(run.frames, MEASURED_FRAMES_MAX), async ({ from, to }) => {
     signal?.throwIfAborted();

@@ -64,7 +64,7 @@ export const present = messages('present', {
   replay: 'Replay the last movement',
   scrubberName: 'Position in the last movement',
   fastForwarding: '»» Fast-forward',
-  preview: 'Preview: how does it come to this?',
+  preview: 'Preview: how did the cluster get here?',
   rewinding: '«« Rewind',
   guessFirst: 'What do you expect? Make a guess before we run it.',
   askForOutcome: 'What would give a different outcome?',

@@ -17,26 +17,29 @@ interface CloseUp {
   fromMs: Ms;
   toMs: Ms;
   boxes: Box[];
+  words: Shot['words'];
 }
 
-/** A caption has at most one. It begins with the first new detail, and frames all that follow under that caption. */
+/** Each begins with a new detail, and frames all that follow it under the same caption without a break. */
 function closeUpsIn(shots: readonly Shot[]): readonly CloseUp[] {
-  const byCaption = new Map<Shot['words'], CloseUp>();
+  const found: CloseUp[] = [];
   let nowMs = 0;
   for (const { ms, detail, words } of shots) {
-    if (detail?.isNew && !byCaption.has(words))
-      byCaption.set(words, { fromMs: nowMs, toMs: nowMs, boxes: [] });
-    const own = byCaption.get(words);
-    if (detail !== undefined && own !== undefined) {
-      own.boxes.push(...detail.boxes);
-      if (own.toMs === nowMs) own.toMs += ms;
-    }
+    const last = found.at(-1);
+    if (detail !== undefined && last?.toMs === nowMs && last.words === words) {
+      last.boxes.push(...detail.boxes);
+      last.toMs += ms;
+    } else if (detail?.isNew)
+      found.push({ fromMs: nowMs, toMs: nowMs + ms, boxes: [...detail.boxes], words });
     nowMs += ms;
   }
-  return [...byCaption.values()]
-    .filter(({ fromMs, toMs }) => toMs - fromMs >= CLOSE_UP_MS.min)
-    .map((one) => ({ ...one, toMs: Math.min(one.toMs - EARLY_MS, one.fromMs + CLOSE_UP_MS.max) }))
-    .filter(({ fromMs }, at, all) => fromMs - (all[at - 1]?.toMs ?? -Infinity) >= BETWEEN_MS);
+  const kept: CloseUp[] = [];
+  for (const one of found) {
+    const { fromMs, toMs } = one;
+    if (toMs - fromMs >= CLOSE_UP_MS.min && fromMs - (kept.at(-1)?.toMs ?? -Infinity) >= BETWEEN_MS)
+      kept.push({ ...one, toMs: Math.min(toMs - EARLY_MS, fromMs + CLOSE_UP_MS.max) });
+  }
+  return kept;
 }
 
 /** What the camera shows at each time of a video, in shares of the stage; undefined for all of it. */

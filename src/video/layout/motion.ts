@@ -23,8 +23,8 @@ const STILL_MS_MAX = 200;
 /** The share of a speech that passes at most before its key event. */
 const KEY_SHARE_MAX = 0.9;
 const AFTER_FAULT_MS = 500;
-/** How many times faster than on the page a motion plays to keep a routine or an important event with its headline, and at most before it becomes a time-lapse. */
-const SPEEDUP = { routine: 1.4, brisk: 2.5, most: 3 };
+/** How much faster than on the page an event may come to meet its headline. Beyond `most`, a motion becomes a time-lapse. */
+const SPEEDUP = { routine: 1.4, important: 2.5, most: 3 };
 
 /** The transitions to the frames `from` to `to` inclusive, at the page's speed, with a pause after each fault on the way. */
 export function movesOf(
@@ -158,7 +158,7 @@ function keyTimesOf(
   }
   // A comparison begins early, so that its result comes with the headline too.
   const inHeadlineMs = headlineMs / (isComparison ? 3 : 2);
-  return { pageMs, keyMs: Math.min(evenMs, Math.max(inHeadlineMs, pageMs / SPEEDUP.brisk)) };
+  return { pageMs, keyMs: Math.min(evenMs, Math.max(inHeadlineMs, pageMs / SPEEDUP.important)) };
 }
 
 /** A voice cannot wait, so the key event comes before the speech ends. */

@@ -76,7 +76,7 @@
         {moment}
         {charted}
         internals={detail.internals}
-        scenarioId={context.session.run?.scenarioId ?? null}
+        scenarioId={run.scenarioId}
         caption={hasCaption ? caption : null}
         theme={isDark ? 'dark' : 'light'}
         description={caption}

@@ -180,7 +180,7 @@ export const scenario = defineScenario({
   },
   conclusion: {
     takeaway:
-      'Your writes were acknowledged with acks=1, but never committed. The old leader truncated them, because leader epochs showed that its log diverged. Use acks=all.',
+      'Your writes were acknowledged with acks=1, but never committed. The old leader truncated them, because leader epochs showed that its log had diverged. Use acks=all.',
     challenge: {
       task: 'Make broker 2, the current leader, truncate a record.',
       hint: 'Isolate broker 2 and produce a record. Run the clock, and then restore its connections.',

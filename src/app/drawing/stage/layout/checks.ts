@@ -57,8 +57,8 @@ export interface ComparisonMark extends Tweened<{ texts: readonly Text[] }> {
   readonly tone: Tone;
   /** The request's value, the sign and the receiver's value, and then what they are, or the name of the error. */
   readonly texts: readonly Text[];
-  /** Its request, and the middle of that. */
   readonly request: Box;
+  /** Where the line to its request ends. */
   readonly owner: Point;
   readonly description: string;
 }
@@ -357,7 +357,7 @@ export function requestLabels(
         tooltip: mark.description,
       };
     });
-    // A caption may speak of any of its subject's words, so they rather move away than get shorter.
+    // A caption may speak of any of its subject's words, so the label moves away instead of being shortened.
     const whole =
       error === null && isOnSubject && emphasis.isNamed && words.length > 1
         ? placeNear(forms.slice(0, 1), { message, reach: 100 }, backdrop)

@@ -42,6 +42,7 @@ export interface Movement {
 
 export function movementsOn(
   size: Required<Pick<StageSize, 'width' | 'height' | 'scale' | 'phone' | 'internals'>>,
+  attention?: Parameters<typeof sceneOf>[2],
 ): (moment: Pick<Moment, 'before' | 'frame'>, phase: number) => Movement {
   const sceneAt = remembering((keyframe) => {
     const { frame } = keyframe;
@@ -57,7 +58,7 @@ export function movementsOn(
       };
     }
     const layout = stageLayout({ ...size, ...contentsOf(frame, size.internals) });
-    const { picture } = sceneOf(keyframe, layout);
+    const { picture } = sceneOf(keyframe, layout, attention);
     const inShares = ({ x, y, width, height }: Box): Box => ({
       x: x / layout.width,
       y: y / layout.height,

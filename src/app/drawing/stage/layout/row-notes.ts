@@ -112,7 +112,7 @@ function fit(
     const placed =
       space.place(forms, { within: row, avoids: [...slots, ...crossed] }) ??
       (hasRing ? null : onEdge([...slots, ...(isLast ? [] : crossed)])) ??
-      // A ring is small on the edge, so it goes there only to keep its number.
+      // A ring is small on the edge, so it goes there only if it would otherwise lose its seconds.
       (isLast ? (space.place(forms, { within: row, avoids: slots }) ?? onEdge(slots)) : null);
     if (placed !== null) return placed;
   }
