@@ -1,4 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
+import { goBack } from './history';
 import { audienceCaption, preventFirefoxFullscreen } from './presentation';
 
 const DESIGN = '#design-3-1-stored-2-clean-controller-epochs-on-cut-off-leader';
@@ -48,7 +49,7 @@ for (const { tag, folder, locale, ...words } of LANGUAGES) {
       });
       await button(page, words.sandbox).click();
       await expect(button(page, tag === 'en' ? 'Live' : '实时')).toBeVisible();
-      await page.goBack();
+      await goBack(page);
       await expect(page).toHaveURL(`/${folder}learn/invent/${DESIGN}`);
       await expect(page.locator('[name="design-acks"][value="1"]')).toBeChecked();
     });
@@ -123,7 +124,11 @@ test('a link is copied, or else shown to be copied, and nothing moves', async ({
   await expect(field).toBeHidden();
 });
 
-test('a failure is shown, and a design that Kafka rejects cannot be opened', async ({ page }) => {
+test('a failure is shown, and a design that Kafka rejects cannot be opened', async ({
+  page,
+  browserName,
+}) => {
+  test.skip(browserName === 'firefox', 'Playwright cannot run code in its workers');
   await openDesign(page);
   await page.workers()[0]?.evaluate(() => Reflect.deleteProperty(globalThis, 'CompressionStream'));
   await button(page, 'Put on a slide').click();
