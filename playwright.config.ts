@@ -67,6 +67,8 @@ export default defineConfig({
           firefoxUserPrefs: {
             // As in headless Chromium, a scroll bar takes nothing from the width.
             'ui.useOverlayScrollbars': 1,
+            // Playwright never notices a page that returns from the back/forward cache. WebKit's tests cover that.
+            'browser.sessionhistory.max_total_viewers': 0,
             'network.dns.localDomains': INSECURE_HOST,
           },
         },

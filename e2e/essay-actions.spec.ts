@@ -1,5 +1,4 @@
 import { expect, test, type Page } from '@playwright/test';
-import { goBack } from './history';
 import { audienceCaption, preventFirefoxFullscreen } from './presentation';
 
 const DESIGN = '#design-3-1-stored-2-clean-controller-epochs-on-cut-off-leader';
@@ -49,7 +48,7 @@ for (const { tag, folder, locale, ...words } of LANGUAGES) {
       });
       await button(page, words.sandbox).click();
       await expect(button(page, tag === 'en' ? 'Live' : '实时')).toBeVisible();
-      await goBack(page);
+      await page.goBack();
       await expect(page).toHaveURL(`/${folder}learn/invent/${DESIGN}`);
       await expect(page.locator('[name="design-acks"][value="1"]')).toBeChecked();
     });

@@ -206,9 +206,7 @@ for (const route of [
 
 test('an article’s primary button is two Tabs after its skip link', async ({ page }) => {
   await page.goto('./learn/leader-failover/');
-  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(page.locator('main:target')).toBeAttached();
-  for (const key of ['Tab', 'Tab']) await page.keyboard.press(key);
+  for (const key of ['Tab', 'Enter', 'Tab', 'Tab']) await page.keyboard.press(key);
   await expect(page.locator('a.primary')).toBeFocused();
   await expect(page).toHaveURL(/learn\/leader-failover/);
 });

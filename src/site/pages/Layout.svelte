@@ -17,7 +17,8 @@
 <div class="page">
   <a class="skip-link button" href="#main">{t().skipToText}</a>
   <SiteBar {root} {section} {translation} />
-  <main id="main">{@render children()}</main>
+  <!-- Unless this takes the focus, Firefox skips its first link. -->
+  <main id="main" tabindex="-1">{@render children()}</main>
 </div>
 
 <style>
@@ -26,6 +27,7 @@
     background: var(--surface);
   }
   main {
+    outline: none;
     --column: 720px;
     --margin: var(--space-4);
     --section-heading: var(--heading-m);

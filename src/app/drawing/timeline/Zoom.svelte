@@ -42,7 +42,8 @@
   aria-label={t().zoomName}
   {@attach zoom.loadDetails}
   {@attach zoom.followPlayhead}
-  {@attach (node) => on(node.parentElement ?? node, 'wheel', onwheel, { passive: false })}
+  {@attach (node: HTMLElement) =>
+    on(node.parentElement ?? node, 'wheel', onwheel, { passive: false })}
 >
   {#each isWhole ? buttons.slice(0, 1) : buttons as { name, factor, path, isOff } (factor)}
     <button

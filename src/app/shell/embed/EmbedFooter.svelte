@@ -33,7 +33,7 @@
     {#if session.moment !== null}
       <span class="clock">
         {session.moment.frame.hidesClock
-          ? run?.modelTitle
+          ? run.modelTitle
           : runningClockText(motionOf(session.moment))}
       </span>
     {/if}
