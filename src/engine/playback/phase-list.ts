@@ -8,6 +8,7 @@ import {
   changeMs,
   COMPARISON_MS,
   countdownOf,
+  FIRST_WAIT_MS,
   movementMs,
   PAUSE_MS,
   shareFor,
@@ -151,7 +152,12 @@ export class PhaseList {
       const nowMs = part === count ? toMs : fromMs + ((toMs - fromMs) * part) / count;
       move(nowMs);
       const moves = this.movementMs([...this.flights.values()]) > 0;
-      this.end(count > 1 ? 'countdown' : moves ? 'travel' : 'wait', totalMs / count, nowMs);
+      const leastMs = this.phases.length === 0 && !isLivePlay ? FIRST_WAIT_MS : 0;
+      this.end(
+        count > 1 ? 'countdown' : moves ? 'travel' : 'wait',
+        Math.max(leastMs, totalMs / count),
+        nowMs,
+      );
     }
   }
 

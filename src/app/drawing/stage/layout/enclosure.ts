@@ -82,6 +82,9 @@ interface Slide {
   readonly change: number;
 }
 
+/** It is less than half, so that two outlines are not seen as one that jumps. */
+const CLOSING_SHARE = 0.47;
+
 /** The outline's corners, clockwise from the top left; none while the ISR is empty. */
 export function cornersAround(bounds: Bounds, slide: Slide): readonly Point[] {
   const { lanes, left, right, spine, padding } = bounds;
@@ -93,8 +96,8 @@ export function cornersAround(bounds: Bounds, slide: Slide): readonly Point[] {
     return cornersAround(
       bounds,
       change < 0.5
-        ? { ...slide, to: [], change: 2 * change }
-        : { ...slide, from: [], change: 2 * change - 1 },
+        ? { ...slide, to: [], change: Math.min(1, change / CLOSING_SHARE) }
+        : { ...slide, from: [], change: Math.max(0, 1 - (1 - change) / CLOSING_SHARE) },
     );
   const either = before ?? after;
   if (either === null) return [];
