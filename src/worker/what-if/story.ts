@@ -1,6 +1,6 @@
 /** What happened from a what-if's fault on, in order. Unlike a debrief, it tells the fault even if that did no harm. */
 import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, roundedDuration } from '../../i18n/words';
+import { capitalized, ended, paragraph, roundedDuration } from '../../i18n/words';
 import { changesIn } from '../debrief/changes';
 import { isOfRecords, type Outcome } from '../debrief/outcomes';
 import { recordSteps } from '../debrief/record-steps';
@@ -45,19 +45,20 @@ export function storyOf(
   ];
   const main = outcome?.harms.some(isOfRecords) ? harms : harms.slice(0, 1);
   const elections = since.filter(({ role }) => role === 'election');
-  const reasons = [...main, ...(elections.length > 0 ? elections : changes).slice(0, 1)].map(
-    ({ text }) => text,
-  );
+  const reasons = [
+    ...main.map(({ text, reason = text }) => reason),
+    ...(elections.length > 0 ? elections : changes).slice(0, 1).map(({ text }) => text),
+  ];
   return { lines, reasons };
 }
 
-/** Of waits, the one that lasts comes first, or else the longest. */
+/** Of waits, the one that lasts comes first, or else the longest. Its `reason` is for a slide whose heading names the wait. */
 function harmSteps(
   track: TrackHandle,
   outcome: Outcome | undefined,
   sinceMs: number,
   changes: readonly Step[],
-): readonly Step[] {
+): readonly (Step & { readonly reason?: string })[] {
   if (outcome === undefined) return [];
   const record = outcome.harms.find(isOfRecords);
   if (record !== undefined) return recordSteps(track, record);
@@ -70,5 +71,10 @@ function harmSteps(
   return stretchesOfWaits(track, waits, (frame) => whyWaiting(track, role, frame), turns)
     .filter(({ ms }) => ms >= WAIT_MS_MIN)
     .sort((one, other) => (outcome.isOpen ? other.frame - one.frame : other.ms - one.ms))
-    .map(({ frame, whyNot }) => ({ frame, role: 'wait', text: say(obstacleOf(whyNot)) }));
+    .map(({ frame, whyNot }) => ({
+      frame,
+      role: 'wait',
+      text: say(obstacleOf(whyNot)),
+      reason: ended(capitalized(obstacleOf(whyNot))),
+    }));
 }
