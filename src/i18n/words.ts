@@ -83,7 +83,8 @@ export function brokersNamed(brokers: readonly BrokerId[]): string {
 
 /** The text as a sentence starts with it. */
 export function capitalized(text: string): string {
-  return t().begin(text);
+  // A setting keeps its spelling.
+  return /^[a-z]+(=|\.[a-z])/.test(text) ? text : t().begin(text);
 }
 
 /** The offsets of a batch: offset 3, offsets 3 to 5. `to` is exclusive. */
