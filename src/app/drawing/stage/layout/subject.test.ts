@@ -1,4 +1,3 @@
-import { presentationScale, PROJECTOR_STAGE } from '../../../../present/layout/audience-view';
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '../../../../content/catalogue';
 import { INTERNALS } from '../../../../core/internals';
@@ -368,8 +367,9 @@ test('a record that an earlier leader may have committed is not called uncommitt
 
 describe('on a projector', () => {
   const size = {
-    ...PROJECTOR_STAGE,
-    scale: presentationScale(PROJECTOR_STAGE),
+    width: 1280,
+    height: 520,
+    scale: 20 / 14,
     phone: false,
     internals: [],
   };
