@@ -69,8 +69,8 @@
         <text class="name" x={right + 6} y={bottom}>{latestOf(row, cursorMs ?? Infinity)}</text>
       {/each}
       {#if lines.some(({ gaps }) => gaps.length > 0)}
-        <rect x={right + 8} y={height + 9} width="11" height="7" />
-        <text x={right + 22} y={height + 17}>{t().noData}</text>
+        <rect x={right + 7} y={height + 9} width="11" height="7" />
+        <text x={right + 21} y={height + 17}>{t().noData}</text>
       {/if}
       {#if highest > 0}
         <text x={left - 10} y={height + 17} text-anchor="end">

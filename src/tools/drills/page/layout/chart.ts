@@ -8,7 +8,7 @@ import { area, curveStepAfter, scaleLinear } from 'd3';
 
 const NAMES_WIDTH = 78;
 /** The legend for gaps is below the values, and is wider than they are. */
-const VALUES_WIDTH = 74;
+const VALUES_WIDTH = 72;
 const ROW_GAP = 7;
 
 interface Sampled {
