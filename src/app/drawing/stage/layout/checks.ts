@@ -9,7 +9,7 @@
 import { sort } from 'd3';
 import type { MessageView } from '../../../../core/view';
 import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { wrapError } from '../../../ui/layout/text';
+import { wrapError, wrapText } from '../../../ui/layout/text';
 import { endsOf, errorIn, isFetch, type Flight } from '../../../../core/flight';
 import { topicOfMessage } from '../../../../core/subject';
 import { operandName } from '../../../../models/common/operand-name';
@@ -293,6 +293,12 @@ function errorWordings(error: string): readonly (readonly string[])[] {
   ];
 }
 
+/** Wraps the lines under a label's heading to the heading's width. */
+function wrapDetails([heading = '', ...details]: readonly string[]): readonly string[] {
+  const room = widthOf({ text: heading, bold: true });
+  return [heading, ...details.flatMap((text) => wrapText(text, { room, font: fontOf({}) }))];
+}
+
 /** An error that no comparison names gets a label. Anything else without words of its own is named while it is the subject. */
 export function requestLabels(
   requests: readonly Pick<Placed, 'flight' | 'mark' | 'box'>[],
@@ -335,7 +341,7 @@ export function requestLabels(
     const wordings = error === null ? [words, words.slice(0, 1)] : errorWordings(error);
     if (said.size === said.add(String(wordings[0])).size && message.id !== selected) return [];
     const tone = toneOf(flight);
-    const forms = wordings.map((texts): Label => {
+    const formOf = (texts: readonly string[]): Label => {
       const lines = texts.map((text, index): Line => ({
         text,
         tone,
@@ -356,14 +362,20 @@ export function requestLabels(
         owner: { x, y },
         tooltip: mark.description,
       };
-    });
-    // A caption may speak of any of its subject's words, so the label moves away instead of being shortened.
+    };
+    // A caption may speak of any of its subject's words, so the label wraps or moves away before it is shortened.
     const whole =
       error === null && isOnSubject && emphasis.isNamed && words.length > 1
-        ? placeNear(forms.slice(0, 1), { message, reach: 100 }, backdrop)
+        ? placeNear([words, wrapDetails(words)].map(formOf), { message, reach: 100 }, backdrop)
         : null;
     return (
-      whole ?? placeNear(forms, { message, reach: error === null ? 160 : Infinity }, backdrop) ?? []
+      whole ??
+      placeNear(
+        wordings.map(formOf),
+        { message, reach: error === null ? 160 : Infinity },
+        backdrop,
+      ) ??
+      []
     );
   });
 }

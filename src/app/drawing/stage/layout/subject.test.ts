@@ -3,6 +3,7 @@ import { scenarios } from '../../../../content/catalogue';
 import { INTERNALS } from '../../../../core/internals';
 import { defined } from '../../../../core/testing/defined';
 import { centerOf, intersects } from './labels';
+import { phoneStageHeight } from './layout';
 import { faultWordings } from './links';
 import { movementsOn } from './movement';
 import { notesOf } from './notes';
@@ -186,6 +187,14 @@ describe('what a caption names is in the picture', () => {
         .map(({ text }) => text)
         .join(),
     ).toMatch(/^Broker 3,no\sheartbeat$/);
+  });
+
+  test('all words of a fetch on a phone, clear of the empty slots', async () => {
+    const phone = { width: 390, height: phoneStageHeight(3), phone: true };
+    const { labels, lanes } = pictureOf(await stepOf('log-truncation', 'steps down'), phone);
+    const { box, lines } = defined(labels.find(({ testId }) => testId === 'message-label'));
+    expect(lines.map(({ text }) => text).join(' ')).toBe('Fetch offset 3 last record: epoch 0');
+    expect(lanes.filter(({ slot }) => slot && intersects(slot, box))).toEqual([]);
   });
 
   test('the epochs by which a follower finds where its log diverges', async () => {
@@ -376,7 +385,9 @@ describe('on a projector', () => {
 
   test('a fetch keeps the epoch that its caption names', async () => {
     const picture = pictureOf(await stepOf('log-truncation', 'steps down'), size);
-    expect(messageLines(picture)).toContainEqual(['Fetch offset 3', 'last record: epoch 0']);
+    expect(messageLines(picture).map((lines) => lines.join(' '))).toContain(
+      'Fetch offset 3 last record: epoch 0',
+    );
   });
 
   test('a ring keeps its seconds beside a held response', async () => {
