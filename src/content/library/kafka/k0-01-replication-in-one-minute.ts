@@ -37,7 +37,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'committed',
         name: 'Commit',
-        text: 'Once every in-sync replica has “a”, the leader advances the high watermark.',
+        text: 'Once all in-sync replicas, the ISR, have “a”, the leader advances the high watermark.',
         subject: { topics: ['highWatermark', 'producer'] },
       },
     },
@@ -48,7 +48,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'waiting',
         name: 'Fault',
-        text: 'Broker 3 is disconnected, and “b” waits for all in-sync replicas, the ISR.',
+        text: 'Broker 3 is disconnected, and “b” waits for the whole ISR.',
         subject: { topics: ['network'] },
       },
     },
@@ -129,6 +129,11 @@ export const scenario = defineScenario({
       },
     },
   ],
+  conclusion: {
+    takeaway:
+      'A record is committed once the whole ISR has fetched it. Only the controller changes the ISR, and it rejects a stale leader epoch.',
+    related: [],
+  },
   checks: [
     { after: 'fetched', expect: { logEndOffset: { 1: 1, 2: 1, 3: 1 }, highWatermark: 0 } },
     { after: 'committed', expect: { highWatermark: 1, promises: { acknowledged: 1 } } },

@@ -8,8 +8,8 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: { name: '拉取', text: 'follower 向 leader 请求新记录。' },
     fetched: { name: '复制', text: 'leader 追加“a”，两个 follower 都拉取到它。' },
-    committed: { name: '提交', text: '等每个同步副本都有了“a”，leader 就推进高水位。' },
-    waiting: { name: '故障', text: 'broker 3 断开了，“b”要等全部同步副本（ISR）。' },
+    committed: { name: '提交', text: '等全部同步副本（ISR）都有了“a”，leader 就推进高水位。' },
+    waiting: { name: '故障', text: 'broker 3 断开了，“b”要等整个 ISR。' },
     proposed: {
       name: '落后',
       text: 'broker 3 落后超过 10 秒时，leader 提议把它移出 ISR。',
@@ -30,5 +30,9 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       name: '拒绝',
       text: '提议送达后，controller 拒绝了它，因为 epoch 0 已经过期。',
     },
+  },
+  conclusion: {
+    takeaway:
+      '整个 ISR 都拉取到一条记录后，它才算提交。只有 controller 能更改 ISR，而且它会拒绝过期的 leader epoch。',
   },
 };
