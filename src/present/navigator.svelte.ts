@@ -207,7 +207,7 @@ export class PresentationNavigator {
   }
 
   /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
-  get poll(): string | null {
+  get openVote(): string | null {
     if (this.asking) return `${this.at} ${this.movement.target}`;
     return this.isGuessing || this.decision?.at === this.at ? String(this.at) : null;
   }

@@ -138,10 +138,11 @@ export class Presentation {
   readonly go = (direction: -1 | 1): void => {
     this.black = false;
     const { navigation } = this;
-    const { poll } = navigation;
+    const { openVote } = navigation;
     navigation.inTurn(() => {
       // A press that has waited for a run must not skip a question that the audience has not seen.
-      if (direction === 1 && navigation.poll !== null && navigation.poll !== poll) return;
+      if (direction === 1 && navigation.openVote !== null && navigation.openVote !== openVote)
+        return;
       if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
       else navigation.go(direction);
       this.link.tell();

@@ -10,7 +10,7 @@ export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, af
 export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
 /** A frame that changes nothing visible. */
 export const UNSEEN_CHANGE_MS = 20;
-/** The least for a wait that follows a frame, whose notes change their places during it. */
+/** A transition's first wait lasts at least this long, so that notes can glide to their new places. */
 export const FIRST_WAIT_MS = 50;
 
 const FLIGHT_MS = { usual: 650, proposal: 1_100 };
