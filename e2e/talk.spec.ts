@@ -26,7 +26,7 @@ test('with one screen, a what-if ends on its causes, and no way out leaves it on
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('lead')).toHaveText('What if broker 4 crashes?');
   await page.getByRole('button', { name: 'Why', exact: true }).click();
-  await expect(page.getByTestId('slide')).toContainText(/because.*broker 4 has crashed/);
+  await expect(page.getByTestId('slide')).toContainText(/ISR has 1 member.*Broker 4 has crashed/);
   await page.keyboard.press('PageDown');
   await expect(currentStep(page)).toHaveText(step);
 

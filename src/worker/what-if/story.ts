@@ -44,10 +44,15 @@ export function storyOf(
     ...(inOrder(changes).length < changes.length ? [t().repeats] : []),
   ];
   const main = outcome?.harms.some(isOfRecords) ? harms : harms.slice(0, 1);
-  const elections = since.filter(({ role }) => role === 'election');
+  const [first] = main;
+  // A wait that lasts is explained by the change that began it.
+  const change =
+    outcome?.isOpen && first?.role === 'wait'
+      ? changes.findLast(({ frame }) => frame <= first.frame)
+      : (since.find(({ role }) => role === 'election') ?? changes[0]);
   const reasons = [
     ...main.map(({ text, reason = text }) => reason),
-    ...(elections.length > 0 ? elections : changes).slice(0, 1).map(({ text }) => text),
+    ...(change ? [change.text] : []),
   ];
   return { lines, reasons };
 }

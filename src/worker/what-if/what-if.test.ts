@@ -144,6 +144,14 @@ test.each(['crash', 'pause', 'isolation'] as const)(
   },
 );
 
+test('a wait that lasts is explained by the change that began it, not by an earlier one', async () => {
+  const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
+  expect((await open({ fault: 'crash', target: 2 })).causes).toEqual([
+    'The ISR has 1 member and min.insync.replicas is 2.',
+    'Broker 2 has crashed, so it is fenced and leaves the ISR.',
+  ]);
+});
+
 test('a write whose outcome is unknown is not called failed', async () => {
   const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'partition');
   const notes = (await open({ fault: 'crash', target: 1 })).notes.join();
