@@ -25,10 +25,14 @@ describe('read', () => {
       await cli(['read', '-', '--summary'], input),
     ];
     expect(summary.lines[0]).toBe('5 partitions are under-replicated');
-    expect(summary.stdout).toMatch(/Most likely cause: .*roker 3 \(down for .*2 min/);
+    expect(summary.stdout).toMatch(
+      /10:01:00 +The controller fences broker 3[^]*10:03:22 +Broker 3 is unfenced/,
+    );
     expect(summary.lines.length).toBeLessThan(40);
-    // The whole story has the summary's lines, with details between them.
-    const shared = whole.lines.filter((line) => summary.lines.includes(line));
+    // The whole story has the summary's lines, with details between them and an example for each event.
+    const shared = whole.lines
+      .map((line) => line.replace(/ An example is \S+(?= \(stdin)/, ''))
+      .filter((line) => summary.lines.includes(line));
     expect(shared.slice(0, 20)).toEqual(summary.lines.slice(0, 20));
     expect(whole.stdout).toMatch(/\ntopic-0-0, replicas[^]*Which broker can be restarted/);
   });
