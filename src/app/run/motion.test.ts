@@ -276,9 +276,14 @@ function playingTimeOf(frames: readonly FrameData[]) {
     const slides =
       frame.event.type === 'LogTruncated' || slidingParts(before) !== slidingParts(frame);
     let former = before.transition.flights;
-    for (const { kind, flights, durationMs } of frame.transition.phases) {
+    for (const { kind, flights, durationMs, evaluated = 0 } of frame.transition.phases) {
+      const sweepsCondition = kind === 'handle' && evaluated > 0;
       if (kind === 'countdown') time.counting += durationMs;
-      else if (placesOf(flights) !== placesOf(former) || (slides && kind === 'change'))
+      else if (
+        placesOf(flights) !== placesOf(former) ||
+        (slides && kind === 'change') ||
+        sweepsCondition
+      )
         time.moving += durationMs;
       time.total += durationMs;
       former = flights;

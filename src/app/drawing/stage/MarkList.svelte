@@ -192,7 +192,7 @@
                   state,
                   x: 12 + 20 * at,
                   y: 21,
-                  isLit: false,
+                  lit: 0,
                   box,
                   texts: [],
                 }}

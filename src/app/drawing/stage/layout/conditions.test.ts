@@ -13,7 +13,7 @@ test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(
       const lit = frame.transition.phases.flatMap(({ evaluated }, phase) =>
         evaluated === undefined
           ? []
-          : [picturesIn({ ...moment, phase })(1).conditions.filter(({ isLit }) => isLit)],
+          : [picturesIn({ ...moment, phase })(1).conditions.filter((each) => each.lit === 1)],
       );
       const { compared } = frame.event.why;
       expect(lit.map(({ length }) => (3 * length) / compared.length)).toEqual([0, 1, 2, 3, 3]);
@@ -23,6 +23,15 @@ test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(
     }
   },
 );
+
+test.each([1, 2, 3])('the highlight sweeps across condition %i during its phase', async (count) => {
+  const moment = momentAt(await framesOf('three-predicates'), ({ event }) => isRefresh(event));
+  const phase = moment.frame.transition.phases.findIndex(({ evaluated }) => evaluated === count);
+  const shares = [0, 0.25, 0.5, 0.75, 1].map(
+    (share) => picturesIn({ ...moment, phase })(share).conditions[count - 1]?.lit,
+  );
+  expect(shares).toEqual([...new Set(shares)].sort());
+});
 
 test('under a question about the ISR, the lamps have their numbers and no result', async () => {
   const { conditions } = pictureOf(

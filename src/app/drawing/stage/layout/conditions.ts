@@ -25,8 +25,8 @@ type Name = (typeof ISR_CONDITIONS)[number];
 export interface Condition extends Point, Tweened {
   readonly key: string;
   readonly state: 'met' | 'unmet' | 'open';
-  /** A refresh has just evaluated it. */
-  readonly isLit: boolean;
+  /** How much of it is highlighted, from 0 to 1. The highlight sweeps across it while a refresh evaluates it. */
+  readonly lit: number;
   readonly box: Box;
   readonly texts: readonly Text[];
   readonly description: string;
@@ -54,7 +54,7 @@ export function conditionsOf(
       return {
         key: `${brokerId} ${name}`,
         state,
-        isLit: isRefreshing && state !== 'open',
+        lit: Number(isRefreshing && state !== 'open'),
         ...place(room, index, { name, numbers, look }),
         description: t().described(brokerId, t()[name], series([t()[state], numbers.named])),
       };

@@ -29,7 +29,7 @@ export interface Tweened<Mark = object> {
 
 const CONTINUOUS = new Set([
   ...['x', 'y', 'width', 'height', 'top', 'bottom', 'size', 'fontSize', 'scale', 'angle'],
-  ...['reach', 'open', 'ring', 'bar', 'load', 'highWatermarkX'],
+  ...['reach', 'open', 'ring', 'bar', 'load', 'lit', 'highWatermarkX'],
 ]);
 /** Where records turn solid, they do so after everything else has moved, in the rest of the time. */
 const SOLID_FROM = 0.62;
