@@ -195,9 +195,9 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await expectText('said', 'high watermark goes from 1 to 2');
 });
 
-test('a timeline without fault bars marks the idle time that it skips @full', async () => {
+test('a scenario’s timeline marks the time that it fast-forwards @full', async () => {
   await open('#/kafka/slow-follower/answered');
-  await byRole('img', /^[\d.]+ s of idle time skipped before frame/);
+  await byRole('img', '3.9 s of cluster time pass in fast-forward');
 });
 
 test('undo and redo survive a reload, and a new command starts a branch', async () => {
