@@ -49,7 +49,9 @@ async function play(page, playMs) {
       .getAttribute('aria-valuenow');
     return { cpuMs: 1_000 * metrics.find(({ name }) => name === 'ThreadTime').value, frame };
   };
-  await page.getByRole('button', { name: 'Go live' }).click();
+  const goLive = page.getByRole('button', { name: 'Go live' });
+  const playButton = page.getByRole('button', { name: 'Play (Space)' });
+  await ((await goLive.isVisible()) ? goLive : playButton).click();
   await page.getByRole('button', { name: 'Live', exact: true }).waitFor();
   const before = await read();
   const paints = await page.evaluate(async (ms) => {
