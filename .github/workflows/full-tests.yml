@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     # The tests install Debian's browsers.
     container: node:24-bookworm
-    timeout-minutes: 120
+    timeout-minutes: 300
     env:
       # Firefox does not start as root in a home folder that belongs to another user.
       HOME: /root
