@@ -74,5 +74,4 @@ export const whatIf = messages('what-if', {
   notPossible: 'That cannot happen at this step',
   chooseAnother: 'Choose another question.',
   computing: 'Working out the answer…',
-  shortHeading: 'Why?',
 });

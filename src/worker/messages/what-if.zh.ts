@@ -69,5 +69,4 @@ export const whatIf: Translation<typeof english> = {
   notPossible: '这一步不可能发生这种情况',
   chooseAnother: '请选择别的问题。',
   computing: '正在计算答案…',
-  shortHeading: '为什么？',
 };

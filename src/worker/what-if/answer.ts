@@ -16,7 +16,7 @@ import { clusterStateAt } from '../frames/cluster-state';
 import { debriefOutcomes } from '../messages/debrief-outcomes';
 import { whatIf as t } from '../messages/what-if';
 import type { PlayedOut } from './play-out';
-import { fits } from './slide';
+import { fits, headed } from './slide';
 import { storyOf } from './story';
 
 export interface WhatIfAnswer {
@@ -59,7 +59,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
       ? [t().standby]
       : [];
   const risk = acks !== 'all' && worst?.kind !== 'lost' ? [t().dependsOnTiming(acks)] : [];
-  const { lines, reasons } = storyOf(played, worst);
+  const story = storyOf(played, worst);
   const named = worst && [worst, ...others].map(({ partition }) => partition);
   const further = named
     ? furtherChanges(
@@ -77,7 +77,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
     [...(worst ? elsewhere(track, worst, others) : []), ...further],
     [...(worst ? earlierWait(played, worst) : []), ...(anyway || setting ? [comparison] : [])],
   ];
-  const heading = t()[`why.${worst?.kind ?? 'unharmed'}`];
+  const [heading, ...reasons] = headed(t()[`why.${worst?.kind ?? 'unharmed'}`], story.reasons);
   return {
     heading,
     outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
@@ -95,9 +95,10 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
       ...reasons.slice(1),
       ...(reasons.some((one) => fits([heading, firstSentence(one)])) ? [] : [state]),
     ],
-    causes: [...lines, ...notes.map((sentences) => paragraph(sentences.filter(Boolean)))].filter(
-      Boolean,
-    ),
+    causes: [
+      ...story.lines,
+      ...notes.map((sentences) => paragraph(sentences.filter(Boolean))),
+    ].filter(Boolean),
   };
 }
 

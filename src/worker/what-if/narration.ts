@@ -54,11 +54,7 @@ export function narrationOf(
     asked,
     script: scriptOf(track, staging, stops),
     info() {
-      const { outcome, context, reasons, causes, ...answer } = narrated.answer();
-      // The main reason matters more than its heading.
-      const heading = fits([answer.heading, firstSentence(reasons[0] ?? '')])
-        ? answer.heading
-        : t().shortHeading;
+      const { outcome, context, heading, reasons, causes } = narrated.answer();
       const question = questionOf(asked);
       const headline = firstSentence(outcome);
       const words = [

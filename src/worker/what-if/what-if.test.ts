@@ -193,7 +193,9 @@ test.each(
       const { beats, outcome, causes, question } = await open(asked);
       const frames = beats.map(({ frame }) => frame);
       expect(frames, question).toEqual([...new Set(frames)].sort((one, other) => one - other));
-      expect(outcome.split(' ').length, question).toBeGreaterThan(2);
+      expect(outcome.split(' ').length, [question, outcome, ...causes].join(' ')).toBeGreaterThan(
+        2,
+      );
       expect(causes, question).not.toEqual([]);
       for (const slide of [
         ...beats.map(({ text }) => text ?? ''),
