@@ -131,7 +131,7 @@ export const scenario = defineScenario({
   ],
   conclusion: {
     takeaway:
-      'A record is committed once the whole ISR has fetched it. Only the controller changes the ISR, and it rejects a stale leader epoch.',
+      'A record is committed only after the whole ISR has it. Only the controller changes the ISR, and it rejects a stale leader epoch.',
     related: [],
   },
   checks: [

@@ -33,6 +33,6 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   },
   conclusion: {
     takeaway:
-      '整个 ISR 都拉取到一条记录后，它才算提交。只有 controller 能更改 ISR，而且它会拒绝过期的 leader epoch。',
+      '整个 ISR 都有了一条记录后，它才能提交。只有 controller 能更改 ISR，而且它会拒绝过期的 leader epoch。',
   },
 };
