@@ -13,7 +13,8 @@ const QUICK = [
   'src/content/{scenarios,advice,comparisons/comparisons}.test.ts',
   'src/worker/storage/*.test.ts',
   'src/tools/**/recordings.test.ts',
-  'compatibility/*.test.ts',
+  // The audio names come from video plans, which lay out every frame of every lesson in both languages.
+  'compatibility/!(audio-names).test.ts',
 ];
 
 /** The files of Vitest's two projects. */
