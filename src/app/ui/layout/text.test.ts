@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { shortenText, secondsText, textWidth, wrapError, wrapWords } from './text';
+import { shortenText, secondsText, textWidth, wrapError, wrapText, wrapWords } from './text';
 
 const font = { size: 12, mono: true };
 
@@ -28,6 +28,16 @@ test('wrapWords never breaks inside a word of several parts', () => {
     'acks=all',
     'epoch 0',
   ]);
+});
+
+test.each([
+  ['等待全部同步副本', ['等待全部', '同步副本']],
+  ['gets FENCED_LEADER_EPOCH', ['gets', 'FENCED_LEADER_EPOCH']],
+  ['for 10\u00a0s', ['for', '10\u00a0s']],
+])('wrapText breaks “%s” only where a line may end', (text, lines) => {
+  expect(wrapText(text, { room: textWidth('等待全部', font), font, keepsWords: true })).toEqual(
+    lines,
+  );
 });
 
 describe('secondsText', () => {

@@ -106,16 +106,16 @@ export function secondsText(ms: number): string {
 /** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
 const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
 
-/** Running text in English or Chinese as lines. A word that is wider than `room` is broken. */
+/** Running text in English or Chinese as lines. A word that is wider than `room` is broken, unless `keepsWords`. */
 export function wrapText(
   text: string,
-  { room, font }: { room: number; font: Font },
+  { room, font, keepsWords = false }: { room: number; font: Font; keepsWords?: boolean },
 ): readonly string[] {
   const fits = (line: string): boolean => textWidth(line.trimEnd(), font) <= room;
   const pieces = text
-    .replace(/\s+/g, ' ')
+    .replace(/[^\S\u00a0]+/g, ' ')
     .split(BREAK)
-    .flatMap((word) => (fits(word) ? [word] : Array.from(word)));
+    .flatMap((word) => (keepsWords || fits(word) ? [word] : Array.from(word)));
   const lines: string[] = [];
   let line = '';
   for (const piece of pieces) {

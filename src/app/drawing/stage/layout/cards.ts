@@ -1,6 +1,6 @@
 import type { Selection } from '../../../../core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
-import { wrapError, wrapWords } from '../../../ui/layout/text';
+import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
 import { cards as t } from '../messages/cards';
 import {
   fitted,
@@ -157,7 +157,7 @@ function linesOf(
     const isErrorName = /^[A-Z_]+$/.test(line.text);
     const parts = isErrorName
       ? wrapError(line.text, place)
-      : wrapWords(line.text.split(' '), place);
+      : wrapText(line.text, { ...place, keepsWords: true });
     return parts.map((text) => ({ ...line, text }));
   };
   const below = notes.flatMap(wrapped).map((line) => [right(line)]);

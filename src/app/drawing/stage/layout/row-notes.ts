@@ -3,7 +3,7 @@
  * and in the end is left out, before it covers anything. Internals adds further notes where they fit.
  */
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
-import { wrapWords } from '../../../ui/layout/text';
+import { wrapText } from '../../../ui/layout/text';
 import { series } from '../../../../i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Backdrop } from './backdrop';
@@ -90,10 +90,12 @@ function fit(
   for (const texts of wordings) {
     const lines = texts.map((text, index): Line => ({ text, tone, bold: index === 0 }));
     const wrapped = lines.flatMap((line) =>
-      wrapWords(line.text.split(' '), { room: WRAPPED_WIDTH, font: fontOf(line) }).map((text) => ({
-        ...line,
-        text,
-      })),
+      wrapText(line.text, { room: WRAPPED_WIDTH, font: fontOf(line), keepsWords: true }).map(
+        (text) => ({
+          ...line,
+          text,
+        }),
+      ),
     );
     const forms = (wrapped.length > lines.length ? [lines, wrapped] : [lines])
       .map((each) =>
