@@ -52,7 +52,7 @@ export function changesIn(track: TrackHandle, span: Span, heldAtMs: Ms): readonl
         ...(at > held ? returnsIn(frame) : []),
       ];
     }),
-  ];
+  ].sort((one, other) => one.frame - other.frame);
 }
 
 /** A failed disk does nothing until its broker meets the error, and halts or gives the directory up. */
