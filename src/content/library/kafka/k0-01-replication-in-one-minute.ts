@@ -37,7 +37,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'committed',
         name: 'Commit',
-        text: 'Once all in-sync replicas, the ISR, have “a”, the leader advances the high watermark.',
+        text: 'Once every in-sync replica has “a”, the leader advances the high watermark.',
         subject: { topics: ['highWatermark', 'producer'] },
       },
     },
@@ -48,7 +48,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'waiting',
         name: 'Fault',
-        text: 'Broker 3 is disconnected, and “b” waits for the whole ISR.',
+        text: 'Broker 3 is disconnected, and “b” waits for the whole in-sync replica set, or ISR.',
         subject: { topics: ['network'] },
       },
     },
