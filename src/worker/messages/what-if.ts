@@ -12,7 +12,7 @@ export const whatIf = messages('what-if', {
   dependsOnTiming: (acks: Value) =>
     `With acks=${acks}, a leader change with different timing can lose records.`,
   noLoss: 'No acknowledged record was lost.',
-  beganEarlier: (time: Value) => `Writes had already waited for ${time} before this what-if.`,
+  beganEarlier: (clause: Value, time: Value) => `${clause} (starting ${time} before this what-if).`,
   notRetried: (record: Value) => `The lesson sent ${record} without retries.`,
   failedButKept: (record: Value) =>
     `${record} was not acknowledged, but it is in the leader’s log.`,
@@ -27,7 +27,7 @@ export const whatIf = messages('what-if', {
   alsoAffected: (partitions: Value) => `The outcome is similar in ${partitions}.`,
   alsoBlocked: (partitions: Value) =>
     `In ${partitions}, writes waited behind the same producer’s writes to another partition.`,
-  sameWithout: 'With nothing repaired, writes would fare the same without this what-if.',
+  sameWithout: 'If nothing is repaired, this happens anyway.',
   without: (outcome: Value) => `Without this what-if, and with nothing repaired: ${outcome}`,
   settingHeading: 'What the setting does',
   'why.unharmed': 'Why writes continued',

@@ -37,7 +37,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
   const all = worstOutcomes(played);
   const caused = all.filter(({ partition }) => changed.includes(partition));
   const [worst, ...others] = caused.length > 0 ? caused : all;
-  const outcome = outcomeText(played, worst);
+  const outcome = withEarlierWait(outcomeText(played, worst), played, worst);
   const headline = firstSentence(outcome);
   const shown = worst ? track.inPartition(worst.partition) : track;
   const state = firstSentence(clusterStateAt(shown, track.frameCount - 1).text);
@@ -75,7 +75,7 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
       ...standby,
     ],
     [...(worst ? elsewhere(track, worst, others) : []), ...further],
-    [...(worst ? earlierWait(played, worst) : []), ...(anyway || setting ? [comparison] : [])],
+    anyway || setting ? [comparison] : [],
   ];
   const [heading, ...reasons] = headed(t()[`why.${worst?.kind ?? 'unharmed'}`], story.reasons);
   return {
@@ -174,9 +174,16 @@ function hasLeaders(track: TrackHandle): boolean {
   );
 }
 
-function earlierWait({ track, before }: PlayedOut, { kind, fromMs }: Outcome): readonly string[] {
-  const ms = timeOf(track, before) - fromMs;
-  return kind === 'paused' && ms > OUTAGE_AFTER_MS ? [t().beganEarlier(roundedDuration(ms))] : [];
+/** This goes into the first sentence, so that no slide blames the what-if for a wait's whole length. */
+function withEarlierWait(
+  text: string,
+  { track, before }: PlayedOut,
+  worst: Outcome | undefined,
+): string {
+  const ms = worst?.kind === 'paused' ? timeOf(track, before) - worst.fromMs : 0;
+  if (ms <= OUTAGE_AFTER_MS) return text;
+  const first = firstSentence(text);
+  return t().beganEarlier(first.slice(0, -1), roundedDuration(ms)) + text.slice(first.length);
 }
 
 function failedWrites(played: PlayedOut, { partition }: Outcome): readonly string[] {

@@ -31,6 +31,8 @@ import { withSettings } from '../vary/settings';
 import type { Narrated } from './narration';
 
 const MOMENTS_MAX = 10;
+/** Just more than a request's default timeout. */
+const TIMEOUT: Command = { type: 'advanceClock', ms: 31_000 };
 
 /** The same commands at the same times and with the same numbers, under a setting of `otherSettingsOf`. */
 export function replayWith(run: Run, track: TrackHandle, setting: string): Promise<TrackHandle> {
@@ -155,6 +157,8 @@ interface Compared {
   /** The commands that end the lesson's steps, and the one at which the question was asked. */
   readonly stops: readonly StepNumber[];
   readonly asked: StepNumber;
+  /** Whether the lesson has a prediction after that, which its later outcomes could answer. */
+  readonly hasOpenQuestion: boolean;
 }
 
 function* gravestDifference({ original, varied, stops, asked }: Compared) {
@@ -181,9 +185,25 @@ function* gravestDifference({ original, varied, stops, asked }: Compared) {
     .at(0);
 }
 
-export function* comparing(compared: Compared): Work<Narrated> {
-  const { original, varied, setting, stops, asked } = compared;
+/** Both runs go on past the lesson's end, if that shows what becomes of a write that still waits. */
+function* settledDifference(compared: Compared) {
   const found = yield* gravestDifference(compared);
+  if (found?.states.at(-1)?.status !== 'pending') return { ...compared, found };
+  const extended = (track: TrackHandle): TrackHandle => {
+    const copy = track.upTo(track.commands.length);
+    copy.perform(TIMEOUT);
+    return copy;
+  };
+  const longer = {
+    ...compared,
+    original: extended(compared.original),
+    varied: extended(compared.varied),
+  };
+  return { ...longer, found: yield* gravestDifference(longer) };
+}
+
+export function* comparing(compared: Compared): Work<Narrated> {
+  const { original, varied, setting, stops, asked, found } = yield* settledDifference(compared);
   // If only milliseconds differ, the answer is that the writes survive all that the audience has seen.
   const isMinor = found !== undefined && found.gravity < 1;
   const step = Math.max(isMinor ? asked : 0, found?.step ?? (asked || original.commands.length));
@@ -212,11 +232,13 @@ export function* comparing(compared: Compared): Work<Narrated> {
         track.end.view.partition.leader !== null &&
         original.rows.leaders[original.lastFrameOf(step)] === null;
       const outcome = found ? t().changedWrite(clauseOf(found.is)) : t().sameWrites;
-      const context = wasOffline
+      const comparison = wasOffline
         ? [t().wasOffline]
         : found
           ? [t().originally(clauseOf(found.was))]
           : [state];
+      const tellsAhead = found !== undefined && !isMinor && found.step > asked;
+      const context = compared.hasOpenQuestion && tellsAhead ? [state] : comparison;
       const isRisky = !lost && (setting === 'acks=0' || setting === 'acks=1');
       const reasons = [
         ruleOf(setting),
@@ -224,7 +246,7 @@ export function* comparing(compared: Compared): Work<Narrated> {
         ...(isRisky ? [t().failoverCanLose] : []),
       ];
       const heading = t().settingHeading;
-      return { outcome, heading, context, reasons, causes: [...context, ...reasons] };
+      return { outcome, heading, context, reasons, causes: [...comparison, ...reasons] };
     },
   };
 }

@@ -32,8 +32,8 @@ export async function whatIfRun(
   if (setting !== undefined && !otherSettingsOf(origin.track).includes(setting))
     throw notPossible();
   const lesson = scenarios.cached(origin.run.scenarioId);
-  const script =
-    origin.narration?.script ?? scriptOf(lesson, origin.track, sharedSteps(lesson, origin.track));
+  const shared = sharedSteps(lesson, origin.track);
+  const script = origin.narration?.script ?? scriptOf(lesson, origin.track, shared);
   const narrated =
     asked.fault === undefined
       ? await withProgress(
@@ -43,6 +43,8 @@ export async function whatIfRun(
             setting: asked.setting,
             stops: script.stops.map(({ frame }) => origin.track.stepOf(frame)),
             asked: fork.step,
+            hasOpenQuestion:
+              lesson?.steps.slice(fork.step, shared).some(({ question }) => question) ?? false,
           }),
           t().computing,
         )

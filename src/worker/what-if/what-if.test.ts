@@ -60,7 +60,7 @@ test.each([
   ],
   [
     'follower-leaves-the-isr',
-    'waiting',
+    'metrics',
     'acks=1',
     /“b” was acknowledged after 4 ms. Originally.*10 s/,
   ],
@@ -83,6 +83,25 @@ test.each([
   ['leader-failover', 'elected', 'linger.ms=5', /cannot happen/],
 ])('%s at %s answers %s', async (id, at, setting, outcome) => {
   expect(await ask(id, at, { setting })).toMatch(outcome);
+});
+
+test.each([
+  ['acks=1', /^This time, “b” was acknowledged after 4 ms/],
+  ['min.insync.replicas=3', /^This time, “b” was never acknowledged/],
+])(
+  '%s follows a write to its end, and only the notes answer a later prediction',
+  async (setting, result) => {
+    const { open } = await lessonOpenAt('follower-leaves-the-isr', 'waiting');
+    const { beats, causes, notes } = await open({ setting });
+    expect(beats.at(-1)?.text).toMatch(result);
+    expect([...beats.map(({ text }) => text), ...causes].join()).not.toContain('Originally');
+    expect(notes).toContain('Originally, “b” was acknowledged after 10 s.');
+  },
+);
+
+test('the length of a wait comes with the part that preceded the fault', async () => {
+  const outcome = await ask('follower-leaves-the-isr', 'lagging', { fault: 'crash', target: 1 });
+  expect(outcome).toMatch(/^Writes paused for 15 s \(starting 6.1 s before this what-if\)\./);
 });
 
 test('a setting stops at what explains a loss, and ends when the copies are gone', async () => {
@@ -311,14 +330,14 @@ describe('at every step of the course', () => {
           context,
         ).toEqual([]);
         expect(causes.join(), context).toContain(headlineOf(track, track.frame(played.before + 1)));
-        if (causes.join().includes('had already waited'))
+        if (outcome.includes('before this what-if'))
           expect(
             eachPartition(origin).flatMap(({ end }) =>
               openWaits(end.history.harms, { ...end.view, nowMs: end.view.nowMs + 200 }),
             ),
             context,
           ).not.toEqual([]);
-        if (outcome.includes('fare the same'))
+        if (outcome.includes('happens anyway'))
           expect(stalledIn(track), context).toEqual(stalledIn(without.track));
         const [, seconds] = /^No write has succeeded for ([\d.]+) s/.exec(outcome) ?? [];
         if (seconds !== undefined) {
