@@ -129,8 +129,17 @@ test('a Try it waits for a guess, has its cards, and leaves the arrow keys to th
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('try-result')).toBeVisible();
   await expect(page.getByTestId('stage').getByText('acks=1').first()).toBeVisible();
+  await page.keyboard.press('ArrowRight');
+  await expect(audienceCaption(page)).toContainText('Make a guess');
+  await expect(page.getByTestId('try-it')).toContainText('13 s');
+  await expect(page.getByTestId('try-result')).toHaveCount(0);
+  await expect(page.getByTestId('region')).toHaveText([/Stays/]);
   await page.getByTestId('try-it').getByRole('slider').click();
   await simulator.idle();
-  for (let presses = 0; presses < 4; presses += 1) await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(audienceCaption(page)).toContainText('Make a guess');
+  await page.keyboard.press('ArrowRight');
+  await expect(audienceCaption(page)).toContainText('has acknowledged none');
+  await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('slide')).toContainText('What to remember');
 });

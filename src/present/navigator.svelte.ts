@@ -66,7 +66,7 @@ export class PresentationNavigator {
     if (!this.asking || this.context.player.playing) return null;
     return run?.questions.find(({ askedAt }) => askedAt === this.reached) ?? null;
   });
-  /** Whether a Try it waits at its first frame, with an empty chart. Moving its slider opens another run, which ends that. */
+  /** Whether a Try it waits at its first frame, without its result. Moving its slider opens another run, which ends that. */
   readonly isGuessing: boolean = $derived.by(
     () => this.guessing === this.context.session.run?.runId && this.context.session.position === 0,
   );
@@ -209,7 +209,8 @@ export class PresentationNavigator {
   /** Identifies the decision, question or Try it that waits for the audience; null if none does. */
   get openVote(): string | null {
     if (this.asking) return `${this.at} ${this.movement.target}`;
-    return this.isGuessing || this.decision?.at === this.at ? String(this.at) : null;
+    if (this.isGuessing) return `${this.at} ${this.guessing ?? ''}`;
+    return this.decision?.at === this.at ? String(this.at) : null;
   }
 
   /** Whether the audience has seen a question. */
@@ -247,6 +248,7 @@ export class PresentationNavigator {
     void this.hold(async () => {
       const stop = await this.tryStopFrom(direction);
       if (stop === null) this.goByStep(direction);
+      else if (direction === 1) await this.openForGuess(scenarioId, tryLabel(stop));
       else await session.open({ type: 'openScenario', scenarioId, at: tryLabel(stop) });
     });
   }
@@ -254,7 +256,8 @@ export class PresentationNavigator {
   /** Where a press moves the Try it on screen; null if it leaves it, or there is none. */
   async tryStopFrom(direction: -1 | 1): Promise<TryStop | null> {
     const { tryIt, scenarioId } = this.context.session.run ?? {};
-    if (!tryIt || !scenarioId || this.slide !== null || this.isGuessing) return null;
+    if (!tryIt || !scenarioId || this.slide !== null) return null;
+    if (direction === 1 && this.isGuessing) return null;
     return tryStopFrom(
       await this.lookahead.tryStopsOf(scenarioId).catch(() => []),
       tryIt,
@@ -347,11 +350,11 @@ export class PresentationNavigator {
     void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? ''));
   }
 
-  private async openForGuess(scenarioId: string): Promise<boolean> {
+  private async openForGuess(scenarioId: string, beat: string = TRY_LABEL): Promise<boolean> {
     const { session } = this.context;
-    const run = await this.lookahead.runOf({ scenarioId, beat: TRY_LABEL }).catch(() => null);
+    const run = await this.lookahead.runOf({ scenarioId, beat }).catch(() => null);
     // A lesson without a Try it can have an ordinary step with that label.
-    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: TRY_LABEL });
+    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: beat });
     this.guessing = run.runId;
     return session.open({ type: 'openRun', runId: run.runId, frame: 0 });
   }

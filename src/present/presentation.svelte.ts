@@ -29,6 +29,7 @@ const TARGET_MINUTES = 20;
 /** A presentation as one of its two windows holds it: its position, and the state that both windows share. */
 export class Presentation {
   black = $state(false);
+  /** The broker in close-up. It lasts for one stop, because the next can be about what it crops. */
   zoom = $state<number | null>(null);
   /** Whether this window shows the speaker notes. The other window does not follow. */
   notes = $state(false);
@@ -143,6 +144,7 @@ export class Presentation {
       // A press that has waited for a run must not skip a question that the audience has not seen.
       if (direction === 1 && navigation.openVote !== null && navigation.openVote !== openVote)
         return;
+      this.zoom = null;
       if (this.whatIf !== null && navigation.leavesRun(direction)) this.endWhatIf();
       else navigation.go(direction);
       this.link.tell();
@@ -152,6 +154,7 @@ export class Presentation {
   /** Jumps to a step or to the question before it. */
   readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
     this.move(() => {
+      this.zoom = null;
       this.navigation.jump(at, to);
     });
   };
@@ -159,6 +162,7 @@ export class Presentation {
   /** Takes the audience's choice at a decision. It counts from 0. */
   readonly choose = (choice: number): void => {
     this.move(() => {
+      this.zoom = null;
       this.navigation.choose(choice);
     });
   };
@@ -412,7 +416,7 @@ export class Presentation {
 
   /** A row of the cluster view is as wide as the screen already. */
   private get canZoom(): boolean {
-    return this.context.session.moment?.frame.cluster === undefined;
+    return this.slide === null && this.context.session.moment?.frame.cluster === undefined;
   }
 
   private zoomTo(broker: number): void {

@@ -211,7 +211,8 @@ test('a talk shows each of its slides, and each step with its whole narration, i
         ]);
       }
       expect(presentation.spoken).toBe(item.note);
-      while ((await navigation.tryStopFrom(direction)) !== null) await go(direction);
+      while (navigation.isGuessing || (await navigation.tryStopFrom(direction)) !== null)
+        await go(direction);
       await go(direction);
     }
   }

@@ -100,7 +100,11 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
   const left = new Map<string, number>();
   const visited = new Set([0]);
   while (navigation.at < items.length - 1) {
+    const wasGuessing = navigation.isGuessing;
+    presentation.act({ do: 'zoom' });
+    if (presentation.slide !== null) expect(presentation.zoom).toBeNull();
     const pictures = await press();
+    expect(presentation.zoom).toBeNull();
     const isNewItem = !visited.has(navigation.at);
     visited.add(navigation.at);
     const { run, moment, position } = session;
@@ -116,9 +120,10 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
     });
     expect(layout.hasCards, where).toBe(true);
     if (run.tryIt !== null) {
-      expect(navigation.isGuessing, where).toBe(isNewItem);
-      expect(presentation.sentence.includes(run.tryIt.result.headline), where).toBe(!isNewItem);
-      if (isNewItem) expect([position, discovery.isWhole], where).toEqual([0, false]);
+      expect(navigation.isGuessing, where).toBe(!wasGuessing);
+      expect(presentation.sentence.includes(run.tryIt.result.headline), where).toBe(wasGuessing);
+      if (wasGuessing) expect(pictures[0]?.position, where).toBeLessThan(position);
+      else expect([position, discovery.isWhole], where).toEqual([0, false]);
       continue;
     }
     const first = navigation.choice === null ? 0 : run.beats[1]?.frame;
@@ -168,6 +173,16 @@ test('so does a talk with any steps of two lessons, in any order and between sli
     fc.asyncProperty(talks, (items) => expectRules([SLIDE, ...items, SLIDE])),
     { numRuns: 10, endOnFailure: true },
   );
+});
+
+test('going back from a guess returns to the result before it', async () => {
+  const { presentation, navigation, press } = await talk([SLIDE, step('try')], 1);
+  await press();
+  const { sentence } = presentation;
+  await press();
+  expect(navigation.isGuessing).toBe(true);
+  await press(-1);
+  expect([navigation.at, presentation.sentence]).toEqual([1, sentence]);
 });
 
 test('a press during a movement hurries through its rest', async () => {

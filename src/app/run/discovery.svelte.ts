@@ -1,4 +1,4 @@
-import { SvelteSet } from 'svelte/reactivity';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { paragraph } from '../../i18n/words';
 import type { TryChart, TryItInfo } from '../../worker/protocol';
 import { discovery as t } from './messages/discovery';
@@ -10,7 +10,8 @@ type Position = Pick<TryItInfo, 'key' | 'option' | 'value'>;
 export class Discovery {
   /** The whole chart, as far as it is computed. The slider's controls provide it. */
   chart = $state.raw<TryChart | null>(null);
-  private readonly visited = new SvelteSet<string>();
+  /** For each visited point, the place that the slider was moving to when it first passed there. */
+  private readonly visited = new SvelteMap<string, string>();
   /** The keys of the Try its that are shown whole. */
   private readonly revealed = new SvelteSet<string>();
   private last: Position | null = null;
@@ -22,12 +23,12 @@ export class Discovery {
 
   /** The chart without the points that have not been visited. */
   readonly series: TryChart['series'] = $derived.by(() =>
-    (this.chart?.series ?? []).map(({ option, points }) => ({
-      option,
-      points: points.map((point, at) =>
-        this.isRevealed || this.visited.has(placeOf(this.key, option, at)) ? point : null,
-      ),
-    })),
+    this.seriesWith((place) => this.isRevealed || this.visited.has(place)),
+  );
+
+  /** The points that were visited before the slider moved to where it is. */
+  readonly earlierSeries: TryChart['series'] = $derived.by(() =>
+    this.seriesWith((place) => (this.visited.get(place) ?? this.place) !== this.place),
   );
 
   /** Whether "Show all" has nothing to add. */
@@ -78,9 +79,27 @@ export class Discovery {
     if (tryIt === null) return;
     const { key, option, value, slider } = tryIt;
     const from = last?.key === key && last.option === option ? last.value : value;
-    for (const [at, each] of slider.values.entries())
-      if (each >= Math.min(from, value) && each <= Math.max(from, value))
-        this.visited.add(placeOf(key, option, at));
+    for (const [at, each] of slider.values.entries()) {
+      const place = placeOf(key, option, at);
+      if (
+        each >= Math.min(from, value) &&
+        each <= Math.max(from, value) &&
+        !this.visited.has(place)
+      )
+        this.visited.set(place, this.place);
+    }
+  }
+
+  private get place(): string {
+    const tryIt = this.session.run?.tryIt;
+    return tryIt ? placeOf(tryIt.key, tryIt.option, tryIt.slider.values.indexOf(tryIt.value)) : '';
+  }
+
+  private seriesWith(isShown: (place: string) => boolean): TryChart['series'] {
+    return (this.chart?.series ?? []).map(({ option, points }) => ({
+      option,
+      points: points.map((point, at) => (isShown(placeOf(this.key, option, at)) ? point : null)),
+    }));
   }
 
   /** Hides again what has been found, for an audience that has not seen it. */

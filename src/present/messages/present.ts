@@ -70,6 +70,6 @@ export const present = messages('present', {
   askForOutcome: 'What would give a different outcome?',
   rewindsNext: 'The next press rewinds to show how we got here.',
   loadingSteps: 'Loading the steps…',
-  tryResult: 'The first result in this Try it',
+  tryResult: 'The result',
   chosen: (choice: Value) => `Choice: ${choice}`,
 });

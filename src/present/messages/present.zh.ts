@@ -68,6 +68,6 @@ export const present: Translation<typeof english> = {
   askForOutcome: '怎样才能得到不同的结果？',
   rewindsNext: '再按一下会倒回去，看看是怎么走到这一步的。',
   loadingSteps: '正在加载步骤…',
-  tryResult: '“试一试”的第一个结果',
+  tryResult: '结果',
   chosen: (choice) => `选择：${choice}`,
 };

@@ -19,7 +19,7 @@
     readonly tryIt: TryItInfo;
     readonly isCompact: boolean;
     readonly takesFocus?: boolean;
-    /** Leaves the chart empty while an audience guesses. */
+    /** Charts only earlier results while an audience guesses. */
     readonly hidesResult?: boolean;
   }
   const { tryIt, isCompact, takesFocus = false, hidesResult = false }: Props = $props();
@@ -42,11 +42,7 @@
   const last = $derived(slider.values.length - 1);
   const { discovery } = context;
   const { chart } = $derived(discovery);
-  const series = $derived(
-    hidesResult
-      ? discovery.series.map((each) => ({ ...each, points: each.points.map(() => null) }))
-      : discovery.series,
-  );
+  const series = $derived(hidesResult ? discovery.earlierSeries : discovery.series);
   /** The axis has room for the whole chart from the start, so that a curve never changes its shape. */
   const highest = $derived(Math.max(tryIt.result.outcome, highestOf(chart?.series ?? [])));
   const layout = $derived(
