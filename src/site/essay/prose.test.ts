@@ -90,7 +90,7 @@ const STATEMENTS = [
     'election clean',
     'nobody can write until',
     '✓ Kept',
-    /^(?!.*3: Cut off).*1: Cut off 2: Cut off.*Nobody may lead.*repaired.*Broker 2 becomes/,
+    /^(?!.*3: Isolated).*1: Isolated 2: Isolated.*Nobody may lead.*repaired.*Broker 2 becomes/,
   ],
   [
     'list leader',

@@ -168,7 +168,8 @@ export const scenario = defineScenario({
     regions: [
       {
         name: 'Stays in the ISR',
-        headline: 'The producer waits {outcome}, until broker 3 is back and has fetched “b”.',
+        headline:
+          'The producer waits {outcome} for broker 3, which is about to reconnect and fetch “b”.',
         when: [{ measure: 'smallestIsr', min: 3 }],
         shows: { at: 'repair' },
         subject: { topics: ['lag', 'producer', 'isr', 'network'] },

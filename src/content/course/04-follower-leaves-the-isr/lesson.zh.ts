@@ -11,7 +11,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
       'leader 定期检查，所以移出会晚于上限。上限越低，等待越短，但只是短暂落后的 follower 也会被移出。',
     slider: 'broker 3 断开的时长',
     regions: [
-      { name: '留在 ISR 中', headline: '生产者等待 {outcome}，直到 broker 3 恢复并拉取到“b”。' },
+      { name: '留在 ISR 中', headline: '生产者等待 {outcome}，broker 3 即将恢复并拉取到“b”。' },
       { name: '被移出 ISR', headline: '等待在 {outcome} 后结束，此时 broker 3 被移出 ISR。' },
     ],
   },

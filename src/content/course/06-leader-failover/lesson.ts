@@ -24,7 +24,7 @@ export const scenario = defineScenario({
   start: {
     label: 'start',
     name: 'The leader epoch',
-    text: 'Your leader has been dead for six seconds, and no broker has taken over. Kafka counts a partition’s leader changes with the leader epoch. Broker 1 leads in epoch 0. Each record carries the epoch in which it was written.',
+    text: 'Your leader has been dead for six seconds, and no broker has taken over. Kafka counts a partition’s leader changes with the leader epoch. Broker 1 leads in epoch 0.',
     subject: { topics: ['leaderEpoch'] },
   },
   steps: [
@@ -34,7 +34,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'healthy',
         name: 'All replicas store “a”',
-        text: 'The producer sends “a”, and all three replicas store it. The “e0” on the record stands for epoch 0.',
+        text: 'The producer sends “a”, and all three replicas store it. Each record carries the epoch in which it was written, shown as “e0”.',
         subject: { topics: ['producer', 'leaderEpoch'] },
       },
     },
@@ -157,8 +157,7 @@ export const scenario = defineScenario({
     regions: [
       {
         name: 'Stays the leader',
-        headline:
-          'Broker 1 wakes up after {value}, before the controller fences it, and stays the leader.',
+        headline: 'After {value}, broker 1 is about to wake up, and is still the leader.',
         when: [{ measure: 'leaderChanges', max: 0 }],
         shows: { at: 'repair' },
         subject: { topics: ['heartbeats'] },

@@ -8,11 +8,11 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
   beats: {
     start: {
       name: 'leader epoch',
-      text: '你的 leader 已经宕机六秒，却没有 broker 接手。Kafka 用 leader epoch 给每一任 leader 编号。broker 1 是 epoch 0 的 leader。每条记录都带有写入时的 epoch。',
+      text: '你的 leader 已经宕机六秒，却没有 broker 接手。Kafka 用 leader epoch 给每一任 leader 编号。broker 1 是 epoch 0 的 leader。',
     },
     healthy: {
       name: '所有副本都存下“a”',
-      text: '生产者发送“a”，三个副本都存下了它。记录上的“e0”表示 epoch 0。',
+      text: '生产者发送“a”，三个副本都存下了它。每条记录都带有写入时的 epoch，显示为“e0”。',
     },
     crash: {
       name: 'leader 崩溃',
@@ -58,7 +58,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     regions: [
       {
         name: '仍是 leader',
-        headline: 'broker 1 在 {value} 后醒来，controller 尚未将它隔离，所以仍是 leader。',
+        headline: '暂停 {value} 后 broker 1 即将醒来，它尚未被隔离，所以仍是 leader。',
       },
       { name: '被替换', headline: '{outcome} 后 controller 发现会话已过期，选出 broker 2。' },
     ],

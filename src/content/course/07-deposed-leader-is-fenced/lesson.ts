@@ -181,7 +181,7 @@ export const scenario = defineScenario({
       {
         name: 'Stays the leader',
         headline:
-          'The network recovers before an election, so the followers will get every record.',
+          'The network is about to recover, before any election, so no record will be lost.',
         when: [{ measure: 'leaderChanges', max: 0 }],
       },
       {

@@ -66,7 +66,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     regions: [
       {
         name: '仍是 leader',
-        headline: '网络在选举之前恢复，所以 follower 将拿到每一条记录。',
+        headline: '网络即将在选举之前恢复，所以不会丢失记录。',
       },
       {
         name: '被罢免，丢失记录',

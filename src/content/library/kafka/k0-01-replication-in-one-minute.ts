@@ -124,7 +124,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'fenced',
         name: 'Rejection',
-        text: 'When the proposal gets through, the controller rejects it, because epoch 0 is stale.',
+        text: 'The link reopens one way, but the controller rejects the proposal, because epoch 0 is stale.',
         subject: { topics: ['alterPartition', 'leaderEpoch'], brokers: [1] },
       },
     },

@@ -19,7 +19,7 @@ export const essay = messages('essay', {
   endsInEpoch: (epoch: Value) => `My log ends in epoch ${epoch}`,
   inMemory: (order: Value) => `${order} is only in memory`,
   lost: (orders: Value) => `✗ Lost: ${orders}`,
-  cutOff: 'Cut off',
+  cutOff: 'Isolated',
   eligible: 'Still eligible to lead',
   previous: 'Previous event',
   next: 'Next event',

@@ -28,7 +28,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     stale: { name: '过期的提议', text: 'broker 1 仍自认是 leader，提议收缩 ISR。' },
     fenced: {
       name: '拒绝',
-      text: '提议送达后，controller 拒绝了它，因为 epoch 0 已经过期。',
+      text: '链路单向恢复，但 controller 拒绝了提议，因为 epoch 0 已经过期。',
     },
   },
   conclusion: {
