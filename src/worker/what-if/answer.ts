@@ -23,6 +23,8 @@ export interface WhatIfAnswer {
   readonly outcome: string;
   /** Heads the closing slide if the reasons leave no room for the outcome. */
   readonly heading: string;
+  /** Set if the heading is a part of the first reason, so that the outcome cannot replace it. */
+  readonly keepsHeading?: boolean;
   /** What may follow the outcome's first sentence on its slide, and what the closing slide may say. The most important first. */
   readonly context: readonly string[];
   readonly reasons: readonly string[];
@@ -77,9 +79,11 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
     [...(worst ? elsewhere(track, worst, others) : []), ...further],
     anyway || setting ? [comparison] : [],
   ];
-  const [heading, ...reasons] = headed(t()[`why.${worst?.kind ?? 'unharmed'}`], story.reasons);
+  const why = t()[`why.${worst?.kind ?? 'unharmed'}`];
+  const [heading, ...reasons] = headed(why, story.reasons);
   return {
     heading,
+    keepsHeading: heading !== why,
     outcome: paragraph([outcome, ...(isSame ? [comparison] : [])]),
     context: [
       ...standby,

@@ -54,7 +54,7 @@ export function narrationOf(
     asked,
     script: scriptOf(track, staging, stops),
     info() {
-      const { outcome, context, heading, reasons, causes } = narrated.answer();
+      const { outcome, context, heading, keepsHeading, reasons, causes } = narrated.answer();
       const question = questionOf(asked);
       const headline = firstSentence(outcome);
       const words = [
@@ -82,7 +82,7 @@ export function narrationOf(
       const lines = fitted([heading, ...reasons]).slice(1);
       const whatIf = {
         question,
-        outcome: fits([headline, ...lines]) ? headline : heading,
+        outcome: keepsHeading !== true && fits([headline, ...lines]) ? headline : heading,
         causes: lines,
         notes: [headline, ...causes, ...narrated.opening()],
       };

@@ -104,6 +104,14 @@ test('the length of a wait comes with the part that preceded the fault', async (
   expect(outcome).toMatch(/^Writes paused for 15 s \(starting 6.1 s before this what-if\)\./);
 });
 
+test('a long reason keeps both of its parts', async () => {
+  const { open } = await lessonOpenAt('watermark-goes-back', 'alone');
+  expect(await open({ fault: 'shutdown', target: 2 })).toMatchObject({
+    outcome: 'No leader can be elected',
+    causes: [expect.stringMatching(/^Only brokers 1 and 2/)],
+  });
+});
+
 test('a setting stops at what explains a loss, and ends when the copies are gone', async () => {
   const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'steps down');
   const { beats } = await open({ setting: 'acks=1' });
