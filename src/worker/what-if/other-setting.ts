@@ -31,7 +31,7 @@ import { withSettings } from '../vary/settings';
 import type { Narrated } from './narration';
 
 const MOMENTS_MAX = 10;
-/** Just more than a request's default timeout. */
+/** A second more than the default of request.timeout.ms. */
 const TIMEOUT: Command = { type: 'advanceClock', ms: 31_000 };
 
 /** The same commands at the same times and with the same numbers, under a setting of `otherSettingsOf`. */

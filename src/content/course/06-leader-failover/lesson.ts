@@ -157,7 +157,8 @@ export const scenario = defineScenario({
     regions: [
       {
         name: 'Stays the leader',
-        headline: 'After {value}, broker 1 is about to wake up, and is still the leader.',
+        headline:
+          'After {value}, broker 1 is about to wake up, still unfenced and still the leader.',
         when: [{ measure: 'leaderChanges', max: 0 }],
         shows: { at: 'repair' },
         subject: { topics: ['heartbeats'] },
