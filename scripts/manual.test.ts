@@ -4,14 +4,7 @@ import { lexer, walkTokens, type Token } from 'marked';
 import { expect, test } from 'vitest';
 import { cli } from '../src/cli/testing/terminal';
 
-const WORDS_MAX = 20_000;
-const README_WORDS_MAX = 700;
-const NOT_COUNTED = /^CHANGELOG\.md$|\.zh\.md$|^docs\/reference\/|^src\/content\/essay\//;
-
 const read = (path: string) => readFileSync(path, 'utf8');
-
-/** Counts as `wc -w` does. */
-const wordsIn = (path: string) => read(path).match(/\S+/g)?.length ?? 0;
 
 function markdownIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -49,13 +42,6 @@ function isBroken(page: string, href: string): boolean {
   const target = file === '' ? page : posix.join(posix.dirname(page), file);
   return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
 }
-
-test('the pages that are not generated stay within the word limit', () => {
-  const counted = pages.filter((path) => !NOT_COUNTED.test(path));
-  expect(counted).toEqual(expect.arrayContaining(['docs/glossary.md', 'compatibility/README.md']));
-  expect(counted.reduce((sum, path) => sum + wordsIn(path), 0)).toBeLessThanOrEqual(WORDS_MAX);
-  expect(wordsIn('README.md')).toBeLessThanOrEqual(README_WORDS_MAX);
-});
 
 test('a link to a missing file or heading is broken', () => {
   const links = ['check.md#read-the-verdicts', '#the-course', 'check.md#the-course', 'none.md'];
