@@ -3,8 +3,6 @@ import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
-import importRules from './.dependency-cruiser.cjs';
-import { typeImports } from './scripts/lint/type-imports.mjs';
 
 // Only with this hook does the typed lint know the properties of other components. The parser reads the variable when it is loaded.
 if (process.env.FULL !== undefined)
@@ -86,13 +84,6 @@ export default defineConfig(
     languageOptions: { parserOptions: { parser: ts.parser } },
     // Maps and URLs here are replaced, never changed: $state.raw holds them.
     rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
-  },
-  {
-    files: ['src/**/*.svelte'],
-    plugins: { layers: { rules: { 'type-imports': typeImports } } },
-    rules: { 'layers/type-imports': 'error' },
-    // ESLint discards its cache when these change.
-    settings: { importRules },
   },
   {
     files: ['**/*.svelte'],

@@ -33,3 +33,5 @@ export async function importTypeScript(entry) {
     rmSync(outDir, { recursive: true, force: true });
   }
 }
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) await importTypeScript(process.argv[2]);
