@@ -2,7 +2,7 @@ import { defineConfig, devices } from '@playwright/test';
 import { INSECURE_HOST } from './e2e/insecure-host';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
 import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
-import { BROWSER_TEST_MS, WAIT_MS } from './src/testing/time-limits';
+import { BROWSER_TEST_MS, WAIT_MS } from '#testing/time-limits';
 
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';

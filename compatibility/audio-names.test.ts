@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { recordingName } from '../src/video/recorder/speech/recordings';
-import { linesOf } from '../src/video/layout/captions';
-import { shotsOf } from '../src/video/layout/pacing';
-import { scriptOfRun } from '../src/video/script-of-run';
-import { sweepOf } from '../src/video/try-sweep';
-import { Session } from '../src/app/run/session.svelte';
-import { realSimulator } from '../src/app/run/testing/real-simulator';
-import { scenarios } from '../src/content/catalogue';
-import { defined } from '../src/core/testing/defined';
-import type { Language } from '../src/i18n/messages';
+import { recordingName } from '#video/recorder/speech/recordings';
+import { linesOf } from '#video/layout/captions';
+import { shotsOf } from '#video/layout/pacing';
+import { scriptOfRun } from '#video/script-of-run';
+import { sweepOf } from '#video/try-sweep';
+import { Session } from '#app/run/session.svelte.ts';
+import { realSimulator } from '#app/run/testing/real-simulator';
+import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
+import type { Language } from '#i18n/messages';
 import { distinct, RELEASE_0_4, RELEASES_SINCE_0_4, type Release } from './release';
 
 // These are the steps of `record --script` without a browser. e2e/compatibility.spec.ts runs the command itself.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { cli } from '../src/cli/testing/terminal';
-import { scenarios } from '../src/content/catalogue';
-import type { Command } from '../src/core/command';
-import { openTab } from '../src/worker/testing/worlds';
+import { cli } from '#cli/testing/terminal';
+import { scenarios } from '#content/catalogue';
+import type { Command } from '#core/command';
+import { openTab } from '#worker/testing/worlds';
 import { expectCsv } from './output';
 import { RELEASE_0_4 as release } from './release';
 

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { cli } from '../src/cli/testing/terminal';
-import { defined } from '../src/core/testing/defined';
-import { simulate, type RunFile, type SimulatedEvent } from '../src/simulate';
-import { sampled } from '../src/testing/sweep';
+import { cli } from '#cli/testing/terminal';
+import { defined } from '#core/testing/defined';
+import { simulate, type RunFile, type SimulatedEvent } from '#simulate/index';
+import { sampled } from '#testing/sweep';
 import { expectCsv, schemaOf, type Shape } from './output';
 import {
   distinct,

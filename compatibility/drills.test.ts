@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { cli } from '../src/cli/testing/terminal';
-import { drillById } from '../src/tools/drills/content/drills';
-import { defined } from '../src/core/testing/defined';
-import { faultOf } from '../src/tools/drills/drill';
-import { partitionsOf, variantOf } from '../src/tools/drills/variant';
-import { sampled } from '../src/testing/sweep';
+import { cli } from '#cli/testing/terminal';
+import { drillById } from '#tools/drills/content/drills';
+import { defined } from '#core/testing/defined';
+import { faultOf } from '#tools/drills/drill';
+import { partitionsOf, variantOf } from '#tools/drills/variant';
+import { sampled } from '#testing/sweep';
 import { RELEASE_0_4 as release } from './release';
 
 // command-line.test.ts grades a released solution of every drill.

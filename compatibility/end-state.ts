@@ -1,4 +1,4 @@
-import type { Tab } from '../src/worker/testing/worlds';
+import type { Tab } from '#worker/testing/worlds';
 
 /** The state at the last frame of the open run, in the shape of `expected.json`. */
 export async function endState(tab: Tab, frameCount: number): Promise<unknown> {

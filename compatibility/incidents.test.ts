@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readIncident } from '../src/tools/logs/incident/incident-file';
-import { incidentOfCode } from '../src/tools/logs/page/incident-link';
-import { defined } from '../src/core/testing/defined';
-import { explainPartition } from '../src/tools/logs/explain/explain';
+import { readIncident } from '#tools/logs/incident/incident-file';
+import { incidentOfCode } from '#tools/logs/page/incident-link';
+import { defined } from '#core/testing/defined';
+import { explainPartition } from '#tools/logs/explain/explain';
 import { RELEASE_0_2 as release, RELEASE_0_4 } from './release';
 
 const { file, findings, frames } = release.expected.incident;

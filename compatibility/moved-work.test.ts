@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { reportOf } from '../src/app/features/all-work/report';
-import { Browser } from '../src/app/features/all-work/testing/browser';
-import { profileWith } from '../src/app/ui/saved-work/testing/tabs';
-import { scenarios } from '../src/content/catalogue';
-import { WORK_KINDS } from '../src/tools/drills/page/homework/work-kinds';
+import { reportOf } from '#app/features/all-work/report';
+import { Browser } from '#app/features/all-work/testing/browser';
+import { profileWith } from '#app/ui/saved-work/testing/tabs';
+import { scenarios } from '#content/catalogue';
+import { WORK_KINDS } from '#tools/drills/page/homework/work-kinds';
 import { endState } from './end-state';
 import { RELEASES, restoreDatabases, type Release } from './release';
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { defined } from '../src/core/testing/defined';
-import { writeLesson } from '../src/files/lesson-format';
-import { textOfCode } from '../src/files/link-code';
-import { readAs } from '../src/files/read-file';
-import { scenarios } from '../src/content/catalogue';
-import { isStep } from '../src/lessons/playlist';
-import { readPlaylist } from '../src/present/playlists/playlist-file';
-import { problemOf } from '../src/files/playlist-problem';
-import { writePlaylist } from '../src/files/write-playlist';
-import { openTab } from '../src/worker/testing/worlds';
+import { defined } from '#core/testing/defined';
+import { writeLesson } from '#files/lesson-format';
+import { textOfCode } from '#files/link-code';
+import { readAs } from '#files/read-file';
+import { scenarios } from '#content/catalogue';
+import { isStep } from '#lessons/playlist';
+import { readPlaylist } from '#present/playlists/playlist-file';
+import { problemOf } from '#files/playlist-problem';
+import { writePlaylist } from '#files/write-playlist';
+import { openTab } from '#worker/testing/worlds';
 import {
   RELEASE_0_1,
   RELEASE_0_3,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../src/core/command';
-import type { ClusterConfig } from '../src/core/config';
-import { defined } from '../src/core/testing/defined';
-import { readAs } from '../src/files/read-file';
-import { scenarioLoaders } from '../src/content/scenario-loaders';
-import { openTrack } from '../src/models/load';
-import { figureLoaders } from '../src/worker/essay/figure-lessons';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import { defined } from '#core/testing/defined';
+import { readAs } from '#files/read-file';
+import { scenarioLoaders } from '#content/scenario-loaders';
+import { openTrack } from '#models/load';
+import { figureLoaders } from '#worker/essay/figure-lessons';
 import { distinct, RELEASES_SINCE_0_2, type Release } from './release';
 import { hashesOf, type RunHashes } from './run-hashes';
 

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import type { SimulationEvent } from '../src/core/event';
-import { recordsBetween } from '../src/core/log';
-import type { BrokerView, ClusterView } from '../src/core/view';
-import { eachPartition } from '../src/engine/partitions/each-partition';
-import type { TrackHandle } from '../src/engine/track-handle';
+import type { SimulationEvent } from '#core/event';
+import { recordsBetween } from '#core/log';
+import type { BrokerView, ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
 
 /** Separate hashes, so that a failure says which part of a run differs. */
 export interface RunHashes {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { transact } from '../src/app/ui/saved-work/database';
-import type { SavedWork } from '../src/app/ui/saved-work/store.svelte';
-import { abortWritesOf, profileWith } from '../src/app/ui/saved-work/testing/tabs';
+import { transact } from '#app/ui/saved-work/database';
+import type { SavedWork } from '#app/ui/saved-work/store.svelte.ts';
+import { abortWritesOf, profileWith } from '#app/ui/saved-work/testing/tabs';
 import { RELEASE_0_5, RELEASES, restoreDatabases } from './release';
 
 const STAYS_IN_LOCAL_STORAGE =

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseRoute, splitDisplay } from '../src/app/ui/routes/route';
-import { scenarios } from '../src/content/catalogue';
-import { openTab } from '../src/worker/testing/worlds';
+import { parseRoute, splitDisplay } from '#app/ui/routes/route';
+import { scenarios } from '#content/catalogue';
+import { openTab } from '#worker/testing/worlds';
 import { distinct, RELEASES } from './release';
 
 const released = distinct(

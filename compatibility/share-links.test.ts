@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parseQuery } from '../src/tools/check/page/settings-query';
-import { sourceOf } from '../src/app/ui/routes/comparison-route';
-import type { ContentRoute } from '../src/app/ui/routes/content-route';
-import { parseRoute, readRoute, requestOf } from '../src/app/ui/routes/route';
-import { defined } from '../src/core/testing/defined';
-import { scenarios } from '../src/content/catalogue';
-import { NINE_DAYS } from '../src/content/essay/bad-days';
-import { readDesignFragment } from '../src/content/essay/design-link';
-import { outcomesOf } from '../src/worker/essay/replay';
-import { openTab } from '../src/worker/testing/worlds';
+import { parseQuery } from '#tools/check/page/settings-query';
+import { sourceOf } from '#app/ui/routes/comparison-route';
+import type { ContentRoute } from '#app/ui/routes/content-route';
+import { parseRoute, readRoute, requestOf } from '#app/ui/routes/route';
+import { defined } from '#core/testing/defined';
+import { scenarios } from '#content/catalogue';
+import { NINE_DAYS } from '#content/essay/bad-days';
+import { readDesignFragment } from '#content/essay/design-link';
+import { outcomesOf } from '#worker/essay/replay';
+import { openTab } from '#worker/testing/worlds';
 import { endState } from './end-state';
 import { captionOf, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5 } from './release';
 

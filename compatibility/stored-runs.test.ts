@@ -1,10 +1,10 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { scenarios } from '../src/content/catalogue';
-import { IndexedDbKeyValue } from '../src/worker/storage/indexed-db';
-import { contents } from '../src/worker/testing/stored';
-import { openTab, type Tab } from '../src/worker/testing/worlds';
+import { scenarios } from '#content/catalogue';
+import { IndexedDbKeyValue } from '#worker/storage/indexed-db';
+import { contents } from '#worker/testing/stored';
+import { openTab, type Tab } from '#worker/testing/worlds';
 import { endState } from './end-state';
 import {
   captionOf,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readRoute, requestOf } from '../src/app/ui/routes/route';
-import { scenarios } from '../src/content/catalogue';
-import { defined } from '../src/core/testing/defined';
-import { openTab } from '../src/worker/testing/worlds';
+import { readRoute, requestOf } from '#app/ui/routes/route';
+import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
+import { openTab } from '#worker/testing/worlds';
 import { RELEASE_0_4 as release, RELEASES_SINCE_0_4, type ReleasedPosition } from './release';
 
 const { places } = release.expected;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { COURSE } from '../src/content/course/order';
-import { MESSAGE_KEYWORDS } from '../src/tools/logs/known-messages/match';
+import { COURSE } from '#content/course/order';
+import { MESSAGE_KEYWORDS } from '#tools/logs/known-messages/match';
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { expectCsv } from '../compatibility/output';
+import { expectCsv } from '#compatibility/output';
 import {
   RELEASE_0_1,
   RELEASE_0_2,
@@ -10,9 +10,9 @@ import {
   RELEASES_WITH_INCIDENT,
   restoreDatabases,
   type Release,
-} from '../compatibility/release';
-import { defined } from '../src/core/testing/defined';
-import { readSubmission } from '../src/tools/drills/homework/homework-format';
+} from '#compatibility/release';
+import { defined } from '#core/testing/defined';
+import { readSubmission } from '#tools/drills/homework/homework-format';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
 import { record } from './recorder';
 import { savedFile } from './saved-file';

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { FIGURES } from '../src/content/essay/figures';
+import { FIGURES } from '#content/essay/figures';
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 

@@ -1,4 +1,4 @@
-import { drillWork, submissionLink } from '../src/tools/drills/worker/testing/submissions';
+import { drillWork, submissionLink } from '#tools/drills/worker/testing/submissions';
 import { violations, violationsInBothThemes } from './axe';
 import { goBack } from './history';
 import { savedFile } from './saved-file';

@@ -1,4 +1,4 @@
-import { COURSE } from '../src/content/course/order';
+import { COURSE } from '#content/course/order';
 import { violationsInBothThemes } from './axe';
 import { boxOf } from './box-of';
 import { expect, test } from './simulator-page';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { codeOf } from '../src/tools/drills/homework/homework-format';
+import { codeOf } from '#tools/drills/homework/homework-format';
 
 /** The route of a homework with one drill. */
 export async function homeworkHash(): Promise<string> {

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import type { Command } from '../src/core/command';
-import { busyRunFile, enlarged, TEN_MINUTES } from '../src/worker/testing/long-runs';
+import type { Command } from '#core/command';
+import { busyRunFile, enlarged, TEN_MINUTES } from '#worker/testing/long-runs';
 import { savedFile } from './saved-file';
 import { test, type SimulatorPage } from './simulator-page';
 

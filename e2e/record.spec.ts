@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { preview } from 'vite';
-import { isReferenceBrowser } from '../scripts/record/reference-browser';
+import { isReferenceBrowser } from '#scripts/record/reference-browser';
 import { violations } from './axe';
 import { expectSuccess, NO_SIGINT, record as recordTo, type RecorderResult } from './recorder';
 import { expect, test } from './simulator-page';

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { COURSE } from '../src/content/course/order';
+import { COURSE } from '#content/course/order';
 import { present } from './presentation';
 import { expect, test } from './simulator-page';
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Scenario } from '../src/lessons/scenario';
+import type { Scenario } from '#lessons/scenario';
 
 const CONTENT = fileURLToPath(new URL('../src/content/', import.meta.url));
 

@@ -1,5 +1,5 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { TAB_OF } from '../src/app/testing/folded-panels';
+import { TAB_OF } from '#app/testing/folded-panels';
 import { goTo } from './history';
 import { INSECURE_HOST } from './insecure-host';
 import { reduceMotionInFirefox, setAnimation } from './motion';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import jsQR from 'jsqr';
 import { PNG } from 'pngjs';
-import * as limits from '../src/core/limits';
+import * as limits from '#core/limits';
 import { violations, violationsInBothThemes } from './axe';
 import { isFirefox } from './history';
 import { savedFile } from './saved-file';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { Point } from '../src/app/ui/layout/geometry';
+import type { Point } from '#app/ui/layout/geometry';
 
 /** What the main layout shows at one frame. */
 export interface StageSnapshot {

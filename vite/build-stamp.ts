@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { fingerprint } from '../scripts/package/fingerprint.mjs';
+import { fingerprint } from '#scripts/package/fingerprint.mjs';
 
 /** Not in `dist`, which is published. */
 const STAMP = 'node_modules/.cache/isrscope/dist-stamp';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Lexer, lexer, type Token, type Tokens } from 'marked';
 import type { Plugin } from 'vite';
-import type { Block, Document, Inline } from '../src/app/ui/documents/document.ts';
+import type { Block, Document, Inline } from '#app/ui/documents/document';
 
 const PREFIX = 'virtual:';
 /** The files that the site shows. Each is imported as a module, such as `virtual:fidelity`. */

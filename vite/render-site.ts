@@ -6,7 +6,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig, type Rolldown } from 'vite';
-import type { Page, SitePart } from '../src/site/page.ts';
+import type { Page, SitePart } from '#site/page';
 import { documents } from './documents.ts';
 import { previewPainter } from './previews.ts';
 import { V8_FLAGS } from './v8-flags.ts';

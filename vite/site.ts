@@ -1,6 +1,6 @@
 import type { Plugin } from 'vite';
-import { contentTypeOf } from '../src/cli/static-server.ts';
-import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '../src/site/document.ts';
+import { contentTypeOf } from '#cli/static-server';
+import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
 import type { RenderedSite } from './render-site.ts';
 import { tryCharts } from './try-charts.ts';
 

@@ -1,9 +1,9 @@
 // Runs before each unit test file.
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
-import { CLI_TOOLS } from '../src/cli/tools';
-import { choose, chosen, ENGLISH } from '../src/i18n/messages';
-import { registerTools } from '../src/input/tool';
+import { CLI_TOOLS } from '#cli/tools';
+import { choose, chosen, ENGLISH } from '#i18n/messages';
+import { registerTools } from '#input/tool';
 
 /**
  * Property tests use a fixed seed in CI, so that a build fails only because of a change. Elsewhere they use a new

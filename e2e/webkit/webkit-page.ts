@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { expect, test as base } from '@playwright/test';
 import { Builder, By, until, type WebDriver } from 'selenium-webdriver';
 
-import { freePort } from '../../scripts/tests/free-port.mjs';
-import { findWebKit } from '../../scripts/webkit.mjs';
-import { WAIT_MS } from '../../src/testing/time-limits';
+import { freePort } from '#scripts/tests/free-port.mjs';
+import { findWebKit } from '#scripts/webkit.mjs';
+import { WAIT_MS } from '#testing/time-limits';
 
 /** The page in WebKitGTK. Playwright cannot drive that browser, so this speaks WebDriver. */
 export class WebKitPage {

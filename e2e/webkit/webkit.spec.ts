@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { Key } from 'selenium-webdriver';
-import { RELEASE_0_2 as release } from '../../compatibility/release';
-import type { ContentRoute } from '../../src/app/ui/routes/content-route';
+import { RELEASE_0_2 as release } from '#compatibility/release';
+import type { ContentRoute } from '#app/ui/routes/content-route';
 import { test } from './webkit-page';
 
 const IDLE = '[data-idle="true"]';

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Main from '../../src/cli/main';
-import type { Installation } from '../../src/cli/subcommand';
-import type * as ReadFile from '../../src/files/read-file';
-import type * as Load from '../../src/models/load';
+import type * as Main from '#cli/main';
+import type { Installation } from '#cli/subcommand';
+import type * as ReadFile from '#files/read-file';
+import type * as Load from '#models/load';
 
 const [folder = '', file = '', task = '', repeats = '0'] = process.argv.slice(2);
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { median } from 'd3';
-import { slowDiskFile } from '../../src/bench/slow-disk';
+import { slowDiskFile } from '#bench/slow-disk';
 
 const ENTRIES = {
   main: 'src/cli/main.ts',

@@ -2,10 +2,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { SCRIPT } from '../../src/video/layout/testing/script';
-import { optionsOf } from '../../src/video/recorder/options';
-import { recordScenarios } from '../../src/video/recorder/record';
-import type { Site } from '../../src/video/recorder/stage';
+import { SCRIPT } from '#video/layout/testing/script';
+import { optionsOf } from '#video/recorder/options';
+import { recordScenarios } from '#video/recorder/record';
+import type { Site } from '#video/recorder/stage';
 
 const fixture = (name: string) =>
   readFileSync(new URL(`fixtures/${name}.png`, import.meta.url), 'base64');

@@ -1,9 +1,9 @@
-import { failureDescription } from '../../src/tools/check/page/row-texts';
-import { ROWS } from '../../src/tools/check/failures';
-import { limitsOf } from '../../src/tools/check/limits';
-import { ROW_IDS } from '../../src/tools/check/result';
-import { PRODUCTS, SECTIONS } from '../../src/tools/check/settings-text/products';
-import { BROKERS_MAX } from '../../src/core/limits';
+import { failureDescription } from '#tools/check/page/row-texts';
+import { ROWS } from '#tools/check/failures';
+import { limitsOf } from '#tools/check/limits';
+import { ROW_IDS } from '#tools/check/result';
+import { PRODUCTS, SECTIONS } from '#tools/check/settings-text/products';
+import { BROKERS_MAX } from '#core/limits';
 import { code, page, table } from './markdown';
 
 export function checkPage(): string {

@@ -1,7 +1,7 @@
 import ts from 'typescript';
-import { SUBCOMMANDS } from '../../src/cli/main';
-import { cli } from '../../src/cli/testing/terminal';
-import { OPTIONS_HELP } from '../../src/video/recorder/options';
+import { SUBCOMMANDS } from '#cli/main';
+import { cli } from '#cli/testing/terminal';
+import { OPTIONS_HELP } from '#video/recorder/options';
 import { code, meanings, page } from './markdown';
 import { declaration, membersOf, type Definition } from './source';
 

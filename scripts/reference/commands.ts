@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import ts from 'typescript';
-import { MODELS } from '../../src/models';
-import { typeOf, type CommandDefinition } from '../../src/models/common/command-definition';
+import { MODELS } from '#models/index';
+import { typeOf, type CommandDefinition } from '#models/common/command-definition';
 import { code, meanings, page } from './markdown';
 import { fieldName, valuesOf, type Schema } from './schema';
 import {

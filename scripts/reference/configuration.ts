@@ -1,14 +1,11 @@
-import { MODELS } from '../../src/models';
-import { commonConfigEntries } from '../../src/models/common/config';
-import {
-  CONSUMER_DEFAULTS,
-  PRODUCER_DEFAULTS,
-} from '../../src/models/kafka/commands/client-settings';
-import { configSchema } from '../../src/models/kafka/config-schema';
-import { settingsOf } from '../../src/models/kafka/defaults';
-import { kafkaDefinition } from '../../src/models/kafka/definition';
-import { topicSetup } from '../../src/models/kafka/topics/topic-setup';
-import { GENERATION_NAMES, GENERATIONS } from '../../src/models/kafka/versions';
+import { MODELS } from '#models/index';
+import { commonConfigEntries } from '#models/common/config';
+import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
+import { configSchema } from '#models/kafka/config-schema';
+import { settingsOf } from '#models/kafka/defaults';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { topicSetup } from '#models/kafka/topics/topic-setup';
+import { GENERATION_NAMES, GENERATIONS } from '#models/kafka/versions';
 import { code, page, table } from './markdown';
 import { fieldTable, json, schemaAt, valuesOf } from './schema';
 import { declaration, declarationsIn, membersOf, named } from './source';

@@ -1,6 +1,6 @@
-import { incidentSchema } from '../../src/tools/logs/incident/schema';
-import { fileKinds } from '../../src/files/kinds';
-import { LESSON_PARTS, lessonSchema } from '../../src/lessons/lesson-schema';
+import { incidentSchema } from '#tools/logs/incident/schema';
+import { fileKinds } from '#files/kinds';
+import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
 import { code, codeList, count, meanings, page, table } from './markdown';
 import { fieldTable, schemaAt, type Schema } from './schema';
 import { declaration, membersOf, variantsOf } from './source';

@@ -1,4 +1,4 @@
-import { FAMILY_OF_FORM } from '../../src/tools/logs/evidence';
+import { FAMILY_OF_FORM } from '#tools/logs/evidence';
 import { meanings, page } from './markdown';
 import { declaration, membersOf, variantsOf } from './source';
 

@@ -1,11 +1,11 @@
-import { NINE_DAYS } from '../../src/content/essay/bad-days';
-import { CHOICES, KAFKA_DESIGN } from '../../src/content/essay/design';
-import { designFragment } from '../../src/content/essay/design-link';
-import { keyTable } from '../../src/app/shell/key-table';
-import { readRoute } from '../../src/app/ui/routes/route';
-import { CLI_TOOLS } from '../../src/cli/tools';
-import { SCENARIO_ALIASES } from '../../src/input/scenario-aliases';
-import type { Tool } from '../../src/input/tool';
+import { NINE_DAYS } from '#content/essay/bad-days';
+import { CHOICES, KAFKA_DESIGN } from '#content/essay/design';
+import { designFragment } from '#content/essay/design-link';
+import { keyTable } from '#app/shell/key-table';
+import { readRoute } from '#app/ui/routes/route';
+import { CLI_TOOLS } from '#cli/tools';
+import { SCENARIO_ALIASES } from '#input/scenario-aliases';
+import type { Tool } from '#input/tool';
 import { code, codeList, meanings, page, table } from './markdown';
 import { declaration, membersOf, named, variantsOf, type Definition } from './source';
 

@@ -1,5 +1,5 @@
-import type { RuleEntry, RuleReference } from '../../src/models/common/rule-reference';
-import { RULE_REFERENCES } from '../../src/models/rule-references';
+import type { RuleEntry, RuleReference } from '#models/common/rule-reference';
+import { RULE_REFERENCES } from '#models/rule-references';
 import { code, page, table } from './markdown';
 
 export function rulesPage(): string {

@@ -1,9 +1,9 @@
-import type { Command } from '../core/command';
-import { finish } from '../engine/finish';
-import type { TrackHandle } from '../engine/track-handle';
-import { kafkaDefinition } from '../models/kafka/definition';
-import { openTrack } from '../models/load';
-import { DebriefCase } from '../worker/debrief/debrief-case';
+import type { Command } from '#core/command';
+import { finish } from '#engine/finish';
+import type { TrackHandle } from '#engine/track-handle';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { openTrack } from '#models/load';
+import { DebriefCase } from '#worker/debrief/debrief-case';
 import { cpuMs } from './cpu-time';
 
 const CLIENTS = {

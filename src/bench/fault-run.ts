@@ -1,5 +1,5 @@
-import type { Command } from '../core/command';
-import { kafkaDefinition } from '../models/kafka/definition';
+import type { Command } from '#core/command';
+import { kafkaDefinition } from '#models/kafka/definition';
 
 /** The file of a busy run whose leader is down for its second tenth, so that dragging that fault replays most of it. */
 export function faultRunFile(totalMs: number): string {

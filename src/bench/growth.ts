@@ -1,9 +1,9 @@
-import type { Command } from '../core/command';
-import type { ClusterConfig } from '../core/model';
-import { openTrackOf, type TrackHandle } from '../engine/track-handle';
-import { kafkaDefaults } from '../models/kafka/defaults';
-import { kafka } from '../models/kafka/model';
-import { miniKafka } from '../models/minikafka/model';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { kafka } from '#models/kafka/model';
+import { miniKafka } from '#models/minikafka/model';
 import { kafkaLoad, MINIKAFKA_LOAD, type Workload } from './long-run';
 
 /** A run in which one quantity grows, and everything else stays the same. */

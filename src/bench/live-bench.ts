@@ -1,8 +1,8 @@
-import type { ClusterConfig } from '../core/model';
-import { playLive } from '../engine/live';
-import { transitionTo } from '../engine/playback/transition-to';
-import { openTrackOf, type TrackHandle } from '../engine/track-handle';
-import { kafka } from '../models/kafka/model';
+import type { ClusterConfig } from '#core/model';
+import { playLive } from '#engine/live';
+import { transitionTo } from '#engine/playback/transition-to';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { kafka } from '#models/kafka/model';
 import { kafkaLoad } from './long-run';
 import type { Lengths, Times } from './model-bench';
 

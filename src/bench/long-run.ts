@@ -1,6 +1,6 @@
-import type { Command } from '../core/command';
-import { kafkaDefaults } from '../models/kafka/defaults';
-import type { ClusterConfig } from '../core/model';
+import type { Command } from '#core/command';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import type { ClusterConfig } from '#core/model';
 
 /** An endless, steady sequence of commands for benchmarks and for tests that need a long run. */
 export interface Workload {

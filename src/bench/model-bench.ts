@@ -1,6 +1,6 @@
-import { takeStep } from '../core/step';
-import type { TimelineModel } from '../engine/timeline-model';
-import { openTrackOf, type TrackHandle } from '../engine/track-handle';
+import { takeStep } from '#core/step';
+import type { TimelineModel } from '#engine/timeline-model';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import type { Workload } from './long-run';
 
 /** Events in the short run and in the long run. */

@@ -1,6 +1,6 @@
 /// <reference lib="webworker" />
-import { kafka } from '../models/kafka/model';
-import { miniKafka } from '../models/minikafka/model';
+import { kafka } from '#models/kafka/model';
+import { miniKafka } from '#models/minikafka/model';
 import { faultRunFile } from './fault-run';
 import { liveRunFile, measureLiveFrames } from './live-bench';
 import { kafkaLoad, MINIKAFKA_LOAD } from './long-run';

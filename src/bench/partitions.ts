@@ -1,6 +1,6 @@
-import type { Command } from '../core/command';
-import { PARTITIONS_MAX } from '../core/limits';
-import { kafkaDefaults } from '../models/kafka/defaults';
+import type { Command } from '#core/command';
+import { PARTITIONS_MAX } from '#core/limits';
+import { kafkaDefaults } from '#models/kafka/defaults';
 import type { GrowingRun } from './growth';
 import { kafkaLoad } from './long-run';
 

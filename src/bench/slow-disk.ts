@@ -1,4 +1,4 @@
-import { keysOfPartitions } from '../models/kafka/topics/key-partition';
+import { keysOfPartitions } from '#models/kafka/topics/key-partition';
 
 const PARTITIONS = 8;
 

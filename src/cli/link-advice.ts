@@ -1,5 +1,5 @@
-import type { LinkRoute } from '../files/link-route';
-import { toolRoute } from '../input/tool';
+import type { LinkRoute } from '#files/link-route';
+import { toolRoute } from '#input/tool';
 import { CliError } from './subcommand';
 
 export const STORED_IN_BROWSER =

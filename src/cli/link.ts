@@ -1,12 +1,12 @@
-import { LINK_BYTES_MAX } from '../core/limits';
-import { writeLesson } from '../files/lesson-format';
-import { linkCode } from '../files/link-code';
-import { LONG_LINK } from '../input/share-code';
-import { readAs, type Source } from '../files/read-file';
-import { writePlaylist } from '../files/write-playlist';
-import { linkNameOf } from '../input/scenario-aliases';
-import { scenarioLoaders } from '../content/scenario-loaders';
-import { shareCodeOf, type LinkContent } from '../worker/links/write-link';
+import { LINK_BYTES_MAX } from '#core/limits';
+import { writeLesson } from '#files/lesson-format';
+import { linkCode } from '#files/link-code';
+import { LONG_LINK } from '#input/share-code';
+import { readAs, type Source } from '#files/read-file';
+import { writePlaylist } from '#files/write-playlist';
+import { linkNameOf } from '#input/scenario-aliases';
+import { scenarioLoaders } from '#content/scenario-loaders';
+import { shareCodeOf, type LinkContent } from '#worker/links/write-link';
 import { DEFAULT_PAGE_URL } from './serve';
 import { inputOf, playablesIn, replay, type Playable } from './sources';
 import {

@@ -4,17 +4,17 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '../files/testing/samples';
-import { writeLesson } from '../files/lesson-format';
-import { identify, readAs } from '../files/read-file';
-import { scenarios } from '../content/catalogue';
-import { scenario } from '../content/library/minikafka/01-shrink-recover-fence';
-import { sampled } from '../testing/sweep';
-import { openTab } from '../worker/testing/worlds';
+import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '#files/testing/samples';
+import { writeLesson } from '#files/lesson-format';
+import { identify, readAs } from '#files/read-file';
+import { scenarios } from '#content/catalogue';
+import { scenario } from '#content/library/minikafka/01-shrink-recover-fence';
+import { sampled } from '#testing/sweep';
+import { openTab } from '#worker/testing/worlds';
 import { printRun } from './run';
 import { serveFolder } from './static-server';
 import { cli as cliIn, terminal } from './testing/terminal';
-import { busyRunFile, TEN_MINUTES } from '../worker/testing/long-runs';
+import { busyRunFile, TEN_MINUTES } from '#worker/testing/long-runs';
 
 const folder = mkdtempSync(join(tmpdir(), 'isrscope-cli-'));
 const page = join(folder, 'page');

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { likelyName } from '../files/names';
-import { registerTools } from '../input/tool';
+import { likelyName } from '#files/names';
+import { registerTools } from '#input/tool';
 import {
   CliError,
   codeOf,

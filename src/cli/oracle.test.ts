@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { main } from './oracle';
 import { packRecordings, recordingText, unpackRecordings } from './recordings';
-import { firstUnequal } from '../models/common/difference';
-import { replayTrace } from '../models/minikafka/oracle/replay';
+import { firstUnequal } from '#models/common/difference';
+import { replayTrace } from '#models/minikafka/oracle/replay';
 
 const experiment = recordingText('minikafka', 'named/chapter-experiment-shrink-recover-fence');
 

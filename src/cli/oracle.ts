@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseClientRecording } from '../models/kafka/oracle/clients/recording';
-import { replayClientRun } from '../models/kafka/oracle/clients/replay';
-import { parseClusterRecording } from '../models/kafka/oracle/cluster/recording';
-import { replayClusterRun } from '../models/kafka/oracle/cluster/replay';
-import { parseRecording } from '../models/kafka/oracle/recording';
-import { replayRun } from '../models/kafka/oracle/replay';
-import { replayTrace } from '../models/minikafka/oracle/replay';
+import { parseClientRecording } from '#models/kafka/oracle/clients/recording';
+import { replayClientRun } from '#models/kafka/oracle/clients/replay';
+import { parseClusterRecording } from '#models/kafka/oracle/cluster/recording';
+import { replayClusterRun } from '#models/kafka/oracle/cluster/replay';
+import { parseRecording } from '#models/kafka/oracle/recording';
+import { replayRun } from '#models/kafka/oracle/replay';
+import { replayTrace } from '#models/minikafka/oracle/replay';
 import {
   listRecordings,
   recordingsFolder,

@@ -1,5 +1,5 @@
-import type { Progress } from '../worker/protocol';
-import { runAsTask } from '../worker/tasks/long-task';
+import type { Progress } from '#worker/protocol/index';
+import { runAsTask } from '#worker/tasks/long-task';
 import type { Context } from './subcommand';
 
 /** Runs a replay, and shows on stderr how far it is if it takes long: in one line on a terminal, else in a line each time. */

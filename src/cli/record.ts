@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
-import { linkRouteOf } from '../files/link-route';
-import { links } from '../files/messages/links';
-import { readAs, type Source } from '../files/read-file';
-import { fileNameOf } from '../i18n/file-name';
-import { isSlide } from '../lessons/playlist';
-import type { Scenario } from '../lessons/scenario';
-import { readTryPosition, TRY_LABEL } from '../input/try-position';
-import { optionsOf } from '../lessons/try-it/try-it';
-import { differs } from '../worker/links/checksum';
+import { linkRouteOf } from '#files/link-route';
+import { links } from '#files/messages/links';
+import { readAs, type Source } from '#files/read-file';
+import { fileNameOf } from '#i18n/file-name';
+import { isSlide } from '#lessons/playlist';
+import type { Scenario } from '#lessons/scenario';
+import { readTryPosition, TRY_LABEL } from '#input/try-position';
+import { optionsOf } from '#lessons/try-it/try-it';
+import { differs } from '#worker/links/checksum';
 import { inputOf, playablesIn, replay, type Playable } from './sources';
 import {
   CliError,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readAs } from '../files/read-file';
-import { openTrack } from '../models/load';
+import { readAs } from '#files/read-file';
+import { openTrack } from '#models/load';
 import { cli } from './testing/terminal';
 
 const wait = (ms: number) => ({ type: 'advanceClock', ms });

@@ -1,12 +1,12 @@
 // What `isrscope run --explain` adds. The JSON's fields may be added to, but never changed.
-import type { TrackHandle } from '../engine/track-handle';
-import { oneLine } from '../i18n/user-text';
-import { paragraph } from '../i18n/words';
-import { loadModel } from '../models/load';
-import { partitionsOf } from '../simulate/run-json';
-import { explainRun, type Explained } from '../worker/debrief/explain-run';
-import { outcomesOf, overlap, type Outcome, type OutcomeKind } from '../worker/debrief/outcomes';
-import { withProgress } from '../worker/tasks/long-task';
+import type { TrackHandle } from '#engine/track-handle';
+import { oneLine } from '#i18n/user-text';
+import { paragraph } from '#i18n/words';
+import { loadModel } from '#models/load';
+import { partitionsOf } from '#simulate/run-json';
+import { explainRun, type Explained } from '#worker/debrief/explain-run';
+import { outcomesOf, overlap, type Outcome, type OutcomeKind } from '#worker/debrief/outcomes';
+import { withProgress } from '#worker/tasks/long-task';
 import { showingProgress } from './progress';
 import type { Context } from './subcommand';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { simulate, type RunFile } from '../simulate';
-import { openTab } from '../worker/testing/worlds';
+import { simulate, type RunFile } from '#simulate/index';
+import { openTab } from '#worker/testing/worlds';
 import { cli } from './testing/terminal';
 
 const ALL_CLEAR = /^No record was lost/m;

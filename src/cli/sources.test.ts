@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writeWork } from '../files/work-format';
+import { writeWork } from '#files/work-format';
 import { cli } from './testing/terminal';
 
 test.each(['run', 'link'])(

@@ -1,12 +1,12 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { InputError } from '../core/model';
-import type { TrackHandle } from '../engine/track-handle';
-import { isOwnKind, type Kind } from '../files/kinds';
-import { writeLesson } from '../files/lesson-format';
-import { linkRouteOf } from '../files/link-route';
-import { likelyName, matchingName } from '../files/names';
-import { problemOf } from '../files/playlist-problem';
+import { InputError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
+import { isOwnKind, type Kind } from '#files/kinds';
+import { writeLesson } from '#files/lesson-format';
+import { linkRouteOf } from '#files/link-route';
+import { likelyName, matchingName } from '#files/names';
+import { problemOf } from '#files/playlist-problem';
 import {
   checkSize,
   identify,
@@ -15,22 +15,22 @@ import {
   readAs,
   type IdentifiedSource,
   type Source,
-} from '../files/read-file';
-import type { RunFile } from '../files/run-format';
-import { readShareCode, type Shared } from '../files/share-code';
-import { SCENARIO_ALIASES, scenarioIdOf } from '../input/scenario-aliases';
-import { toolFileKinds } from '../input/tool';
-import { isSlide, isStep, type PlaylistItem } from '../lessons/playlist';
-import type { Scenario } from '../lessons/scenario';
-import { scenarioLoaders } from '../content/scenario-loaders';
-import { MODELS } from '../models';
-import { replayInput, type ReplayOptions } from '../worker/runs/replay';
-import { TRY_LABEL } from '../input/try-position';
-import { checkVariations } from '../worker/try-it/requests';
-import { figureLoaders } from '../worker/essay/figure-lessons';
-import { replayLesson } from '../worker/lessons/replay-lesson';
-import { unstoredRun } from '../worker/links/write-link';
-import { scenarioRun } from '../worker/storage/run';
+} from '#files/read-file';
+import type { RunFile } from '#files/run-format';
+import { readShareCode, type Shared } from '#files/share-code';
+import { SCENARIO_ALIASES, scenarioIdOf } from '#input/scenario-aliases';
+import { toolFileKinds } from '#input/tool';
+import { isSlide, isStep, type PlaylistItem } from '#lessons/playlist';
+import type { Scenario } from '#lessons/scenario';
+import { scenarioLoaders } from '#content/scenario-loaders';
+import { MODELS } from '#models/index';
+import { replayInput, type ReplayOptions } from '#worker/runs/replay';
+import { TRY_LABEL } from '#input/try-position';
+import { checkVariations } from '#worker/try-it/requests';
+import { figureLoaders } from '#worker/essay/figure-lessons';
+import { replayLesson } from '#worker/lessons/replay-lesson';
+import { unstoredRun } from '#worker/links/write-link';
+import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
 import { showingProgress } from './progress';
 import { CliError, codeOf, type Context } from './subcommand';

@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import type { Tool } from '../input/tool';
-import type { PlaylistSlide } from '../lessons/playlist';
+import type { Tool } from '#input/tool';
+import type { PlaylistSlide } from '#lessons/playlist';
 
 /** A subcommand before it is loaded. */
 export interface SubcommandRow {

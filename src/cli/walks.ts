@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
-import { search, type Target } from '../models/kafka/testing/search';
-import { shrink } from '../models/kafka/testing/shrink';
-import { VIOLATIONS } from '../models/kafka/testing/violations';
-import { wholeOption } from '../models/kafka/testing/whole-option';
+import { search, type Target } from '#models/kafka/testing/search';
+import { shrink } from '#models/kafka/testing/shrink';
+import { VIOLATIONS } from '#models/kafka/testing/violations';
+import { wholeOption } from '#models/kafka/testing/whole-option';
 
 const OPTIONS = {
   first: { type: 'string', default: '1' },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defined } from '../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import {
   leftOfflineBy,
   logsKeptBy,
@@ -7,8 +7,8 @@ import {
   SETTLE,
   started,
   type Outage,
-} from '../models/kafka/testing/outages';
-import { produce, Run } from '../models/kafka/testing/play';
+} from '#models/kafka/testing/outages';
+import { produce, Run } from '#models/kafka/testing/play';
 import { scenario as election } from './course/09-unclean-leader-election/lesson';
 import { scenario as disk } from './course/15-disk-failure/lesson';
 import { texts as diskZh } from './course/15-disk-failure/lesson.zh';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarios } from './catalogue';
-import { SITUATIONS } from '../lessons/situations';
+import { SITUATIONS } from '#lessons/situations';
 
 const kafka = scenarios.filter(({ modelId }) => modelId === 'kafka');
 const questions = kafka.flatMap(({ steps }) => steps.flatMap(({ question }) => question ?? []));

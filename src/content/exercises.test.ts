@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../core/command';
-import type { ClusterConfig } from '../core/model';
-import { nonStandardWording } from '../i18n/testing/dialect';
-import { miniKafka } from '../models/minikafka/model';
-import { appendStep, createTrack, frameCount, framesBetween } from '../engine/track';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { miniKafka } from '#models/minikafka/model';
+import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
 import { exercises } from './exercises';
 import { scenarios } from './catalogue';
 

@@ -1,4 +1,4 @@
-import type { ExerciseTexts } from '../i18n/lesson-texts';
+import type { ExerciseTexts } from '#i18n/lesson-texts';
 
 /** The exercises of exercise.ts in Chinese, by id. */
 export const exercises: Readonly<Record<string, ExerciseTexts>> = {

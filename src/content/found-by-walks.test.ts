@@ -1,9 +1,9 @@
 import { assert, describe, expect, it } from 'vitest';
-import { play } from '../models/kafka/testing/player';
-import { search, withBehaviour } from '../models/kafka/testing/search';
-import { shrink } from '../models/kafka/testing/shrink';
-import { VIOLATIONS } from '../models/kafka/testing/violations';
-import { sampled } from '../testing/sweep';
+import { play } from '#models/kafka/testing/player';
+import { search, withBehaviour } from '#models/kafka/testing/search';
+import { shrink } from '#models/kafka/testing/shrink';
+import { VIOLATIONS } from '#models/kafka/testing/violations';
+import { sampled } from '#testing/sweep';
 import { scenarios } from './catalogue';
 
 /** Of a longer search only the last walks are taken again; `npm run walks` takes all. */

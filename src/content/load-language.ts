@@ -1,5 +1,5 @@
-import { loadLanguage } from '../i18n/load';
-import type { Chosen, Language } from '../i18n/messages';
+import { loadLanguage } from '#i18n/load';
+import type { Chosen, Language } from '#i18n/messages';
 
 /** Loads a language together with its lesson texts, for the worker. */
 export async function loadLanguageAndLessons(language: Language): Promise<Chosen> {

@@ -1,7 +1,7 @@
 /** The home page's run. Only the producer's acks setting differs between its two versions. */
-import type { Command } from '../core/command';
-import type { KafkaConfig } from '../models/kafka/config-schema';
-import { kafkaCluster } from '../models/kafka/scenario-config';
+import type { Command } from '#core/command';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import { send } from './course/cluster';
 
 export const ORDER = 'd';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { nonStandardWording } from '../i18n/testing/dialect';
-import { MISCONCEPTION_IDS } from '../lessons/misconception-ids';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { MISCONCEPTION_IDS } from '#lessons/misconception-ids';
 import { beliefs } from './messages/beliefs';
 import { misconceptionOf } from './misconceptions';
 

@@ -1,4 +1,4 @@
-import type { MisconceptionId } from '../lessons/misconception-ids';
+import type { MisconceptionId } from '#lessons/misconception-ids';
 import { beliefs } from './messages/beliefs';
 import { corrections } from './messages/corrections';
 

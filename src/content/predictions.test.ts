@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { openTrack } from '../models/load';
+import { openTrack } from '#models/load';
 import { scenarios } from './catalogue';
-import { stepOfLabel } from '../lessons/check';
-import { probeStep, sameValue, valuesOf } from '../lessons/probe';
-import type { Probe } from '../lessons/scenario';
+import { stepOfLabel } from '#lessons/check';
+import { probeStep, sameValue, valuesOf } from '#lessons/probe';
+import type { Probe } from '#lessons/scenario';
 
 /** Questions whose answer is the value on the stage, because the lesson is that it does not change. By reason. */
 const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../lessons/scenario';
+import type { Scenario } from '#lessons/scenario';
 
 const files = import.meta.glob<Scenario>(['./course/*/lesson.ts', './library/*/*.ts'], {
   import: 'scenario',

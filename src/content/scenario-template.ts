@@ -2,7 +2,7 @@
 // shown, unless the point is that nothing changes (predictions.test.ts lists those). Advancing the clock by 1 ms
 // between a step and a question gives the step's caption a stop of its own.
 
-import { defineScenario } from '../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * To add a scenario, copy this file to library/MODEL/POSITION-NAME.ts and adjust the import. The position orders the

@@ -1,25 +1,25 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { listRecordings, recordingsFolder, recordingText } from '../cli/recordings';
-import { parseAcks } from '../models/minikafka/rules/append';
-import { kafka } from '../models/kafka/model';
-import { miniKafka } from '../models/minikafka/model';
+import { listRecordings, recordingsFolder, recordingText } from '#cli/recordings';
+import { parseAcks } from '#models/minikafka/rules/append';
+import { kafka } from '#models/kafka/model';
+import { miniKafka } from '#models/minikafka/model';
 import {
   commandOf,
   configOf,
   type TraceHead,
   type TraceLine,
-} from '../models/minikafka/oracle/trace';
-import { appendStep, createTrack, frameCount, framesBetween, type Track } from '../engine/track';
-import type { Frame } from '../engine/frame';
-import { lessonStepsOf, failedChecks, stepOfLabel } from '../lessons/check';
+} from '#models/minikafka/oracle/trace';
+import { appendStep, createTrack, frameCount, framesBetween, type Track } from '#engine/track';
+import type { Frame } from '#engine/frame';
+import { lessonStepsOf, failedChecks, stepOfLabel } from '#lessons/check';
 import { scenarios } from './catalogue';
-import { SITUATIONS } from '../lessons/situations';
-import { probeStep, sameValue } from '../lessons/probe';
+import { SITUATIONS } from '#lessons/situations';
+import { probeStep, sameValue } from '#lessons/probe';
 import { scenario as template } from './scenario-template';
 import { scenario as experiment } from './library/minikafka/01-shrink-recover-fence';
-import { CHAPTERS, defineScenario, type Scenario } from '../lessons/scenario';
-import type { TimelineModel } from '../engine/timeline-model';
+import { CHAPTERS, defineScenario, type Scenario } from '#lessons/scenario';
+import type { TimelineModel } from '#engine/timeline-model';
 
 const TEXT_MAX = 400;
 const LABEL_MAX = 12;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { defined } from '../core/testing/defined';
-import { lessonStepsOf } from '../lessons/check';
-import { probeStep } from '../lessons/probe';
-import { openTrack } from '../models/load';
+import { defined } from '#core/testing/defined';
+import { lessonStepsOf } from '#lessons/check';
+import { probeStep } from '#lessons/probe';
+import { openTrack } from '#models/load';
 import { scenarios } from './catalogue';
 import { CHAPTER_LESSONS } from './chapter';
 import { symptomOf } from './course/guides';

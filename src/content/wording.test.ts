@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { captionText } from '../app/drawing/caption/layout/caption-text';
-import { nonStandardWording } from '../i18n/testing/dialect';
+import { captionText } from '#app/drawing/caption/layout/caption-text';
+import { nonStandardWording } from '#i18n/testing/dialect';
 import { scenarios } from './catalogue';
-import { lessonStepsOf } from '../lessons/check';
+import { lessonStepsOf } from '#lessons/check';
 
 const HEADLINE_WORDS = 16;
 const EXPLANATION_WORDS = 30;

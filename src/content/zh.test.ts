@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { exercises } from './exercises';
 import { scenarios } from './catalogue';
-import { CHAPTERS } from '../lessons/scenario';
-import { localizeChapter, localizeExercise, localizeScenario } from '../lessons/localize';
-import { charactersOf } from '../i18n/characters';
+import { CHAPTERS } from '#lessons/scenario';
+import { localizeChapter, localizeExercise, localizeScenario } from '#lessons/localize';
+import { charactersOf } from '#i18n/characters';
 import { loadLanguageAndLessons } from './load-language';
-import { choose, ENGLISH } from '../i18n/messages';
+import { choose, ENGLISH } from '#i18n/messages';
 import { lessons } from './zh';
 
 /** So many scenarios at the start of the list must have Chinese. */

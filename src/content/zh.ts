@@ -1,5 +1,5 @@
-import type { Chapter } from '../lessons/scenario';
-import type { LessonTexts, ScenarioTexts } from '../i18n/lesson-texts';
+import type { Chapter } from '#lessons/scenario';
+import type { LessonTexts, ScenarioTexts } from '#i18n/lesson-texts';
 import { byLesson } from './course/by-lesson';
 import { exercises } from './exercises.zh';
 import { texts as failedLogDirStallsWrites } from './library/kafka/zh/failed-log-dir-stalls-writes';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { EventData } from '../core/event';
-import { oneRecord, registered, type ClusterPicture } from '../core/testing/cluster';
+import type { EventData } from '#core/event';
+import { oneRecord, registered, type ClusterPicture } from '#core/testing/cluster';
 import { overviewOf } from './overview';
 import { scriptedTrack, type ScriptedFrame } from './testing/scripted';
 

@@ -1,5 +1,5 @@
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex } from '../core/ids';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex } from '#core/ids';
 import { journeysIn } from './journeys';
 import type { Journey } from './journey';
 import type { TrackHandle } from './track-handle';

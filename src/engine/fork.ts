@@ -1,6 +1,6 @@
-import { isLive, type Command } from '../core/command';
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import { isLive, type Command } from '#core/command';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, StepNumber } from '#core/ids';
 import { endClockAt, endLiveAt } from './live';
 import { endsFrom, runsClock } from './runs-clock';
 import type { TrackHandle } from './track-handle';

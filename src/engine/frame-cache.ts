@@ -1,5 +1,5 @@
-import { isLive, type Command } from '../core/command';
-import type { FrameIndex, Ms, StepNumber } from '../core/ids';
+import { isLive, type Command } from '#core/command';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
 import type { ObservedFrame } from './situations';
 import {
   appendingStep,

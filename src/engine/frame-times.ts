@@ -1,6 +1,6 @@
 /** An axis: where the positions of a run lie in some time, which is either playing time or cluster time. */
-import { firstIndex } from '../core/first-index';
-import type { Ms } from '../core/ids';
+import { firstIndex } from '#core/first-index';
+import type { Ms } from '#core/ids';
 
 /** The times of some positions in order, from the first frame to the last. The others can be interpolated. */
 export type FrameTimes = readonly { readonly frame: number; readonly ms: Ms }[];

@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../core/event';
-import type { FrameIndex, PartitionIndex, StepNumber } from '../core/ids';
-import type { Situation } from '../core/invariant';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex, PartitionIndex, StepNumber } from '#core/ids';
+import type { Situation } from '#core/invariant';
 
 /** One event and the situation around it: with several partitions, that of its own or else of the first. */
 export interface Frame {

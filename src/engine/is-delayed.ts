@@ -1,5 +1,5 @@
-import type { Ms } from '../core/ids';
-import type { MessageView } from '../core/view';
+import type { Ms } from '#core/ids';
+import type { MessageView } from '#core/view';
 
 /**
  * Whether something holds a message up that is on its way at `nowMs`: it is held by hand, or its time is over and it

@@ -1,5 +1,5 @@
-import type { EndPoint, FrameIndex, Ms } from '../core/ids';
-import type { MessageSummary } from '../core/message-summary';
+import type { EndPoint, FrameIndex, Ms } from '#core/ids';
+import type { MessageSummary } from '#core/message-summary';
 
 /** A moment of the run. Steps from frame to frame are even; `at` stands between two where nothing has a frame. */
 export interface Spot {

@@ -1,7 +1,7 @@
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex, Ms } from '../core/ids';
-import type { FramedTransition } from '../core/message-transition';
-import type { ClusterView, MessageView } from '../core/view';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { FramedTransition } from '#core/message-transition';
+import type { ClusterView, MessageView } from '#core/view';
 import { isDelayed } from './is-delayed';
 import type { Frame } from './frame';
 import type { Journey, Spot } from './journey';

@@ -1,4 +1,4 @@
-import { firstIndex } from '../core/first-index';
+import { firstIndex } from '#core/first-index';
 
 /** Index of the last item whose number is at most `most`; items ascend. -1 when there is none. */
 export function lastUpTo<Item>(

@@ -1,13 +1,13 @@
-import { isLive, type Command, type CommandOf } from '../core/command';
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex, Ms } from '../core/ids';
+import { isLive, type Command, type CommandOf } from '#core/command';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
 import {
   LIVE_FRAMES_MAX,
   LIVE_MS_MAX,
   LIVE_WORK_MAX,
   NUMBER_MAX,
   RUN_STEPS_MAX,
-} from '../core/limits';
+} from '#core/limits';
 import { IMPORTANCE } from './importance';
 import type { Rows } from './rows';
 import type { TrackHandle } from './track-handle';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { kafkaLoad } from '../bench/long-run';
-import type { Command } from '../core/command';
-import { MESSAGES_LISTED, PREVIEW_EVENTS_MAX } from '../core/limits';
-import { takeStep } from '../core/step';
-import { waiterCount } from '../core/view';
-import { kafkaDefaults } from '../models/kafka/defaults';
-import { kafka } from '../models/kafka/model';
+import { kafkaLoad } from '#bench/long-run';
+import type { Command } from '#core/command';
+import { MESSAGES_LISTED, PREVIEW_EVENTS_MAX } from '#core/limits';
+import { takeStep } from '#core/step';
+import { waiterCount } from '#core/view';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { kafka } from '#models/kafka/model';
 import { forkAt } from './fork';
 import { openTrackOf, type TrackHandle } from './track-handle';
 

@@ -1,7 +1,7 @@
-import type { EventData, EventType, SimulationEvent } from '../core/event';
-import type { FrameIndex, StepNumber } from '../core/ids';
-import type { Topic } from '../core/subject';
-import type { ClusterView } from '../core/view';
+import type { EventData, EventType, SimulationEvent } from '#core/event';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { Topic } from '#core/subject';
+import type { ClusterView } from '#core/view';
 import type { Importance } from './importance';
 import type { Mark } from './mark';
 import type { ModelRows } from './rows';

@@ -1,6 +1,6 @@
 import { lastUpTo } from './last-up-to';
-import type { FrameIndex } from '../core/ids';
-import type { MetricIndex } from '../core/metric';
+import type { FrameIndex } from '#core/ids';
+import type { MetricIndex } from '#core/metric';
 
 /**
  * For each metric, by its place in the model's order, the frames at which its value became another one, ascending.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { kafkaDefinition } from '../models/kafka/definition';
-import { openTrack } from '../models/load';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { openTrack } from '#models/load';
 import { notableFrames } from './notable-frames';
 
 test('the notable frames of a failover have its faults and its election, and no passing of time', async () => {

@@ -1,4 +1,4 @@
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex } from '#core/ids';
 import { IMPORTANCE } from './importance';
 import type { Rows } from './rows';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../core/command';
-import { miniKafka } from '../models/minikafka/model';
+import type { Command } from '#core/command';
+import { miniKafka } from '#models/minikafka/model';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import { overviewOf } from './overview';
 import { IMPORTANCE } from './importance';

@@ -1,4 +1,4 @@
-import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '../core/ids';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset } from '#core/ids';
 import type { PlayingAxis } from './frame-times';
 import { IMPORTANCE, mostImportant, type Importance } from './importance';
 import type { Mark } from './mark';

@@ -1,9 +1,9 @@
-import { isLive, type Command } from '../core/command';
-import type { SimulationEvent } from '../core/event';
-import type { PartitionIndex, StepNumber } from '../core/ids';
-import { PREVIEW_EVENTS_MAX } from '../core/limits';
-import { viewOfPartition } from '../core/model';
-import type { ClusterView } from '../core/view';
+import { isLive, type Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { PartitionIndex, StepNumber } from '#core/ids';
+import { PREVIEW_EVENTS_MAX } from '#core/limits';
+import { viewOfPartition } from '#core/model';
+import type { ClusterView } from '#core/view';
 import { concerns } from './situations';
 import { runSlice } from './slice';
 import type { Importance } from './importance';

@@ -1,8 +1,8 @@
-import type { FrameIndex, Offset, StepNumber } from '../core/ids';
-import { requestOf, type ProduceRequests } from '../core/produce-requests';
-import type { RecordValue } from '../core/log';
-import { at } from '../core/vector';
-import type { TrackedProduce, ProduceStatus } from '../core/view';
+import type { FrameIndex, Offset, StepNumber } from '#core/ids';
+import { requestOf, type ProduceRequests } from '#core/produce-requests';
+import type { RecordValue } from '#core/log';
+import { at } from '#core/vector';
+import type { TrackedProduce, ProduceStatus } from '#core/view';
 import type { Frame } from './frame';
 
 /** A produce request from its sending to its outcome. */

@@ -1,4 +1,4 @@
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex } from '#core/ids';
 import { lastUpTo } from './last-up-to';
 
 /**

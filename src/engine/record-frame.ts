@@ -1,14 +1,14 @@
-import type { FrameIndex, PartitionIndex } from '../core/ids';
-import { isUnderReplicated } from '../core/partition-health';
-import type { Phrase } from '../core/phrase';
+import type { FrameIndex, PartitionIndex } from '#core/ids';
+import { isUnderReplicated } from '#core/partition-health';
+import type { Phrase } from '#core/phrase';
 import type { Frame } from './frame';
 import type { MetricChanges } from './metric-changes';
 import { addPartitionRow, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
 import { concernedBy, situationIn, type ObservedFrame } from './situations';
 import type { TimelineModel } from './timeline-model';
-import type { ClusterConfig } from '../core/config';
-import type { ViolationReason } from '../core/invariant';
+import type { ClusterConfig } from '#core/config';
+import type { ViolationReason } from '#core/invariant';
 
 /** What a track keeps of every frame. */
 export interface Recorded {

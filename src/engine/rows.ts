@@ -1,4 +1,4 @@
-import type { EventType } from '../core/event';
+import type { EventType } from '#core/event';
 import type {
   BrokerId,
   FrameIndex,
@@ -7,9 +7,9 @@ import type {
   NodeId,
   Offset,
   PartitionIndex,
-} from '../core/ids';
-import type { ClusterView } from '../core/view';
-import type { Capabilities } from '../core/capabilities';
+} from '#core/ids';
+import type { ClusterView } from '#core/view';
+import type { Capabilities } from '#core/capabilities';
 import type { Frame } from './frame';
 import type { Importance } from './importance';
 import type { Mark } from './mark';

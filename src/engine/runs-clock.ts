@@ -1,6 +1,6 @@
-import { isLive } from '../core/command';
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex, StepNumber } from '../core/ids';
+import { isLive } from '#core/command';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, StepNumber } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
 /** Whether a step lets a cluster's clock run: then one thing happens after another. Any other step happens at once. */

@@ -1,5 +1,5 @@
-import type { EventType } from '../core/event';
-import type { BrokerId, FrameIndex, Offset } from '../core/ids';
+import type { EventType } from '#core/event';
+import type { BrokerId, FrameIndex, Offset } from '#core/ids';
 import { valueBefore, type ModelRows } from './rows';
 
 /**

@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../core/ids';
-import type { Selection } from '../core/model';
+import type { FrameIndex } from '#core/ids';
+import type { Selection } from '#core/model';
 import type { Rows } from './rows';
 import {
   lastElection,

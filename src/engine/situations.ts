@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../core/event';
-import type { History } from '../core/history';
-import type { PartitionIndex } from '../core/ids';
-import type { Situation } from '../core/invariant';
-import { viewOfPartition, type Model } from '../core/model';
-import type { ClusterView } from '../core/view';
+import type { SimulationEvent } from '#core/event';
+import type { History } from '#core/history';
+import type { PartitionIndex } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import { viewOfPartition, type Model } from '#core/model';
+import type { ClusterView } from '#core/view';
 import { runSlice, type Slice } from './slice';
 
 /** What stands between two slices. Its view and history are those of the last frame. */

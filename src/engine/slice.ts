@@ -1,8 +1,8 @@
-import { isLive, type Command } from '../core/command';
-import type { StepNumber } from '../core/ids';
-import type { MessageTransition } from '../core/message-transition';
-import type { Model, StepPart } from '../core/model';
-import { takePart, type StepFrame } from '../core/step';
+import { isLive, type Command } from '#core/command';
+import type { StepNumber } from '#core/ids';
+import type { MessageTransition } from '#core/message-transition';
+import type { Model, StepPart } from '#core/model';
+import { takePart, type StepFrame } from '#core/step';
 
 /**
  * What the model runs in one go: a whole step, or a part of a long one. A step can cover hours or handle a million

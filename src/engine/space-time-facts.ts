@@ -1,7 +1,7 @@
-import type { BrokerId, LeaderEpoch, Offset } from '../core/ids';
-import type { RecordValue } from '../core/log';
+import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
+import type { RecordValue } from '#core/log';
 import type { Frame } from './frame';
-import type { EventOf } from '../core/event';
+import type { EventOf } from '#core/event';
 
 /** Something that has a mark of its own in space-time. Offsets are exclusive ends, but a record's own. */
 export type SpaceTimeFact =

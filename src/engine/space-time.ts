@@ -1,6 +1,6 @@
-import type { EventType } from '../core/event';
-import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, StepNumber } from '../core/ids';
-import type { BrokerView, PartitionView } from '../core/view';
+import type { EventType } from '#core/event';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, StepNumber } from '#core/ids';
+import type { BrokerView, PartitionView } from '#core/view';
 import { journeysIn } from './journeys';
 import type { Journey } from './journey';
 import { produceSpans, type ProduceSpan } from './produce-spans';

@@ -1,7 +1,7 @@
 /** Which event a caption tells, of all that led to a picture. */
-import { isLive } from '../core/command';
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex } from '../core/ids';
+import { isLive } from '#core/command';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex } from '#core/ids';
 import { IMPORTANCE, mostImportant } from './importance';
 import type { TrackHandle } from './track-handle';
 

@@ -1,5 +1,5 @@
-import { firstIndex } from '../core/first-index';
-import type { FrameIndex, Ms } from '../core/ids';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
 
 /**
  * Adds to `frames` the first and the last frame of each slice of time, in order, so that no quiet period lies among

@@ -1,16 +1,16 @@
-import type { Command } from '../core/command';
-import type { ClusterConfig } from '../core/config';
-import type { ImpliedMessage } from '../core/flight';
-import type { History } from '../core/history';
-import type { FrameIndex, Ms } from '../core/ids';
-import type { Explanation, Model, Selection } from '../core/model';
-import type { Aim, WhyNot } from '../core/why-not';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import type { ImpliedMessage } from '#core/flight';
+import type { History } from '#core/history';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { Explanation, Model, Selection } from '#core/model';
+import type { Aim, WhyNot } from '#core/why-not';
 import type { Journey } from './journey';
 import type { Rows } from './rows';
 import type { Frame } from './frame';
 import type { EventReader } from './meaning';
-import type { SimulationEvent } from '../core/event';
-import type { Situation, ViolationReason } from '../core/invariant';
+import type { SimulationEvent } from '#core/event';
+import type { Situation, ViolationReason } from '#core/invariant';
 
 /** A model, with what the timeline needs to know about its events. */
 export interface TimelineModel<State, Config = ClusterConfig, Past extends History = History>

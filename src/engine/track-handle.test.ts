@@ -1,12 +1,12 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Command } from '../core/command';
-import { kafkaDefaults } from '../models/kafka/defaults';
-import { InputError } from '../core/model';
-import { openTrack } from '../models/load';
-import { miniKafka } from '../models/minikafka/model';
-import { MINIKAFKA_LOAD } from '../bench/long-run';
-import { kafka } from '../models/kafka/model';
-import { IS_FULL } from '../testing/sweep';
+import type { Command } from '#core/command';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { InputError } from '#core/model';
+import { openTrack } from '#models/load';
+import { miniKafka } from '#models/minikafka/model';
+import { MINIKAFKA_LOAD } from '#bench/long-run';
+import { kafka } from '#models/kafka/model';
+import { IS_FULL } from '#testing/sweep';
 import { appendStep, createTrack, framesBetween } from './track';
 import { openTrackOf, type TrackHandle } from './track-handle';
 

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defined } from '../core/testing/defined';
-import type { Command } from '../core/command';
-import type { ClusterConfig } from '../core/model';
-import { takeStep } from '../core/step';
-import { miniKafka } from '../models/minikafka/model';
-import type { MiniKafkaState } from '../models/minikafka/state';
-import { anyRun } from '../models/minikafka/testing/arbitrary';
-import { assertLogs, assertWellFormed } from '../models/minikafka/well-formed';
+import { defined } from '#core/testing/defined';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { takeStep } from '#core/step';
+import { miniKafka } from '#models/minikafka/model';
+import type { MiniKafkaState } from '#models/minikafka/state';
+import { anyRun } from '#models/minikafka/testing/arbitrary';
+import { assertLogs, assertWellFormed } from '#models/minikafka/well-formed';
 import { scriptedModel, type ScriptedFrame } from './testing/scripted';
 import {
   appendStep,

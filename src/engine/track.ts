@@ -1,6 +1,6 @@
-import { isLive, type Command } from '../core/command';
-import type { FrameIndex, Ms, StepNumber } from '../core/ids';
-import type { ClusterConfig } from '../core/model';
+import { isLive, type Command } from '#core/command';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { ClusterConfig } from '#core/model';
 import type { Frame } from './frame';
 import { lastUpTo } from './last-up-to';
 import { changesUpTo, noChanges, truncateChanges } from './metric-changes';

@@ -1,5 +1,5 @@
-import type { FramedTransition, MessageTransition } from '../core/message-transition';
-import type { ClusterView, MessageView } from '../core/view';
+import type { FramedTransition, MessageTransition } from '#core/message-transition';
+import type { ClusterView, MessageView } from '#core/view';
 import { runSlice } from './slice';
 import { framesOfBlock, slicesOfBlock, type Track } from './track';
 import type { TimelineModel } from './timeline-model';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../core/command';
-import type { CarriedRecord } from '../core/view';
-import { kafka } from '../models/kafka/model';
-import { configOf } from '../models/kafka/testing/options';
-import { miniKafka } from '../models/minikafka/model';
+import type { Command } from '#core/command';
+import type { CarriedRecord } from '#core/view';
+import { kafka } from '#models/kafka/model';
+import { configOf } from '#models/kafka/testing/options';
+import { miniKafka } from '#models/minikafka/model';
 import { openTrackOf, type TrackHandle } from './track-handle';
 import { produceWindow, windowOf } from './window';
 

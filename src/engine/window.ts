@@ -1,5 +1,5 @@
-import { storedValuesOf, type ProduceRequests } from '../core/produce-requests';
-import { isClientRequest, type Offset, type StepNumber } from '../core/ids';
+import { storedValuesOf, type ProduceRequests } from '#core/produce-requests';
+import { isClientRequest, type Offset, type StepNumber } from '#core/ids';
 import {
   batchIndexAbove,
   sameBatchAt,
@@ -7,15 +7,15 @@ import {
   type Batch,
   type Log,
   type RecordValue,
-} from '../core/log';
-import { at, search } from '../core/vector';
+} from '#core/log';
+import { at, search } from '#core/vector';
 import {
   brokerOf,
   type ClusterView,
   type LogWindow,
   type TrackedProduce,
   type WindowRecord,
-} from '../core/view';
+} from '#core/view';
 
 /** Newest lost promises that are always drawn. */
 const LOST_SHOWN = 8;

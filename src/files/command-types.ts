@@ -1,6 +1,6 @@
-import { InputError } from '../core/model';
-import { ALL_COMMANDS, MODELS, offeredTypes } from '../models';
-import { typeOf } from '../models/common/command-definition';
+import { InputError } from '#core/model';
+import { ALL_COMMANDS, MODELS, offeredTypes } from '#models/index';
+import { typeOf } from '#models/common/command-definition';
 import { fieldOf } from './normalize';
 import { files as t } from './messages/files';
 import { likelyName, matchingName, nearestFirst } from './names';

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { BROKERS_MAX, CLUSTER_TIME_MAX_MS } from '../core/limits';
-import { InputError } from '../core/model';
-import { whole } from '../input/schemas';
-import { validate } from '../input/validate';
-import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '../models/kafka/commands/client-settings';
-import { configSchema } from '../models/kafka/config-schema';
+import { BROKERS_MAX, CLUSTER_TIME_MAX_MS } from '#core/limits';
+import { InputError } from '#core/model';
+import { whole } from '#input/schemas';
+import { validate } from '#input/validate';
+import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
+import { configSchema } from '#models/kafka/config-schema';
 import { isObject, type Fields } from './json';
 import { files as t } from './messages/files';
 import { foldName, likelyName, matchingName } from './names';

@@ -1,6 +1,6 @@
-import { InputError } from '../core/model';
-import { oneLine } from '../i18n/user-text';
-import { checks } from '../input/messages/checks';
+import { InputError } from '#core/model';
+import { oneLine } from '#i18n/user-text';
+import { checks } from '#input/messages/checks';
 import { files as t } from './messages/files';
 
 /** A position in a text. Both numbers count from 1. */

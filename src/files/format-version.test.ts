@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { kafkaDefaults } from '../models/kafka/defaults';
-import { writeRunFile } from '../worker/runs/run-file';
-import { unstoredRun } from '../worker/links/write-link';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { writeRunFile } from '#worker/runs/run-file';
+import { unstoredRun } from '#worker/links/write-link';
 import { writeLesson } from './lesson-format';
 import { readAs } from './read-file';
 import { writePlaylist } from './write-playlist';

@@ -1,8 +1,8 @@
-import type { Command } from '../core/command';
-import type { ClusterConfig } from '../core/config';
-import { usesClusterFields } from '../lessons/cluster-fields';
-import { usesEndingFields } from '../lessons/ending';
-import type { Scenario } from '../lessons/scenario';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import { usesClusterFields } from '#lessons/cluster-fields';
+import { usesEndingFields } from '#lessons/ending';
+import type { Scenario } from '#lessons/scenario';
 
 type Version = 1 | 2 | 3 | 4;
 

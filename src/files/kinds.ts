@@ -1,6 +1,6 @@
-import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX, WORK_FILE_BYTES_MAX } from '../core/limits';
-import { toolFileKinds, type FileKind } from '../input/tool';
-import { LESSON_BYTES_MAX } from '../lessons/lesson-limits';
+import { PLAYLIST_BYTES_MAX, RUN_FILE_BYTES_MAX, WORK_FILE_BYTES_MAX } from '#core/limits';
+import { toolFileKinds, type FileKind } from '#input/tool';
+import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
 import type { Fields } from './json';
 import { readLesson } from './lesson-format';
 import { readPlaylistFields } from './playlist-format';

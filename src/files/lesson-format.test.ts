@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../content/catalogue';
-import { LESSON_COMMANDS_MAX } from '../lessons/lesson-limits';
+import { scenarios } from '#content/catalogue';
+import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
 import { FileError } from './file-error';
 import { writeLesson } from './lesson-format';
 import { identify, readAs } from './read-file';

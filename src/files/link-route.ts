@@ -1,9 +1,9 @@
-import { ESSAY_NAME } from '../input/article-link';
-import { namesContentPage } from '../input/content-page';
-import { readLink } from '../input/link';
-import { isShareCode } from '../input/share-code';
-import { toolRoute } from '../input/tool';
-import { MODELS } from '../models';
+import { ESSAY_NAME } from '#input/article-link';
+import { namesContentPage } from '#input/content-page';
+import { readLink } from '#input/link';
+import { isShareCode } from '#input/share-code';
+import { toolRoute } from '#input/tool';
+import { MODELS } from '#models/index';
 
 /** A link to isrscope that someone pasted or gave to the command line. */
 export interface LinkRoute {

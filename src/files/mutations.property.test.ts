@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { MemoryKeyValue } from '../worker/storage/memory-key-value';
-import { FailingKeyValue, testSimulation } from '../worker/testing/worlds';
+import { MemoryKeyValue } from '#worker/storage/memory-key-value';
+import { FailingKeyValue, testSimulation } from '#worker/testing/worlds';
 import { FileError } from './file-error';
 import type { Kind } from './kinds';
 import { linkCode } from './link-code';

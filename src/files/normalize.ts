@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { InputError } from '../core/model';
-import { recordValue } from '../input/schemas';
-import { validate } from '../input/validate';
+import { InputError } from '#core/model';
+import { recordValue } from '#input/schemas';
+import { validate } from '#input/validate';
 import { isObject, type Fields } from './json';
 import { files as t } from './messages/files';
 import { likelyName, matchingName } from './names';

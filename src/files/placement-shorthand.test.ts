@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaDefinition } from '../models/kafka/definition';
+import { kafkaDefinition } from '#models/kafka/definition';
 import { readConfig } from './run-config';
 
 const read = (config: object) => readConfig(kafkaDefinition, config);

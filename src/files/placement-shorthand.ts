@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { BROKERS_MAX } from '../core/limits';
-import { brokerList, whole } from '../input/schemas';
-import { kafkaDefinition } from '../models/kafka/definition';
-import { defaultZoneNames, roundRobinPlacement } from '../models/kafka/zones/placement';
+import { BROKERS_MAX } from '#core/limits';
+import { brokerList, whole } from '#input/schemas';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { defaultZoneNames, roundRobinPlacement } from '#models/kafka/zones/placement';
 import { isObject, type Fields } from './json';
 import { fieldOf, readField, withoutField } from './normalize';
 

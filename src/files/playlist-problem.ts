@@ -1,13 +1,13 @@
-import { SLIDE_CODE_LINES_MAX, SLIDE_LINES_MAX, SLIDE_LINK_MAX } from '../core/limits';
-import { isBlank } from '../input/is-blank';
-import { checks as t } from '../input/messages/checks';
+import { SLIDE_CODE_LINES_MAX, SLIDE_LINES_MAX, SLIDE_LINK_MAX } from '#core/limits';
+import { isBlank } from '#input/is-blank';
+import { checks as t } from '#input/messages/checks';
 import {
   codeLines,
   isSlide,
   slideLines,
   type PlaylistItem,
   type PlaylistSlide,
-} from '../lessons/playlist';
+} from '#lessons/playlist';
 import { slideFile } from './messages/slide-file';
 import { linkProblem } from './slide-link';
 

@@ -7,10 +7,10 @@ import {
   SLIDE_HEADING_MAX,
   SLIDE_LINK_MAX,
   SLIDE_TEXT_MAX,
-} from '../core/limits';
-import { InputError } from '../core/model';
-import { list, text } from '../input/schemas';
-import { SLIDE_KINDS } from '../lessons/playlist';
+} from '#core/limits';
+import { InputError } from '#core/model';
+import { list, text } from '#input/schemas';
+import { SLIDE_KINDS } from '#lessons/playlist';
 import { readPictureData } from './slide-picture';
 
 const name = text(120, 1);

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { signed } from '../input/schemas';
-import type { ProbeValue, Scenario } from '../lessons/scenario';
+import { signed } from '#input/schemas';
+import type { ProbeValue, Scenario } from '#lessons/scenario';
 import { normalize } from './normalize';
 
 type Annotated = Pick<Scenario['steps'][number], 'question'>;

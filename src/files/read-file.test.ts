@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../content/catalogue';
-import { MODELS } from '../models';
-import { kafkaDefinition } from '../models/kafka/definition';
-import { GENERATIONS } from '../models/kafka/versions';
-import { scenarioRun } from '../worker/storage/run';
-import { writeRunFile } from '../worker/runs/run-file';
+import { scenarios } from '#content/catalogue';
+import { MODELS } from '#models/index';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { GENERATIONS } from '#models/kafka/versions';
+import { scenarioRun } from '#worker/storage/run';
+import { writeRunFile } from '#worker/runs/run-file';
 import { FileError } from './file-error';
 import type { Kind } from './kinds';
 import { linkCode } from './link-code';

@@ -1,5 +1,5 @@
-import { InputError } from '../core/model';
-import { number } from '../i18n/format';
+import { InputError } from '#core/model';
+import { number } from '#i18n/format';
 import { decodeText } from './decode';
 import { FileError, FormatVersionError } from './file-error';
 import {

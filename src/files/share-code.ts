@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../core/ids';
-import { InputError } from '../core/model';
-import { shortHash } from '../core/short-hash';
+import type { FrameIndex } from '#core/ids';
+import { InputError } from '#core/model';
+import { shortHash } from '#core/short-hash';
 import { FileError } from './file-error';
 import { compress, decompress, TooLargeError } from './link-code';
 import { links as t } from './messages/links';

@@ -1,4 +1,4 @@
-import { SLIDE_LINK_MAX } from '../core/limits';
+import { SLIDE_LINK_MAX } from '#core/limits';
 
 /** Whether a link is a route of this page, such as `#/drills`. */
 function isRoute(link: string): boolean {

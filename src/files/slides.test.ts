@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from '../core/limits';
-import type { PlaylistSlide } from '../lessons/playlist';
+import { SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from '#core/limits';
+import type { PlaylistSlide } from '#lessons/playlist';
 import { problemOf } from './playlist-problem';
 import { readAs } from './read-file';
 import { isLocalLink, slideUrl } from './slide-link';

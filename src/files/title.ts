@@ -1,5 +1,5 @@
-import { TITLE_LENGTH_MAX } from '../core/limits';
-import { isBlank } from '../input/is-blank';
+import { TITLE_LENGTH_MAX } from '#core/limits';
+import { isBlank } from '#input/is-blank';
 
 /** The title in a file. If it is absent or invisible, the file's name without its extensions; null without either. */
 export function titleOf(given: string | undefined, fileName: string | null): string | null {

@@ -1,5 +1,5 @@
-import type { KafkaConfig } from '../models/kafka/config-schema';
-import { defaultReplicationFactor } from '../models/kafka/topics/topic-setup';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import { defaultReplicationFactor } from '#models/kafka/topics/topic-setup';
 import { isObject, type Fields } from './json';
 
 /** Fills in what the topics of a normalized configuration omit. A topic that has its required fields is taken as it is. */

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { InputError } from '../core/model';
-import { shortHash } from '../core/short-hash';
-import { validate } from '../input/validate';
+import { InputError } from '#core/model';
+import { shortHash } from '#core/short-hash';
+import { validate } from '#input/validate';
 import type { Fields } from './json';
 import { files as t } from './messages/files';
 

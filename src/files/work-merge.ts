@@ -4,7 +4,7 @@
  * Clocks cannot tell whether one text was edited from another, so each text has a history: the hashes of the versions
  * that were saved in a work file. A text replaces another only if its history continues the other's.
  */
-import { shortHash } from '../core/short-hash';
+import { shortHash } from '#core/short-hash';
 import { freeTitle } from './title';
 import type { WorkEntry } from './work-format';
 

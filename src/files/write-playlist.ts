@@ -1,4 +1,4 @@
-import { hasMoreThanText, isSlide, type Playlist, type PlaylistItem } from '../lessons/playlist';
+import { hasMoreThanText, isSlide, type Playlist, type PlaylistItem } from '#lessons/playlist';
 
 /** Names the kind and the version of a playlist's text: of a file, a link and what the browser keeps. */
 export const FORMAT = 'isrscope-playlist/1';

@@ -1,4 +1,4 @@
-import type { Phrase } from '../core/phrase';
+import type { Phrase } from '#core/phrase';
 import type { Area, Messages } from './messages';
 
 type Phrases<English extends Area> = {

@@ -1,8 +1,8 @@
 import { words as t } from './messages/words';
 import { isolate, oneLine } from './user-text';
 import { number } from './format';
-import type { BrokerId, EndPoint, Offset } from '../core/ids';
-import type { RecordValue } from '../core/log';
+import type { BrokerId, EndPoint, Offset } from '#core/ids';
+import type { RecordValue } from '#core/log';
 
 /** Maximum characters shown of a single value, and of a value in a list. */
 const VALUE_SHOWN = 40;

@@ -1,6 +1,6 @@
 /** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
-import { METHOD_QUESTION } from '../core/method-question';
-import { chosen, type Language } from '../i18n/messages';
+import { METHOD_QUESTION } from '#core/method-question';
+import { chosen, type Language } from '#i18n/messages';
 import { ESSAY_NAME } from './article-link';
 import { linkNameOf } from './scenario-aliases';
 

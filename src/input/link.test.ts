@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { RELEASE_0_2 } from '../../compatibility/release';
+import { RELEASE_0_2 } from '#compatibility/release';
 import { readLink, readHash } from './link';
 
 const BASE = 'https://tools.example/isrscope/?lang=en';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { comparisonHash, sourceOf } from '../app/ui/routes/comparison-route';
-import { parseRoute, scenarioHash } from '../app/ui/routes/route';
-import { cli } from '../cli/testing/terminal';
-import { scenarioLoaders } from '../content/scenario-loaders';
+import { comparisonHash, sourceOf } from '#app/ui/routes/comparison-route';
+import { parseRoute, scenarioHash } from '#app/ui/routes/route';
+import { cli } from '#cli/testing/terminal';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { SCENARIO_ALIASES } from './scenario-aliases';
 
 const [ID, ALIAS] = ['elected-unawares', 'minimal-fenced-broker-election'];

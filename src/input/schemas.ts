@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { BROKERS_MAX, NUMBER_MAX, VALUE_LENGTH_MAX } from '../core/limits';
+import { BROKERS_MAX, NUMBER_MAX, VALUE_LENGTH_MAX } from '#core/limits';
 
 /**
  * Schemas that commands, configurations and stored data share. They reject only what is malformed: an unknown broker

@@ -6,7 +6,7 @@
  *   try-20000-all      the switch at `all` too
  *   try-20000-all~37   frame 37 of that run, instead of the one that decides its outcome
  */
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex } from '#core/ids';
 
 export const TRY_LABEL = 'try';
 

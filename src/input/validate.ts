@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { InputError } from '../core/model';
-import { inQuotes } from '../i18n/words';
+import { InputError } from '#core/model';
+import { inQuotes } from '#i18n/words';
 import { checks as t } from './messages/checks';
 
 /** A schema whose checks need no waiting. */

@@ -1,4 +1,4 @@
-import { NUMBER_MAX } from '../core/limits';
+import { NUMBER_MAX } from '#core/limits';
 import { numberProblems as t } from './messages/number-problems';
 
 /** The whole number that a person typed, or what is wrong with it. Both bounds are inclusive. */

@@ -1,7 +1,7 @@
-import type { SimulationEvent } from '../core/event';
-import type { BrokerId } from '../core/ids';
-import type { ClusterView } from '../core/view';
-import type { Aim } from '../core/why-not';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import type { Aim } from '#core/why-not';
 import { unmetFacts } from './goal';
 import type { LessonFrame } from './lesson-frame';
 import type { Expectation, Milestone, PartitionCount } from './scenario';

@@ -1,5 +1,5 @@
-import type { RecordValue } from '../core/log';
-import { last } from '../core/vector';
+import type { RecordValue } from '#core/log';
+import { last } from '#core/vector';
 import { framesIn, partitionNamesOf } from './partitions';
 import type { LessonFrame } from './lesson-frame';
 import { callbackIn } from './probe';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario as template } from '../content/scenario-template';
+import { scenario as template } from '#content/scenario-template';
 import { usesClusterFields } from './cluster-fields';
 import type { Expectation } from './scenario';
 

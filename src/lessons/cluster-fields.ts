@@ -1,4 +1,4 @@
-import type { Topic } from '../core/subject';
+import type { Topic } from '#core/subject';
 import { partitionNamedBy } from './partitions';
 import {
   PARTITION_COUNTS,

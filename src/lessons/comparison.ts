@@ -1,10 +1,10 @@
-import type { KafkaBehaviour } from '../models/kafka/config-schema';
-import type { Command } from '../core/command';
-import type { Ms } from '../core/ids';
-import type { GenerationName } from '../models/kafka/versions';
-import type { ClusterConfig } from '../core/model';
+import type { KafkaBehaviour } from '#models/kafka/config-schema';
+import type { Command } from '#core/command';
+import type { Ms } from '#core/ids';
+import type { GenerationName } from '#models/kafka/versions';
+import type { ClusterConfig } from '#core/model';
 import type { Expectation } from './scenario';
-import { settingsOf } from '../models/kafka/defaults';
+import { settingsOf } from '#models/kafka/defaults';
 
 /**
  * The same commands under two behaviours of Kafka. What happens is computed by the model; `expect` is what a test

@@ -1,7 +1,7 @@
-import { isLive, type Command } from '../core/command';
-import type { Ms, StepNumber } from '../core/ids';
-import { CLUSTER_STEP_MS_MAX } from '../core/limits';
-import type { NamedSubject } from '../core/subject';
+import { isLive, type Command } from '#core/command';
+import type { Ms, StepNumber } from '#core/ids';
+import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import type { NamedSubject } from '#core/subject';
 import type { LessonStep, Question, Scenario } from './scenario';
 import type { TryIt } from './try-it/try-it';
 

@@ -1,5 +1,5 @@
 /** Changes to how a lesson ends. Each returns a new lesson. */
-import type { StepNumber } from '../core/ids';
+import type { StepNumber } from '#core/ids';
 import { without } from './edit';
 import type { Challenge, Scenario } from './scenario';
 

@@ -1,8 +1,8 @@
-import type { Command } from '../core/command';
-import type { SimulationEvent } from '../core/event';
-import type { FrameIndex, StepNumber } from '../core/ids';
-import type { Situation } from '../core/invariant';
-import type { ClusterConfig } from '../core/model';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import type { ClusterConfig } from '#core/model';
 
 /**
  * One of the chapter's exercises. It is solved by what happens in a run of one's own, not by a text: `solvedBy`

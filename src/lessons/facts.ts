@@ -1,5 +1,5 @@
-import type { ScoreCount } from '../core/scoreboard';
-import { brokerOf, type ClusterView, type ProduceStatus } from '../core/view';
+import type { ScoreCount } from '#core/scoreboard';
+import { brokerOf, type ClusterView, type ProduceStatus } from '#core/view';
 import { framesIn, leaderCountOf, partitionCountOf } from './partitions';
 import type { LessonFrame } from './lesson-frame';
 import {

@@ -1,4 +1,4 @@
-import { brokerOf, type ClusterView } from '../core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { factsOf, type Fact } from './facts';
 import { framesIn, partitionCountOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';

@@ -1,4 +1,4 @@
-import { brokerOf, type ClusterView } from '../core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { unmetFacts } from './goal';
 import type { LessonFrame } from './lesson-frame';
 import { partitionCountOf, partitionNamesOf, partitionViewsOf } from './partitions';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { miniKafka } from '../models/minikafka/model';
-import { appendStep, createTrack, frameCount, framesBetween } from '../engine/track';
+import { miniKafka } from '#models/minikafka/model';
+import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
 import { gradeQuestions } from './grading';
-import { scenario as template } from '../content/scenario-template';
+import { scenario as template } from '#content/scenario-template';
 import type { Question } from './scenario';
 
 const track = createTrack(miniKafka, template.config);

@@ -1,5 +1,5 @@
-import { KAFKA_4_4, olderRules } from '../models/kafka/defaults';
-import { releaseOf } from '../models/kafka/versions';
+import { KAFKA_4_4, olderRules } from '#models/kafka/defaults';
+import { releaseOf } from '#models/kafka/versions';
 import type { Scenario } from './scenario';
 
 export interface KafkaVersion {

@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../core/event';
-import type { PartitionIndex, StepNumber } from '../core/ids';
-import type { Situation } from '../core/invariant';
+import type { SimulationEvent } from '#core/event';
+import type { PartitionIndex, StepNumber } from '#core/ids';
+import type { Situation } from '#core/invariant';
 
 /** What content needs of a frame; the timeline's frames are such frames. */
 export interface LessonFrame {

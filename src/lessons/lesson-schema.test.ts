@@ -1,9 +1,9 @@
 import { toJsonSchema, type JsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { expect, expectTypeOf, test } from 'vitest';
-import { ALL_COMMANDS, MODELS } from '../models';
-import { anyCommand } from '../models/command-schema';
-import { topicSetup } from '../models/kafka/topics/topic-setup';
+import { ALL_COMMANDS, MODELS } from '#models/index';
+import { anyCommand } from '#models/command-schema';
+import { topicSetup } from '#models/kafka/topics/topic-setup';
 import { LESSON_PARTS, lessonEntries, type lessonSchema } from './lesson-schema';
 import type { Scenario } from './scenario';
 

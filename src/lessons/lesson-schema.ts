@@ -1,16 +1,16 @@
 import * as v from 'valibot';
-import { ERROR_CODES } from '../core/error-codes';
-import type { SimulationEvent } from '../core/event';
-import { INTERNALS } from '../core/internals';
-import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '../core/limits';
-import { jmxNamesOf } from '../core/metric-name';
-import type { ClusterConfig } from '../core/model';
-import { SCORE_COUNTS } from '../core/scoreboard';
-import { METRIC_TILES_MAX, TOPICS } from '../core/subject';
-import { brokerId, brokerList, list, recordValue, signed, text, whole } from '../input/schemas';
-import type { Schema } from '../input/validate';
-import { MODELS } from '../models';
-import { anyCommand } from '../models/command-schema';
+import { ERROR_CODES } from '#core/error-codes';
+import type { SimulationEvent } from '#core/event';
+import { INTERNALS } from '#core/internals';
+import { CLUSTER_STEP_MS_MAX, TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '#core/limits';
+import { jmxNamesOf } from '#core/metric-name';
+import type { ClusterConfig } from '#core/model';
+import { SCORE_COUNTS } from '#core/scoreboard';
+import { METRIC_TILES_MAX, TOPICS } from '#core/subject';
+import { brokerId, brokerList, list, recordValue, signed, text, whole } from '#input/schemas';
+import type { Schema } from '#input/validate';
+import { MODELS } from '#models/index';
+import { anyCommand } from '#models/command-schema';
 import {
   CHOICES_MAX,
   LESSON_COMMANDS_MAX,
@@ -27,7 +27,7 @@ import { MISCONCEPTION_IDS } from './misconception-ids';
 import { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './scenario';
 import { SITUATIONS } from './situations';
 import { MEASURE_NAMES } from './try-it/measure-names';
-import { OPTION_VALUE } from '../input/try-position';
+import { OPTION_VALUE } from '#input/try-position';
 import { REGION_TONES, UNITS } from './try-it/try-it';
 
 /**

@@ -1,5 +1,5 @@
-import type { BeatTexts, ConclusionTexts, ExerciseTexts } from '../i18n/lesson-texts';
-import { chosen, type Language } from '../i18n/messages';
+import type { BeatTexts, ConclusionTexts, ExerciseTexts } from '#i18n/lesson-texts';
+import { chosen, type Language } from '#i18n/messages';
 import type { Exercise } from './exercise';
 import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 

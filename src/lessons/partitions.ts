@@ -1,7 +1,7 @@
 /** How a lesson reads one named partition of a run, or counts over all of them. */
-import type { BrokerId } from '../core/ids';
-import { healthOf, isUnderReplicated } from '../core/partition-health';
-import type { ClusterView } from '../core/view';
+import type { BrokerId } from '#core/ids';
+import { healthOf, isUnderReplicated } from '#core/partition-health';
+import type { ClusterView } from '#core/view';
 import type { LessonFrame } from './lesson-frame';
 import type { Milestone, PartitionCount, Probe } from './scenario';
 

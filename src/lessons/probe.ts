@@ -1,11 +1,11 @@
-import type { ProducedRecordView } from '../core/clients-view';
-import type { EventType } from '../core/event';
-import type { BrokerId, StepNumber } from '../core/ids';
-import type { Situation } from '../core/invariant';
-import { ERROR_CODES } from '../core/error-codes';
-import { recordsBetween, type RecordValue } from '../core/log';
-import { at, search } from '../core/vector';
-import { brokerOf, type ClusterView, type TrackedProduce } from '../core/view';
+import type { ProducedRecordView } from '#core/clients-view';
+import type { EventType } from '#core/event';
+import type { BrokerId, StepNumber } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import { ERROR_CODES } from '#core/error-codes';
+import { recordsBetween, type RecordValue } from '#core/log';
+import { at, search } from '#core/vector';
+import { brokerOf, type ClusterView, type TrackedProduce } from '#core/view';
 import type { LessonFrame } from './lesson-frame';
 import {
   framesIn,

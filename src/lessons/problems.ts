@@ -1,4 +1,4 @@
-import type { StepNumber } from '../core/ids';
+import type { StepNumber } from '#core/ids';
 import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
 import { lessonProblems as t } from './messages/lesson-problems';

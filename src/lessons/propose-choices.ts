@@ -1,4 +1,4 @@
-import type { BrokerId } from '../core/ids';
+import type { BrokerId } from '#core/ids';
 import { sameValue } from './probe';
 import type { Probe, ProbeValue } from './scenario';
 

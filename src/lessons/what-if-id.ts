@@ -1,5 +1,5 @@
 /** The id of a what-if's run says how to make it again, so the other window can open it although it is never stored. */
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex } from '#core/ids';
 import type { AskedFault, WhatIf } from './what-if';
 
 /** A question about one frame of a run, which can be another what-if. */

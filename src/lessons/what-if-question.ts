@@ -1,5 +1,5 @@
-import type { ClusterView } from '../core/view';
-import { listed, nodeNamed } from '../i18n/words';
+import type { ClusterView } from '#core/view';
+import { listed, nodeNamed } from '#i18n/words';
 import { whatIfQuestions as t } from './messages/what-if-questions';
 import { faultsFor, readSetting, type AskedFault, type WhatIf } from './what-if';
 

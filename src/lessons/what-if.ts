@@ -1,9 +1,9 @@
 /** The questions that an audience can ask, and the commands that each stands for. */
-import type { Command } from '../core/command';
-import type { NodeId } from '../core/ids';
-import type { PossibleFault } from '../core/fault';
-import { brokerOf, isUp, type BrokerView, type ClusterView } from '../core/view';
-import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../models';
+import type { Command } from '#core/command';
+import type { NodeId } from '#core/ids';
+import type { PossibleFault } from '#core/fault';
+import { brokerOf, isUp, type BrokerView, type ClusterView } from '#core/view';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '#models/index';
 
 export const WHAT_IF_FAULTS = [
   'crash',

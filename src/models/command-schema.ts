@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { Command } from '../core/command';
-import { RUN_STEPS_MAX } from '../core/limits';
-import type { Schema } from '../input/validate';
+import type { Command } from '#core/command';
+import { RUN_STEPS_MAX } from '#core/limits';
+import type { Schema } from '#input/validate';
 import { ALL_COMMANDS } from './index';
 
 /** Reports a command whose type no model has. */

@@ -1,4 +1,4 @@
-import type { ClusterConfig } from '../core/config';
+import type { ClusterConfig } from '#core/config';
 import type { ConfigForm } from './common/config-form';
 import { configForm as kafka } from './kafka/config-form';
 import { configForm as minikafka } from './minikafka/config-form';

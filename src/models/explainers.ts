@@ -1,5 +1,5 @@
-import type { Explainer } from '../engine/timeline-model';
-import type { TrackExplainer, TrackHandle } from '../engine/track-handle';
+import type { Explainer } from '#engine/timeline-model';
+import type { TrackExplainer, TrackHandle } from '#engine/track-handle';
 import { explain } from './kafka/explain';
 import { messageExplainer } from './kafka/explain/message-journey';
 import { whyNot, whyNotOf } from './kafka/explain/why-not';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../core/command';
+import type { Command } from '#core/command';
 import { ALL_COMMANDS, commandName, commandSentence, modelOf, MODELS, offeredTypes } from './index';
 import { typeOf } from './common/command-definition';
 import { openTrack } from './load';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../core/command';
+import type { Command } from '#core/command';
 import { modelOf } from '.';
 import { kafkaDefaults } from './kafka/defaults';
 import { openTrack } from './load';

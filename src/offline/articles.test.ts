@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { hashOfArticle } from '../input/article-link';
+import { hashOfArticle } from '#input/article-link';
 
 const SCOPE = 'https://host.example/some/path/';
 const ARTICLE = 'learn/lesson/';

@@ -27,11 +27,11 @@
   import TextSlide from './TextSlide.svelte';
   import WhatIfDialog from './WhatIfDialog.svelte';
   import type { WindowProps } from './window-props';
-  import { reproducedRuns } from '../app/run/reproduced-runs.svelte';
-  import { frameHash } from '../app/ui/routes/route';
-  import { getRunContext } from '../app/run/context';
-  import { getUiContext } from '../app/ui/context';
-  import { common } from '../app/ui/messages/common';
+  import { reproducedRuns } from '#app/run/reproduced-runs.svelte.ts';
+  import { frameHash } from '#app/ui/routes/route';
+  import { getRunContext } from '#app/run/context';
+  import { getUiContext } from '#app/ui/context';
+  import { common } from '#app/ui/messages/common';
 
   /** The audience view: the stage above its caption and the progress bar, or a slide. */
   const { mode, onescape }: WindowProps = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Moment } from '../app/run/moment';
+  import type { Moment } from '#app/run/moment';
   import Clock from './Clock.svelte';
 
   /** What a presentation or video shows under its stage: the caption, and below it the clock and the steps. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { captionText, withUnitsJoined } from '../app/drawing/layout';
+  import { captionText, withUnitsJoined } from '#app/drawing/layout';
   import { captionStyle } from './layout/caption';
 
   /** The caption of a presentation or video: a headline and its explanation. */

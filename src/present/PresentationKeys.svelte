@@ -1,8 +1,8 @@
 <script lang="ts">
   import { presentActionOf, talkActionOf, type PresentAction } from './keys';
-  import { pressOf } from '../app/ui/keys';
+  import { pressOf } from '#app/ui/keys';
   import type { Presentation } from './presentation.svelte';
-  import { getUiContext } from '../app/ui/context';
+  import { getUiContext } from '#app/ui/context';
 
   /** The keys of both windows of a presentation, and its end when the window goes. */
   const {

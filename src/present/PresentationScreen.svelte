@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { getRunContext } from '../app/run/context';
-  import { observeSize } from '../app/ui/observe-size';
-  import TryPanel from '../app/features/try-it/TryPanel.svelte';
+  import { getRunContext } from '#app/run/context';
+  import { observeSize } from '#app/ui/observe-size';
+  import TryPanel from '#app/features/try-it/TryPanel.svelte';
   import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
   import PresentationStage from './PresentationStage.svelte';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { brokerZoom, PROJECTOR_STAGE, readableHeight } from './layout/audience-view';
-  import { Stage } from '../app/drawing';
-  import { contentsOf, phoneStageHeight, stageColumns } from '../app/drawing/layout';
+  import { Stage } from '#app/drawing/index';
+  import { contentsOf, phoneStageHeight, stageColumns } from '#app/drawing/layout';
   import { figureWording } from './figure-wording';
   import { unanswered } from './unanswered';
   import type { StagePoint } from './window-messages';
   import type { Presentation } from './presentation.svelte';
-  import { observeSize } from '../app/ui/observe-size';
-  import { getRunContext } from '../app/run/context';
+  import { observeSize } from '#app/ui/observe-size';
+  import { getRunContext } from '#app/run/context';
 
   /** The stage of a presentation: the whole of it or one broker, with the laser's dot. */
   const {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { getRunContext } from '../app/run/context';
-  import { getUiContext } from '../app/ui/context';
+  import { getRunContext } from '#app/run/context';
+  import { getUiContext } from '#app/ui/context';
   import { clockText, plannedTimes, positionText } from './agenda';
   import type { PresentAction } from './keys';
   import { present as t } from './messages/present';

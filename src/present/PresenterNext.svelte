@@ -1,7 +1,7 @@
 <script lang="ts">
   import { figureWording } from './figure-wording';
-  import { Stage } from '../app/drawing';
-  import { getRunContext } from '../app/run/context';
+  import { Stage } from '#app/drawing/index';
+  import { getRunContext } from '#app/run/context';
   import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
   import { present as t } from './messages/present';
   import Miniature from './Miniature.svelte';

@@ -4,7 +4,7 @@
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import PresentationScreen from './PresentationScreen.svelte';
-  import LegendButton from '../app/ui/LegendButton.svelte';
+  import LegendButton from '#app/ui/LegendButton.svelte';
   import Scrubber from './Scrubber.svelte';
   import TextSlide from './TextSlide.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { misconceptionOf } from '../content/misconceptions';
+  import { misconceptionOf } from '#content/misconceptions';
   import { present as t } from './messages/present';
-  import type { QuestionInfo } from '../worker/protocol';
+  import type { QuestionInfo } from '#worker/protocol/index';
   import { letterOf } from './stops';
   import PresenterPane from './PresenterPane.svelte';
 

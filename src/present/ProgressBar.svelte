@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { capitalized } from '../i18n/words';
+  import { capitalized } from '#i18n/words';
   import { present as t } from './messages/present';
   import { progressBarSpace, progressBarWindow } from './layout/text-size';
   import type { AgendaStep } from './agenda';

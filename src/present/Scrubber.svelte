@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { getRunContext } from '../app/run/context';
-  import { preloading } from '../app/run/preloading';
-  import { SLIDER_MAX } from '../app/run/step-slider';
+  import { getRunContext } from '#app/run/context';
+  import { preloading } from '#app/run/preloading';
+  import { SLIDER_MAX } from '#app/run/step-slider';
   import { present as t } from './messages/present';
   import type { Presentation } from './presentation.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { slideUrl } from '../files/slide-link';
-  import { codeLines, slideLines, type PlaylistSlide } from '../lessons/playlist';
-  import { dependOn } from '../app/ui/depend-on';
-  import { textWidth } from '../app/ui/layout/text';
+  import { slideUrl } from '#files/slide-link';
+  import { codeLines, slideLines, type PlaylistSlide } from '#lessons/playlist';
+  import { dependOn } from '#app/ui/depend-on';
+  import { textWidth } from '#app/ui/layout/text';
   import { shrinkToFit } from './shrink-to-fit';
   import SlideLink from './SlideLink.svelte';
 

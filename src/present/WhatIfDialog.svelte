@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { getRunContext } from '../app/run/context';
-  import Dialog from '../app/ui/Dialog.svelte';
+  import { getRunContext } from '#app/run/context';
+  import Dialog from '#app/ui/Dialog.svelte';
   import { present as t } from './messages/present';
   import { whatIfDialog } from './messages/what-if-dialog';
   import type { Presentation } from './presentation.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { offeredFaults, targetsIn, type AskedFault, type WhatIf } from '../lessons/what-if';
-  import { capitalized } from '../i18n/words';
-  import { questionOf, targetNamed } from '../lessons/what-if-question';
-  import type { FrameData, RunInfo } from '../worker/protocol';
+  import { offeredFaults, targetsIn, type AskedFault, type WhatIf } from '#lessons/what-if';
+  import { capitalized } from '#i18n/words';
+  import { questionOf, targetNamed } from '#lessons/what-if-question';
+  import type { FrameData, RunInfo } from '#worker/protocol/index';
   import { present as t } from './messages/present';
   import { whatIfDialog } from './messages/what-if-dialog';
   import type { Presentation } from './presentation.svelte';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Catalogue } from '../worker/protocol';
+import type { Catalogue } from '#worker/protocol/index';
 import { plannedTimes, agendaOfPlaylist, agendaOfStops, positionText } from './agenda';
 import { stopsOf } from './stops';
 

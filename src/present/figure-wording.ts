@@ -1,7 +1,7 @@
-import type { Wording } from '../app/drawing/parts';
-import { brokerNotes } from '../app/features/essay/broker-notes';
-import { FIGURE_LESSONS } from '../content/essay/figure-lessons';
-import { talkRequest } from '../content/essay/figures';
+import type { Wording } from '#app/drawing/parts';
+import { brokerNotes } from '#app/features/essay/broker-notes';
+import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
+import { talkRequest } from '#content/essay/figures';
 
 /** A lesson that is made from a figure has that figure's notes in its rows. The producer's card already lists lost orders. */
 export function figureWording(scenarioId: string | null): { readonly wording?: Wording } {

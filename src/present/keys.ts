@@ -1,4 +1,4 @@
-import { actionOf, type KeyPress } from '../app/ui/keys';
+import { actionOf, type KeyPress } from '#app/ui/keys';
 
 /** What a key asks for while presenting; everything else keeps its meaning of the page. */
 export type PresentAction =

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { lesson } from '../worker/testing/lesson';
-import { Session } from '../app/run/session.svelte';
-import { realSimulator } from '../app/run/testing/real-simulator';
+import { lesson } from '#worker/testing/lesson';
+import { Session } from '#app/run/session.svelte.ts';
+import { realSimulator } from '#app/run/testing/real-simulator';
 import { Lookahead } from './lookahead';
 
 test('a scenario is opened once for all its steps, and is released at the end', async () => {

@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import { chosen } from '../i18n/messages';
-import { readTryPosition, TRY_LABEL } from '../input/try-position';
-import type { RunInfo } from '../worker/protocol';
-import type { Session } from '../app/run/session.svelte';
+import { chosen } from '#i18n/messages';
+import { readTryPosition, TRY_LABEL } from '#input/try-position';
+import type { RunInfo } from '#worker/protocol/index';
+import type { Session } from '#app/run/session.svelte.ts';
 import { tryStopsOf, type TryStop } from './try-stops';
 
 /** A step of a scenario, or a position of its Try it. */

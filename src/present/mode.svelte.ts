@@ -1,4 +1,4 @@
-import type { PlaylistPosition } from '../lessons/playlist';
+import type { PlaylistPosition } from '#lessons/playlist';
 import {
   newPresentation,
   readPresentation,

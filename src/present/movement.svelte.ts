@@ -1,6 +1,6 @@
-import type { RunContext } from '../app/run/context';
-import { JUST_STARTED, STILL_MS } from '../app/run/pacing';
-import { SLIDER_MAX, stepSlider } from '../app/run/step-slider';
+import type { RunContext } from '#app/run/context';
+import { JUST_STARTED, STILL_MS } from '#app/run/pacing';
+import { SLIDER_MAX, stepSlider } from '#app/run/step-slider';
 import { segmentsOf, type Span } from './segments';
 import { stopsOf } from './stops';
 import type { MovementState } from './window-messages';

@@ -9,14 +9,14 @@ import {
   type PlaylistPosition,
   type PlaylistSlide,
   type PlaylistStep,
-} from '../lessons/playlist';
-import { TRY_LABEL, tryLabel } from '../input/try-position';
-import type { FrameIndex } from '../core/ids';
-import { reachedStep } from '../engine/reached-step';
-import type { QuestionInfo } from '../worker/protocol';
-import { firstSentence } from '../i18n/words';
-import { withUnitsJoined } from '../app/drawing/layout';
-import { scenarioOf } from '../app/run/scenario-of';
+} from '#lessons/playlist';
+import { TRY_LABEL, tryLabel } from '#input/try-position';
+import type { FrameIndex } from '#core/ids';
+import { reachedStep } from '#engine/reached-step';
+import type { QuestionInfo } from '#worker/protocol/index';
+import { firstSentence } from '#i18n/words';
+import { withUnitsJoined } from '#app/drawing/layout';
+import { scenarioOf } from '#app/run/scenario-of';
 import { agendaOfEnding, agendaOfPlaylist, agendaOfStops, type AgendaStep } from './agenda';
 import type { Lookahead, StepReference } from './lookahead';
 import type { Movement } from './movement.svelte';
@@ -25,8 +25,8 @@ import { tryStopFrom, type TryStop } from './try-stops';
 import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
 import { present as t } from './messages/present';
-import type { RunContext } from '../app/run/context';
-import type { Toast } from '../app/ui/toast.svelte';
+import type { RunContext } from '#app/run/context';
+import type { Toast } from '#app/ui/toast.svelte.ts';
 
 /** What comes after the current step: a slide, a frame of the open run, or a step of another. */
 export type UpcomingStep = { readonly name: string } & (

@@ -1,18 +1,18 @@
 import { setTimeout as nextTask } from 'node:timers/promises';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { waitUntil } from '../testing/wait-until';
-import type { Request } from '../worker/protocol';
-import { breaking, lesson } from '../worker/testing/lesson';
-import { realSimulator } from '../app/run/testing/real-simulator';
+import { waitUntil } from '#testing/wait-until';
+import type { Request } from '#worker/protocol/index';
+import { breaking, lesson } from '#worker/testing/lesson';
+import { realSimulator } from '#app/run/testing/real-simulator';
 import { Presentation } from './presentation.svelte';
 import { previewOf } from './preview';
 import { newPresentation } from './saved-presentation';
 import { subjectOf } from './what-if-subject';
-import { createRunContext } from '../app/run/context';
-import { createUiContext } from '../app/ui/context';
-import { scenarios } from '../content/catalogue';
-import { readyMadeTalks } from '../content/talks/talks';
-import { isSlide, type PlaylistPosition } from '../lessons/playlist';
+import { createRunContext } from '#app/run/context';
+import { createUiContext } from '#app/ui/context';
+import { scenarios } from '#content/catalogue';
+import { readyMadeTalks } from '#content/talks/talks';
+import { isSlide, type PlaylistPosition } from '#lessons/playlist';
 
 const presentations: Presentation[] = [];
 let unanswered = 0;

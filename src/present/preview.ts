@@ -1,10 +1,10 @@
-import { tryLabel } from '../input/try-position';
-import type { PlaylistSlide } from '../lessons/playlist';
-import type { QuestionInfo } from '../worker/protocol';
-import { stageColumns } from '../app/drawing/layout';
-import type { Moment } from '../app/run/moment';
-import { Moments } from '../app/run/moments';
-import type { Session } from '../app/run/session.svelte';
+import { tryLabel } from '#input/try-position';
+import type { PlaylistSlide } from '#lessons/playlist';
+import type { QuestionInfo } from '#worker/protocol/index';
+import { stageColumns } from '#app/drawing/layout';
+import type { Moment } from '#app/run/moment';
+import { Moments } from '#app/run/moments';
+import type { Session } from '#app/run/session.svelte.ts';
 import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
 import { present as t } from './messages/present';
 import type { Presentation } from './presentation.svelte';

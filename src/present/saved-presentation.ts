@@ -1,7 +1,7 @@
 /** What a window needs to resume its presentation after a reload. Each window has its own, in sessionStorage. */
-import { isSlide, type PlaylistPosition } from '../lessons/playlist';
+import { isSlide, type PlaylistPosition } from '#lessons/playlist';
 import { newId } from './presentation-id';
-import { readPictures, savePictures } from '../app/ui/presented-pictures';
+import { readPictures, savePictures } from '#app/ui/presented-pictures';
 import { isRevision, type Revision } from './window-messages';
 
 const KEY = 'isrscope.presentation/1';

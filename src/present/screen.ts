@@ -1,4 +1,4 @@
-import { presenterUrl } from '../app/ui/routes/window-url';
+import { presenterUrl } from '#app/ui/routes/window-url';
 
 /** Parts of the browser that not every one has. */
 type WakeLocks = Partial<Pick<Navigator, 'wakeLock'>>;

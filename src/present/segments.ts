@@ -1,5 +1,5 @@
-import { JUST_STARTED } from '../app/run/pacing';
-import type { Segment } from '../app/run/run-player.svelte';
+import { JUST_STARTED } from '#app/run/pacing';
+import type { Segment } from '#app/run/run-player.svelte.ts';
 
 /** Long enough to read the headline of an omitted step. Many of them share `FAST_FORWARD_MS`. */
 const OMITTED_STEP_MS = 2_200;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StepInfo, QuestionInfo } from '../worker/protocol';
+import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
 import { letterOf, positionOf, stopFrom, stopsOf, stopsTo } from './stops';
 
 const beat = (label: string, firstFrame: number, frame: number): StepInfo => ({

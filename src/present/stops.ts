@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../core/ids';
+import type { FrameIndex } from '#core/ids';
 import { present as t } from './messages/present';
-import type { StepInfo, QuestionInfo, RunInfo } from '../worker/protocol';
+import type { StepInfo, QuestionInfo, RunInfo } from '#worker/protocol/index';
 
 /** A place at which a presentation stands still: one press leads from one to the next. */
 export interface Stop {

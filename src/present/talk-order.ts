@@ -1,6 +1,6 @@
 /** How one item of a talk leads to the next. */
-import { scenarioOf } from '../app/run/scenario-of';
-import { TRY_LABEL } from '../input/try-position';
+import { scenarioOf } from '#app/run/scenario-of';
+import { TRY_LABEL } from '#input/try-position';
 import {
   choiceOf,
   decisionOf,
@@ -8,8 +8,8 @@ import {
   type PlaylistItem,
   type PlaylistPosition,
   type PlaylistStep,
-} from '../lessons/playlist';
-import type { Catalogue, RunInfo } from '../worker/protocol';
+} from '#lessons/playlist';
+import type { Catalogue, RunInfo } from '#worker/protocol/index';
 import { stopsOf, stopsTo, type Stop } from './stops';
 
 export function itemOf(position: PlaylistPosition | null): PlaylistItem | null {

@@ -1,4 +1,4 @@
-import type { TryChart } from '../worker/protocol';
+import type { TryChart } from '#worker/protocol/index';
 
 export interface TryStop {
   readonly value: number;

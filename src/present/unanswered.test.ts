@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { framesOf, pictureOf } from '../app/drawing/stage/layout/testing/pictures';
-import { errorIn } from '../core/flight';
-import type { FrameData } from '../worker/protocol';
+import { framesOf, pictureOf } from '#app/drawing/stage/layout/testing/pictures';
+import { errorIn } from '#core/flight';
+import type { FrameData } from '#worker/protocol/index';
 import { unanswered, withoutHint } from './unanswered';
 
 const ERROR = 'FENCED_LEADER_EPOCH';

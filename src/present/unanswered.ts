@@ -1,6 +1,6 @@
-import type { Moment } from '../app/run/moment';
-import { errorIn } from '../core/flight';
-import { withFlights } from '../engine/playback/transition';
+import type { Moment } from '#app/run/moment';
+import { errorIn } from '#core/flight';
+import { withFlights } from '#engine/playback/transition';
 import { present as t } from './messages/present';
 
 /** The picture above a question, without an earlier request's error that is one of its choices. */

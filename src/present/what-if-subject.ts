@@ -1,10 +1,10 @@
 /** What a question on a talk's slide is about. The run behind a slide is the next one, which nobody has seen yet. */
-import { Moments } from '../app/run/moments';
-import type { Session } from '../app/run/session.svelte';
-import type { FrameIndex } from '../core/ids';
-import { TRY_LABEL } from '../input/try-position';
-import { choiceOf, decisionOf, isStep, type PlaylistPosition } from '../lessons/playlist';
-import type { FrameData, RunInfo } from '../worker/protocol';
+import { Moments } from '#app/run/moments';
+import type { Session } from '#app/run/session.svelte.ts';
+import type { FrameIndex } from '#core/ids';
+import { TRY_LABEL } from '#input/try-position';
+import { choiceOf, decisionOf, isStep, type PlaylistPosition } from '#lessons/playlist';
+import type { FrameData, RunInfo } from '#worker/protocol/index';
 import type { Lookahead, StepReference } from './lookahead';
 
 export interface SeenStep extends StepReference {

@@ -1,12 +1,12 @@
 /** The commands that did not do what they say. */
-import type { SimulationEvent } from '../core/event';
-import type { FrameIndex, StepNumber } from '../core/ids';
-import { boundaryAt } from '../core/log';
-import { brokerOf } from '../core/view';
-import type { Frame } from '../engine/frame';
-import { situationsOf } from '../engine/partitions/totals';
-import type { TrackHandle } from '../engine/track-handle';
-import { textOf } from '../i18n/phrases';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import { boundaryAt } from '#core/log';
+import { brokerOf } from '#core/view';
+import type { Frame } from '#engine/frame';
+import { situationsOf } from '#engine/partitions/totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { textOf } from '#i18n/phrases';
 
 export interface Deviation {
   /** In the run's commands, from 0. */

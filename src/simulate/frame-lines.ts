@@ -1,5 +1,5 @@
-import type { Frame } from '../engine/frame';
-import type { TrackHandle } from '../engine/track-handle';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
 
 /** Further lines are made only once the run is known to be valid, and are not held. */
 const LINES_HELD_MAX = 100_000;

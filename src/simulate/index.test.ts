@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { slowDiskFile } from '../bench/slow-disk';
-import { cli } from '../cli/testing/terminal';
-import { readAs } from '../files/read-file';
-import { unstoredRun } from '../worker/links/write-link';
-import { replay } from '../worker/runs/replay';
-import { openTab } from '../worker/testing/worlds';
+import { slowDiskFile } from '#bench/slow-disk';
+import { cli } from '#cli/testing/terminal';
+import { readAs } from '#files/read-file';
+import { unstoredRun } from '#worker/links/write-link';
+import { replay } from '#worker/runs/replay';
+import { openTab } from '#worker/testing/worlds';
 import { FrameLines } from './frame-lines';
 import { simulate, type RunFile } from './index';
 import { frameJson } from './run-json';

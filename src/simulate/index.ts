@@ -1,11 +1,11 @@
 // The entry of the npm package. Its declarations are made from this file alone, so its exports use no imported type.
 
-import { InputError } from '../core/model';
-import type { TimelineModel } from '../engine/timeline-model';
-import { FileError } from '../files/file-error';
-import { readAs } from '../files/read-file';
-import { unstoredRun } from '../worker/links/write-link';
-import { replayInputSync } from '../worker/runs/replay';
+import { InputError } from '#core/model';
+import type { TimelineModel } from '#engine/timeline-model';
+import { FileError } from '#files/file-error';
+import { readAs } from '#files/read-file';
+import { unstoredRun } from '#worker/links/write-link';
+import { replayInputSync } from '#worker/runs/replay';
 import { FrameLines } from './frame-lines';
 import { frameJson, partitionsOf } from './run-json';
 import { summaryOf } from './summary';

@@ -1,10 +1,10 @@
 // What `isrscope run --json` prints and `simulate` returns. Fields may be added, but never changed.
 
-import type { Frame } from '../engine/frame';
-import { eachPartition, partitionNameOf } from '../engine/partitions/each-partition';
-import type { TrackHandle } from '../engine/track-handle';
-import { textOf } from '../i18n/phrases';
-import { IMPLICIT_TOPIC } from '../models/kafka/topics/topic-setup';
+import type { Frame } from '#engine/frame';
+import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { textOf } from '#i18n/phrases';
+import { IMPLICIT_TOPIC } from '#models/kafka/topics/topic-setup';
 
 /** Kafka's value for a partition without a leader. */
 const NO_LEADER = -1;

@@ -1,23 +1,23 @@
 /** What a whole run came to, in English. Each sentence is left out if it has nothing to report. */
-import { stuckMsAt, type RecordHarm } from '../core/harms';
-import type { BrokerId, Ms } from '../core/ids';
-import type { RecordValue } from '../core/log';
+import { stuckMsAt, type RecordHarm } from '#core/harms';
+import type { BrokerId, Ms } from '#core/ids';
+import type { RecordValue } from '#core/log';
 import {
   recordHarmsOf,
   storedFailuresOf,
   undoneLossesOf,
   vanishedRecordsOf,
-} from '../core/scoreboard-of';
-import { slice } from '../core/vector';
-import { effectiveMinIsrOf, type ProduceStatus } from '../core/view';
-import { eachPartition, partitionNameOf } from '../engine/partitions/each-partition';
-import { finalScoreboard } from '../engine/partitions/totals';
-import type { TrackHandle } from '../engine/track-handle';
-import { oneLine } from '../i18n/user-text';
-import { brokersNamed, capitalized, inQuotes, roundedDuration, series } from '../i18n/words';
-import { outcomesIn, recordsOf } from '../worker/debrief/outcomes';
-import { overtakingOf } from '../worker/debrief/record-steps';
-import { raisedValuesOf } from '../worker/runs/raised-values';
+} from '#core/scoreboard-of';
+import { slice } from '#core/vector';
+import { effectiveMinIsrOf, type ProduceStatus } from '#core/view';
+import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
+import { finalScoreboard } from '#engine/partitions/totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { oneLine } from '#i18n/user-text';
+import { brokersNamed, capitalized, inQuotes, roundedDuration, series } from '#i18n/words';
+import { outcomesIn, recordsOf } from '#worker/debrief/outcomes';
+import { overtakingOf } from '#worker/debrief/record-steps';
+import { raisedValuesOf } from '#worker/runs/raised-values';
 import { deviationsOf } from './deviations';
 
 /** Records that are listed by value. */

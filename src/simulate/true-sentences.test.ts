@@ -1,11 +1,11 @@
 // A sentence about an event must hold in its own run, also under the rules of an older version.
 import { expect, test } from 'vitest';
-import { brokerOf, isUp, linkOf } from '../core/view';
-import type { Frame } from '../engine/frame';
-import { eachPartition } from '../engine/partitions/each-partition';
-import { harmfulWalk } from '../models/kafka/testing/walk-losses';
-import { openTrack } from '../models/load';
-import { sampled } from '../testing/sweep';
+import { brokerOf, isUp, linkOf } from '#core/view';
+import type { Frame } from '#engine/frame';
+import { eachPartition } from '#engine/partitions/each-partition';
+import { harmfulWalk } from '#models/kafka/testing/walk-losses';
+import { openTrack } from '#models/load';
+import { sampled } from '#testing/sweep';
 
 /** Whether a claim about a broker and a number holds, given the frames from its own on. */
 type Check = (frames: readonly [Frame, ...Frame[]], broker: number, number: number) => boolean;

@@ -1,5 +1,5 @@
 /** The HTML around a page's body, and the sitemap. The build's plugin calls these once it knows the names of the files. */
-import { escapeHtml } from '../i18n/user-text.ts';
+import { escapeHtml } from '#i18n/user-text';
 import { PREVIEW_SIZE, rootOf, type Page } from './page.ts';
 
 /** Paths are relative to the site's root. */

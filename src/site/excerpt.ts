@@ -1,4 +1,4 @@
-import { stepSection } from '../input/article-link';
+import { stepSection } from '#input/article-link';
 import { rootOf, type Page } from './page';
 
 /** One step of an article, which another page shows without replaying or drawing it again. */

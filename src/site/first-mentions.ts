@@ -1,4 +1,4 @@
-import type { Marked } from '../app/ui/glossary/glossary';
+import type { Marked } from '#app/ui/glossary/glossary';
 
 /** The same paragraphs, in which each term is marked only where it first appears. */
 export function firstMentions(

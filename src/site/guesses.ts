@@ -1,4 +1,4 @@
-import { FIGURE_EVENT, figuresIn } from '../app/features/article/figure-state';
+import { FIGURE_EVENT, figuresIn } from '#app/features/article/figure-state';
 
 /**
  * Lets the reader answer an article's questions. A choice plays the section's figure, and the verdict and the text come

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../content/catalogue';
-import { METHOD_STEPS, textsOf } from '../content/questions/method';
-import { METHOD_QUESTION } from '../core/method-question';
-import { loadLanguage } from '../i18n/load';
-import { readChosenFrom } from '../i18n/messages';
+import { scenarios } from '#content/catalogue';
+import { METHOD_STEPS, textsOf } from '#content/questions/method';
+import { METHOD_QUESTION } from '#core/method-question';
+import { loadLanguage } from '#i18n/load';
+import { readChosenFrom } from '#i18n/messages';
 
 /** The pages that have a figure of the same lesson as the method. Compiling the site's components is what takes long. */
 async function pagesOfLesson() {

@@ -5,10 +5,10 @@ import {
   isPaused,
   setFigureState,
   setPaused,
-} from '../app/features/article/figure-state';
-import { essayFigures } from '../app/features/essay/essay-markup';
-import { savedTheme } from '../app/ui/saved-theme';
-import { isPosition } from '../input/article-link';
+} from '#app/features/article/figure-state';
+import { essayFigures } from '#app/features/essay/essay-markup';
+import { savedTheme } from '#app/ui/saved-theme';
+import { isPosition } from '#input/article-link';
 import { prepareEssay } from './essay/essay-script';
 import { takeGuesses } from './guesses';
 import { whenWithin } from './when-within';

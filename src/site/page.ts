@@ -1,4 +1,4 @@
-import type { TryChart } from '../worker/protocol';
+import type { TryChart } from '#worker/protocol/index';
 
 /** A page of the site, before the names of the application's files are known. */
 export interface Page {

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { COURSE } from '../content/course/order';
-import { defined } from '../core/testing/defined';
-import { choose, ENGLISH } from '../i18n/messages';
-import { nonStandardWording } from '../i18n/testing/dialect';
+import { COURSE } from '#content/course/order';
+import { defined } from '#core/testing/defined';
+import { choose, ENGLISH } from '#i18n/messages';
+import { nonStandardWording } from '#i18n/testing/dialect';
 import { rationaleOf } from './rationales';
 
 afterEach(() => {

@@ -1,6 +1,6 @@
-import { byLesson } from '../content/course/by-lesson';
-import type { Rationale } from '../content/course/rationale';
-import { chosen, type Language } from '../i18n/messages';
+import { byLesson } from '#content/course/by-lesson';
+import type { Rationale } from '#content/course/rationale';
+import { chosen, type Language } from '#i18n/messages';
 
 const rationales = byLesson(
   import.meta.glob<Rationale>('../content/course/*/rationale.ts', {

@@ -1,16 +1,16 @@
 /** Asks the simulator what the site's pages show, with the requests that the player sends. */
-import { figureColumns } from '../app/features/article/figure-size';
-import type { Known } from '../app/features/reference/scenario-link';
-import type { Moment } from '../app/run/moment';
-import { sendRequest, type Simulator } from '../app/run/simulator';
-import { commentaryOf } from '../content/commentary';
-import { hasFigure } from '../content/course/guides';
-import { exercises } from '../content/exercises';
-import { loadLanguageAndLessons } from '../content/load-language';
-import { scenarioLoaders } from '../content/scenario-loaders';
-import { readChosenFrom, type Language } from '../i18n/messages';
-import { TRY_LABEL } from '../input/try-position';
-import { gradeQuestions } from '../lessons/grading';
+import { figureColumns } from '#app/features/article/figure-size';
+import type { Known } from '#app/features/reference/scenario-link';
+import type { Moment } from '#app/run/moment';
+import { sendRequest, type Simulator } from '#app/run/simulator';
+import { commentaryOf } from '#content/commentary';
+import { hasFigure } from '#content/course/guides';
+import { exercises } from '#content/exercises';
+import { loadLanguageAndLessons } from '#content/load-language';
+import { scenarioLoaders } from '#content/scenario-loaders';
+import { readChosenFrom, type Language } from '#i18n/messages';
+import { TRY_LABEL } from '#input/try-position';
+import { gradeQuestions } from '#lessons/grading';
 import type {
   QuestionInfo,
   Request,
@@ -19,11 +19,11 @@ import type {
   StepInfo,
   TryChart,
   TryItInfo,
-} from '../worker/protocol';
-import { Simulation } from '../worker/simulation';
-import { MemoryKeyValue } from '../worker/storage/memory-key-value';
-import { OnlyTab } from '../worker/tabs/tabs';
-import { Sweep } from '../worker/try-it/sweep';
+} from '#worker/protocol/index';
+import { Simulation } from '#worker/simulation';
+import { MemoryKeyValue } from '#worker/storage/memory-key-value';
+import { OnlyTab } from '#worker/tabs/tabs';
+import { Sweep } from '#worker/try-it/sweep';
 
 export interface ArticleStep extends StepInfo {
   /** Null for a step without a figure. */

@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
-import { shell } from '../app/shell/messages/shell';
-import { languageTag } from '../i18n/format';
-import { chosen } from '../i18n/messages';
+import { shell } from '#app/shell/messages/shell';
+import { languageTag } from '#i18n/format';
+import { chosen } from '#i18n/messages';
 import type { Excerpt } from './excerpt';
 import { rootOf, type Page } from './page';
 import { stillMarkup } from './still-markup';

@@ -1,5 +1,5 @@
-import type { AnswerSection } from '../content/questions/entry';
-import type { Tool } from '../input/tool';
+import type { AnswerSection } from '#content/questions/entry';
+import type { Tool } from '#input/tool';
 import type { Excerpt } from './excerpt';
 import type { Page } from './page';
 

@@ -1,9 +1,9 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { RELEASE_0_2 as release } from '../../compatibility/release';
+import { RELEASE_0_2 as release } from '#compatibility/release';
 import { settingsFrom } from './check/cli/check-settings';
-import { runCli } from '../cli/main';
-import { cli, terminal } from '../cli/testing/terminal';
+import { runCli } from '#cli/main';
+import { cli, terminal } from '#cli/testing/terminal';
 
 const url = (hash: string) => `https://tools.example/${hash}`;
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { INTERNALS } from '../core/internals';
-  import { Stage } from '../app/drawing';
+  import { INTERNALS } from '#core/internals';
+  import { Stage } from '#app/drawing/index';
   import { Recording } from './recording.svelte';
   import SubjectFrame from './SubjectFrame.svelte';
-  import { getRunContext } from '../app/run/context';
+  import { getRunContext } from '#app/run/context';
 
   /** The page as the recorder sees it: the window is one frame of the video. */
   const { session } = getRunContext();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import ComparisonSlide from '../app/features/compare/ComparisonSlide.svelte';
+  import ComparisonSlide from '#app/features/compare/ComparisonSlide.svelte';
   import { freeSize, paddingOf, stageArea } from './layout/stage-area';
   import type { FrameContent } from './subject';
   import VideoFrame from './VideoFrame.svelte';

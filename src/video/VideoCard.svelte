@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PlaylistSlide } from '../lessons/playlist';
-  import TextSlide from '../present/TextSlide.svelte';
+  import type { PlaylistSlide } from '#lessons/playlist';
+  import TextSlide from '#present/TextSlide.svelte';
 
   import { paddingOf, stageArea } from './layout/stage-area';
 

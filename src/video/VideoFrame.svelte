@@ -1,23 +1,23 @@
 <script lang="ts">
-  import { figureWording } from '../present/figure-wording';
+  import { figureWording } from '#present/figure-wording';
   import { video as t } from './messages/video';
-  import { reachedStep } from '../engine/reached-step';
-  import type { RunInfo } from '../worker/protocol';
+  import { reachedStep } from '#engine/reached-step';
+  import type { RunInfo } from '#worker/protocol/index';
   import type { VideoFrameState } from './layout/frames';
   import type { VideoScript } from './layout/script';
-  import type { Moment } from '../app/run/moment';
+  import type { Moment } from '#app/run/moment';
   import { paddingOf, stageArea } from './layout/stage-area';
-  import { Stage } from '../app/drawing';
-  import { captionText } from '../app/drawing/layout';
-  import { agendaOfStops } from '../present/agenda';
-  import { stopsOf } from '../present/stops';
-  import ProgressBar from '../present/ProgressBar.svelte';
-  import AudienceQuestion from '../present/AudienceQuestion.svelte';
-  import CaptionBand from '../present/CaptionBand.svelte';
-  import Narration from '../present/Narration.svelte';
-  import type { ChartedTry } from '../app/features/try-it/figure-data';
-  import TryFigure from '../app/features/try-it/TryFigure.svelte';
-  import { FIGURE, FIGURE_STAGE } from '../app/features/try-it/layout/figure';
+  import { Stage } from '#app/drawing/index';
+  import { captionText } from '#app/drawing/layout';
+  import { agendaOfStops } from '#present/agenda';
+  import { stopsOf } from '#present/stops';
+  import ProgressBar from '#present/ProgressBar.svelte';
+  import AudienceQuestion from '#present/AudienceQuestion.svelte';
+  import CaptionBand from '#present/CaptionBand.svelte';
+  import Narration from '#present/Narration.svelte';
+  import type { ChartedTry } from '#app/features/try-it/figure-data';
+  import TryFigure from '#app/features/try-it/TryFigure.svelte';
+  import { FIGURE, FIGURE_STAGE } from '#app/features/try-it/layout/figure';
   import { captionHeadingOf } from './caption-heading';
   import VideoCard from './VideoCard.svelte';
 

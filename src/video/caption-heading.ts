@@ -1,7 +1,7 @@
-import { common as t } from '../app/ui/messages/common';
-import type { QuestionInfo } from '../worker/protocol';
+import { common as t } from '#app/ui/messages/common';
+import type { QuestionInfo } from '#worker/protocol/index';
 import type { Caption } from './layout/script';
-import { answerLine } from '../present/stops';
+import { answerLine } from '#present/stops';
 
 /** The heading above a video caption: the answer, a note that the caption is ahead of the stage, or nothing. */
 export function captionHeadingOf(

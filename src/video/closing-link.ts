@@ -1,8 +1,8 @@
-import { partOf } from '../content/course/order';
-import { isFigureLesson } from '../content/essay/figure-lessons';
-import { articlePath, essayPath } from '../input/article-path';
-import { isUserLessonId } from '../lessons/user-lesson';
-import type { RunInfo } from '../worker/protocol';
+import { partOf } from '#content/course/order';
+import { isFigureLesson } from '#content/essay/figure-lessons';
+import { articlePath, essayPath } from '#input/article-path';
+import { isUserLessonId } from '#lessons/user-lesson';
+import type { RunInfo } from '#worker/protocol/index';
 import { publicLink } from './layout/cards';
 import type { VideoScript } from './layout/script';
 

@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
-import { scenarios } from '../content/catalogue';
-import { COURSE } from '../content/course/order';
-import { sampled } from '../testing/sweep';
-import { Session } from '../app/run/session.svelte';
-import { realSimulator } from '../app/run/testing/real-simulator';
-import { bottomOf, rightOf } from '../app/ui/layout/geometry';
+import { scenarios } from '#content/catalogue';
+import { COURSE } from '#content/course/order';
+import { sampled } from '#testing/sweep';
+import { Session } from '#app/run/session.svelte.ts';
+import { realSimulator } from '#app/run/testing/real-simulator';
+import { bottomOf, rightOf } from '#app/ui/layout/geometry';
 import { cameraOf } from './layout/camera';
 import { linesOf } from './layout/captions';
 import { stillsOf, videoMs } from './layout/frames';

@@ -1,15 +1,15 @@
 import { tick } from 'svelte';
-import type { Source } from '../files/read-file';
-import type { Catalogue } from '../worker/protocol';
-import { stageColumns } from '../app/drawing/layout';
-import { parseRoute } from '../app/ui/routes/route';
-import { sourceOf } from '../app/ui/routes/comparison-route';
+import type { Source } from '#files/read-file';
+import type { Catalogue } from '#worker/protocol/index';
+import { stageColumns } from '#app/drawing/layout';
+import { parseRoute } from '#app/ui/routes/route';
+import { sourceOf } from '#app/ui/routes/comparison-route';
 import type { VideoFrameState } from './layout/frames';
 import type { VideoScript } from './layout/script';
 import { comparisonSubject, contentLoader, runSubject } from './subject';
 import type { FrameContent, VideoSubject } from './subject';
-import type { DetailLevel } from '../app/run/detail.svelte';
-import type { Session } from '../app/run/session.svelte';
+import type { DetailLevel } from '#app/run/detail.svelte.ts';
+import type { Session } from '#app/run/session.svelte.ts';
 
 /** The page as a recorder drives it. What it shows follows from the last call, and from no clock. */
 export class Recording {

@@ -1,12 +1,17 @@
-import { isShareCode } from '../input/share-code';
-import { paragraph, series } from '../i18n/words';
-import type { ComparisonInfo, ComparisonSource, FrameSentence, StepInfo } from '../worker/protocol';
-import type { Session } from '../app/run/session.svelte';
-import { ComparedMoments } from '../app/features/compare/compared-moments';
-import { captionAt, stopsOf } from '../app/features/compare/layout/caption';
+import { isShareCode } from '#input/share-code';
+import { paragraph, series } from '#i18n/words';
+import type {
+  ComparisonInfo,
+  ComparisonSource,
+  FrameSentence,
+  StepInfo,
+} from '#worker/protocol/index';
+import type { Session } from '#app/run/session.svelte.ts';
+import { ComparedMoments } from '#app/features/compare/compared-moments';
+import { captionAt, stopsOf } from '#app/features/compare/layout/caption';
 import { closingLink } from './closing-link';
 import type { VideoScript } from './layout/script';
-import { IMPORTANCE } from '../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 
 /** The name of a comparison's video, without an extension. */
 export function comparisonFileName(source: ComparisonSource): string {

@@ -1,16 +1,16 @@
-import { figureWording } from '../present/figure-wording';
-import type { FrameData, RunInfo } from '../worker/protocol';
+import { figureWording } from '#present/figure-wording';
+import type { FrameData, RunInfo } from '#worker/protocol/index';
 import type { Size } from './layout/size';
-import { isUserLessonId } from '../lessons/user-lesson';
-import { movementsOn } from '../app/drawing/parts';
+import { isUserLessonId } from '#lessons/user-lesson';
+import { movementsOn } from '#app/drawing/parts';
 import { stageArea } from './layout/stage-area';
-import { GLYPHS, stageColumns } from '../app/drawing/layout';
+import { GLYPHS, stageColumns } from '#app/drawing/layout';
 import type { VideoScript } from './layout/script';
 import { spansOf } from './layout/spans';
-import { firstSentence } from '../i18n/words';
+import { firstSentence } from '#i18n/words';
 import { closingLink, pathOfRun } from './closing-link';
-import { scenarioOf } from '../app/run/scenario-of';
-import type { Session } from '../app/run/session.svelte';
+import { scenarioOf } from '#app/run/scenario-of';
+import type { Session } from '#app/run/session.svelte.ts';
 
 /** More columns than any scenario has frames: nothing of the overview is thinned. */
 const EVERY_FRAME = 100_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../content/catalogue';
-import { Session } from '../app/run/session.svelte';
-import { realSimulator } from '../app/run/testing/real-simulator';
+import { scenarios } from '#content/catalogue';
+import { Session } from '#app/run/session.svelte.ts';
+import { realSimulator } from '#app/run/testing/real-simulator';
 import { chaptersOf, cuesOf } from './layout/captions';
 import { stillsOf } from './layout/frames';
 import { shotsOf } from './layout/pacing';

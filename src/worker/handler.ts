@@ -1,7 +1,7 @@
 /** What a request's handler is, and the ways in which one waits for its turn. */
-import { partitionNamed } from '../engine/partitions/each-partition';
-import type { TrackHandle } from '../engine/track-handle';
-import type { Exercise } from '../lessons/exercise';
+import { partitionNamed } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Exercise } from '#lessons/exercise';
 import type { ComparisonRunner } from './compare/comparison-runner';
 import type { OfPartition, OfRun, Opened, Requests, RequestType, ResponseTo } from './protocol';
 import type { ActiveRun } from './runs/open-run';

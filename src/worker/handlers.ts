@@ -1,8 +1,8 @@
-import { loadLanguageAndLessons } from '../content/load-language';
-import { partitionNamed } from '../engine/partitions/each-partition';
-import type { TrackHandle } from '../engine/track-handle';
-import { choose, chosen } from '../i18n/messages';
-import { isShareCode } from '../input/share-code';
+import { loadLanguageAndLessons } from '#content/load-language';
+import { partitionNamed } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { choose, chosen } from '#i18n/messages';
+import { isShareCode } from '#input/share-code';
 import {
   durationsResponse,
   framesResponse,

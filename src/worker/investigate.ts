@@ -1,9 +1,9 @@
 /** The requests that investigate a run. It plays without them, so this module is fetched after the first frame. */
-import type { FrameIndex } from '../core/ids';
-import type { Selection } from '../core/model';
-import { spaceTimeOf } from '../engine/space-time';
-import type { TrackHandle } from '../engine/track-handle';
-import { explainerOf } from '../models/explainers';
+import type { FrameIndex } from '#core/ids';
+import type { Selection } from '#core/model';
+import { spaceTimeOf } from '#engine/space-time';
+import type { TrackHandle } from '#engine/track-handle';
+import { explainerOf } from '#models/explainers';
 import { clusterStateAt } from './frames/cluster-state';
 import { explainInCluster } from './frames/explain-in-cluster';
 import { explainSelection } from './frames/explain-selection';

@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../core/ids';
-import type { Exercise } from '../lessons/exercise';
-import type { Grader } from '../lessons/grading';
+import type { FrameIndex } from '#core/ids';
+import type { Exercise } from '#lessons/exercise';
+import type { Grader } from '#lessons/grading';
 import { ActiveRuns } from './runs/active-runs';
 import type { ComparisonRunner } from './compare/comparison-runner';
 import type { Handler, WorkerContext, WorkerTool } from './handler';

@@ -1,4 +1,4 @@
-import { drills } from '../tools/drills/worker/register';
+import { drills } from '#tools/drills/worker/register';
 import type { WorkerTool } from './handler';
 
 /** The tools that add requests to the simulator's worker. The others have workers of their own. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { COURSE } from '../../content/course/order';
-import { pause, RECIPES, RIGHT, type Action } from '../../content/course/testing/clicks';
-import { clicksOf } from '../../content/course/testing/lesson-data';
-import { defined } from '../../core/testing/defined';
-import { sampled } from '../../testing/sweep';
+import { COURSE } from '#content/course/order';
+import { pause, RECIPES, RIGHT, type Action } from '#content/course/testing/clicks';
+import { clicksOf } from '#content/course/testing/lesson-data';
+import { defined } from '#core/testing/defined';
+import { sampled } from '#testing/sweep';
 import {
   act,
   all,

@@ -1,6 +1,6 @@
 import { within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
-import { PLAYING_AXIS_FRAMES_MAX } from '../../engine/frame-times';
+import { PLAYING_AXIS_FRAMES_MAX } from '#engine/frame-times';
 import { expectNumbers } from '../testing/metrics';
 import {
   act,

@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { sampled } from '../../testing/sweep';
+import { sampled } from '#testing/sweep';
 import {
   all,
   button,

@@ -6,7 +6,7 @@ import {
   readPresentation,
   saveWithPictures,
   type SavedPresentation,
-} from '../../present/saved-presentation';
+} from '#present/saved-presentation';
 import {
   all,
   button,

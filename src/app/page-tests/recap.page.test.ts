@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { COURSE } from '../../content/course/order';
+import { COURSE } from '#content/course/order';
 import {
   button,
   byRole,

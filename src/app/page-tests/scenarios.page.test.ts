@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import type { Expectation } from '../../lessons/scenario';
-import { sampled } from '../../testing/sweep';
+import { scenarios } from '#content/catalogue';
+import type { Expectation } from '#lessons/scenario';
+import { sampled } from '#testing/sweep';
 import { load, open, textOf } from '../testing/user';
 
 /** What the accessible description of the stage must contain if a scenario's check holds. */

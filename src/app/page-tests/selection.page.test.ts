@@ -1,6 +1,6 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { MINIKAFKA_LOAD } from '../../bench/long-run';
+import { MINIKAFKA_LOAD } from '#bench/long-run';
 import {
   act,
   button,

@@ -1,6 +1,6 @@
 import { within } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { sampled, sampleSize } from '../../testing/sweep';
+import { sampled, sampleSize } from '#testing/sweep';
 import { metric } from '../testing/metrics';
 import {
   button,

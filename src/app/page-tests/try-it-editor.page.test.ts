@@ -1,8 +1,8 @@
 import { fireEvent } from '@testing-library/dom';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { defined } from '../../core/testing/defined';
-import type { Scenario } from '../../lessons/scenario';
+import { defined } from '#core/testing/defined';
+import type { Scenario } from '#lessons/scenario';
 import {
   all,
   button,

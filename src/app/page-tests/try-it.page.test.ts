@@ -1,7 +1,7 @@
 import { fireEvent } from '@testing-library/dom';
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { openTab } from '../../worker/testing/worlds';
+import { scenarios } from '#content/catalogue';
+import { openTab } from '#worker/testing/worlds';
 import {
   act,
   all,

@@ -1,4 +1,4 @@
-import type { Ms } from '../../core/ids';
+import type { Ms } from '#core/ids';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 

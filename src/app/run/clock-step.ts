@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../../core/ids';
-import type { StepInfo, FrameData, FrameSentence } from '../../worker/protocol';
-import { byImportance, IMPORTANCE } from '../../engine/importance';
+import type { FrameIndex } from '#core/ids';
+import type { StepInfo, FrameData, FrameSentence } from '#worker/protocol/index';
+import { byImportance, IMPORTANCE } from '#engine/importance';
 
 /** Whether a frame only says where the clock stopped: what happened stands before it. */
 export function endsClock({ event }: FrameData): boolean {

@@ -1,11 +1,11 @@
-import type { Command, CommandType } from '../../core/command';
-import type { Experiment } from '../../core/experiment';
-import type { RunCondition } from '../../models/kafka/commands/time';
-import { basicsOf } from '../../models/basics';
-import type { ClusterConfig } from '../../core/model';
+import type { Command, CommandType } from '#core/command';
+import type { Experiment } from '#core/experiment';
+import type { RunCondition } from '#models/kafka/commands/time';
+import { basicsOf } from '#models/basics';
+import type { ClusterConfig } from '#core/model';
 import type { Debriefing } from './debriefing.svelte';
 import { run as t } from './messages/run';
-import type { Outcome, Preview } from '../../worker/protocol';
+import type { Outcome, Preview } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue, type Interrupted } from './action-queue';

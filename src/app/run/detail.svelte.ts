@@ -1,4 +1,4 @@
-import { INTERNALS, type Internal } from '../../core/internals';
+import { INTERNALS, type Internal } from '#core/internals';
 import { readSaved, writeSaved } from '../ui/local-storage';
 import type { Session } from './session.svelte';
 

@@ -1,6 +1,6 @@
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
-import { paragraph } from '../../i18n/words';
-import type { TryChart, TryItInfo } from '../../worker/protocol';
+import { paragraph } from '#i18n/words';
+import type { TryChart, TryItInfo } from '#worker/protocol/index';
 import { discovery as t } from './messages/discovery';
 import type { Session } from './session.svelte';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { faultRunFile } from '../../bench/fault-run';
-import { testClient } from '../../worker/testing/worlds';
+import { faultRunFile } from '#bench/fault-run';
+import { testClient } from '#worker/testing/worlds';
 import { FaultGesture } from './fault-gesture';
 import { Session } from './session.svelte';
 

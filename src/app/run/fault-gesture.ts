@@ -1,4 +1,4 @@
-import type { FaultBar, FaultSpan } from '../../worker/protocol';
+import type { FaultBar, FaultSpan } from '#worker/protocol/index';
 import type { Session } from './session.svelte';
 
 /** One change of a fault: any number of drafts, and then one branch or none. */

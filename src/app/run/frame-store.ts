@@ -1,5 +1,5 @@
-import type { FrameIndex, Offset } from '../../core/ids';
-import type { FrameData } from '../../worker/protocol';
+import type { FrameIndex, Offset } from '#core/ids';
+import type { FrameData } from '#worker/protocol/index';
 import type { RequestState } from './request-state.svelte';
 
 /** Frames by their index. */

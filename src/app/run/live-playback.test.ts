@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { ClusterConfig } from '../../core/model';
-import { modelOf } from '../../models';
-import { busyKafka } from '../../models/kafka/testing/busy';
-import { sampled } from '../../testing/sweep';
+import type { ClusterConfig } from '#core/model';
+import { modelOf } from '#models/index';
+import { busyKafka } from '#models/kafka/testing/busy';
+import { sampled } from '#testing/sweep';
 import { createAppState } from '../shell/app-state';
 import { motionOf } from './motion';
 import { realSimulator } from './testing/real-simulator';

@@ -1,5 +1,5 @@
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { FrameData, LiveMoment } from '../../worker/protocol';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { FrameData, LiveMoment } from '#worker/protocol/index';
 import { LivePace, playedUntil } from './live-pace';
 import { motionOf } from './motion';
 import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS } from './pacing';

@@ -1,4 +1,4 @@
-import type { FrameData } from '../../worker/protocol';
+import type { FrameData } from '#worker/protocol/index';
 
 /**
  * What the screen shows: `frame` as it is reached from `before`. `progress` runs from 0 (the frame before) to 1

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { requestKindOf, type Flight } from '../../core/flight';
-import type { ClusterConfig } from '../../core/model';
-import { defined } from '../../core/testing/defined';
-import type { Phase } from '../../engine/playback/transition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { scenarios } from '../../content/catalogue';
-import { modelOf } from '../../models';
-import { settingsOf } from '../../models/kafka/defaults';
-import { openTrack } from '../../models/load';
-import { sampled } from '../../testing/sweep';
-import { frameData } from '../../worker/frames/frame-data';
-import type { FrameData } from '../../worker/protocol';
+import type { Command } from '#core/command';
+import { requestKindOf, type Flight } from '#core/flight';
+import type { ClusterConfig } from '#core/model';
+import { defined } from '#core/testing/defined';
+import type { Phase } from '#engine/playback/transition';
+import type { TrackHandle } from '#engine/track-handle';
+import { scenarios } from '#content/catalogue';
+import { modelOf } from '#models/index';
+import { settingsOf } from '#models/kafka/defaults';
+import { openTrack } from '#models/load';
+import { sampled } from '#testing/sweep';
+import { frameData } from '#worker/frames/frame-data';
+import type { FrameData } from '#worker/protocol/index';
 import { motionOf, shownFrame, type Motion } from './motion';
 
 // Every duration in this file is playing time that the mapping computes. Nothing is measured with a clock.

@@ -1,11 +1,11 @@
-import { scoreboardOf } from '../../core/scoreboard-of';
-import { lastUpTo } from '../../engine/last-up-to';
-import { reachedStep } from '../../engine/reached-step';
-import type { InvariantInfo, StepInfo, ViolationAccount } from '../../worker/protocol';
-import { quoted } from '../../i18n/words';
+import { scoreboardOf } from '#core/scoreboard-of';
+import { lastUpTo } from '#engine/last-up-to';
+import { reachedStep } from '#engine/reached-step';
+import type { InvariantInfo, StepInfo, ViolationAccount } from '#worker/protocol/index';
+import { quoted } from '#i18n/words';
 import { run as t } from './messages/run';
 import type { Session } from './session.svelte';
-import { violationsIn } from '../../engine/violations-in';
+import { violationsIn } from '#engine/violations-in';
 
 /** What the lesson says at the playhead. */
 export class Narrative {

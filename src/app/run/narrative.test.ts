@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { defined } from '../../core/testing/defined';
-import { modelOf } from '../../models';
-import { newRunSettings } from '../../models/kafka/defaults';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { modelOf } from '#models/index';
+import { newRunSettings } from '#models/kafka/defaults';
 import { Narrative } from './narrative.svelte';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';

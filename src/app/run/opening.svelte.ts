@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { RunInfo } from '../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import { dependOn } from '../ui/depend-on';
 import type { Moment } from './moment';
 import { nextPaint } from './pacing';

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { faultRunFile } from '../../bench/fault-run';
-import { handlers } from '../../worker/handlers';
-import type { Request } from '../../worker/protocol';
-import { lesson } from '../../worker/testing/lesson';
+import { faultRunFile } from '#bench/fault-run';
+import { handlers } from '#worker/handlers';
+import type { Request } from '#worker/protocol/index';
+import { lesson } from '#worker/testing/lesson';
 import { FaultGesture } from './fault-gesture';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';

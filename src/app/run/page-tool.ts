@@ -1,7 +1,7 @@
 import type { Component } from 'svelte';
-import type { Source } from '../../files/read-file';
-import { registerTools, type Tool } from '../../input/tool';
-import type { PlaylistSlide } from '../../lessons/playlist';
+import type { Source } from '#files/read-file';
+import { registerTools, type Tool } from '#input/tool';
+import type { PlaylistSlide } from '#lessons/playlist';
 import type { Chunk } from '../ui/chunk.svelte';
 import type { Input } from '../ui/file-opener';
 import type { ContentRoute } from '../ui/routes/content-route';

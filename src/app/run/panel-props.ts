@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import type { Moment } from './moment';
 
 /** What every panel receives. Anything else comes from the run context. */

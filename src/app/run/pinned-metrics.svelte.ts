@@ -1,5 +1,5 @@
-import { METRIC_TILES_MAX } from '../../core/subject';
-import type { RunInfo } from '../../worker/protocol';
+import { METRIC_TILES_MAX } from '#core/subject';
+import type { RunInfo } from '#worker/protocol/index';
 import { readSaved, writeSaved } from '../ui/local-storage';
 
 const STORAGE_PREFIX = 'isrscope.pins/';

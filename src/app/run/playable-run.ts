@@ -1,4 +1,4 @@
-import type { FrameData } from '../../worker/protocol';
+import type { FrameData } from '#worker/protocol/index';
 import { CAPTION_MS, readingHoldMs } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';

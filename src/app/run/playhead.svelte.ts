@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { FrameData, RunInfo } from '../../worker/protocol';
+import type { FrameData, RunInfo } from '#worker/protocol/index';
 import type { FrameStore } from './frame-store';
 import type { Moment } from './moment';
 import { phaseOf } from './motion';

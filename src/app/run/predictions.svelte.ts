@@ -1,8 +1,8 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { BrokerId } from '../../core/ids';
-import { sameValue } from '../../lessons/probe';
-import type { ProbeValue } from '../../lessons/scenario';
-import type { QuestionInfo, RunInfo } from '../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import { sameValue } from '#lessons/probe';
+import type { ProbeValue } from '#lessons/scenario';
+import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { dependOn } from '../ui/depend-on';
 import { FirstAnswers } from './first-answers';
 import { shownFrame } from './motion';

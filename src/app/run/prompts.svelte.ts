@@ -1,5 +1,5 @@
-import type { ProbeValue } from '../../lessons/scenario';
-import type { QuestionInfo } from '../../worker/protocol';
+import type { ProbeValue } from '#lessons/scenario';
+import type { QuestionInfo } from '#worker/protocol/index';
 import type { Opening } from './opening.svelte';
 import type { Player } from './player.svelte';
 import type { Predictions } from './predictions.svelte';

@@ -1,4 +1,4 @@
-import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '../../worker/protocol';
+import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '#worker/protocol/index';
 import { run as t } from './messages/run';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 

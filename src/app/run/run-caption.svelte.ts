@@ -1,5 +1,5 @@
-import { firstSentence } from '../../i18n/words';
-import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '../../worker/protocol';
+import { firstSentence } from '#i18n/words';
+import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '#worker/protocol/index';
 import type { Discovery } from './discovery.svelte';
 import { phaseOf, shownFrame } from './motion';
 import type { Opening } from './opening.svelte';

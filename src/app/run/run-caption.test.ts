@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { newSandbox } from '../features/sandbox/new-sandbox';
 import { createUiContext } from '../ui/context';
 import { createRunContext, type RunContext } from './context';

@@ -1,6 +1,6 @@
-import type { Command } from '../../core/command';
-import type { RunCondition } from '../../models/kafka/commands/time';
-import { RUN_LIMIT_MS } from '../../core/limits';
+import type { Command } from '#core/command';
+import type { RunCondition } from '#models/kafka/commands/time';
+import { RUN_LIMIT_MS } from '#core/limits';
 import type { Session } from './session.svelte';
 import { run as t } from './messages/run';
 

@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import type { Session } from './session.svelte';
 
 /** Downloads a run as a file; null means the open run. */

@@ -1,4 +1,4 @@
-import type { Ms } from '../../core/ids';
+import type { Ms } from '#core/ids';
 import { LivePlayback, NEAR_MS } from './live-playback';
 import { motionOf } from './motion';
 import { JUST_STARTED, nextPaint, STILL_MS, wait, readingHoldMs } from './pacing';

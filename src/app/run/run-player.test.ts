@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { scenarios } from '../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { RunPlayer } from './run-player.svelte';
 import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';

@@ -1,4 +1,4 @@
-import type { Catalogue, ScenarioSummary } from '../../worker/protocol';
+import type { Catalogue, ScenarioSummary } from '#worker/protocol/index';
 
 export function knownScenarios(catalogue: Catalogue | null): readonly ScenarioSummary[] {
   if (catalogue === null) return [];

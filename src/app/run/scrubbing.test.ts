@@ -1,9 +1,9 @@
 import { pairs, range } from 'd3';
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { ONE_MINUTE } from '../../content/one-minute';
-import { defined } from '../../core/testing/defined';
-import { positionAt, timeAt } from '../../engine/frame-times';
+import { scenarios } from '#content/catalogue';
+import { ONE_MINUTE } from '#content/one-minute';
+import { defined } from '#core/testing/defined';
+import { positionAt, timeAt } from '#engine/frame-times';
 import { createUiContext } from '../ui/context';
 import { createRunContext } from './context';
 import { motionOf } from './motion';

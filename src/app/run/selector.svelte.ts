@@ -1,5 +1,5 @@
-import type { Selection } from '../../core/model';
-import type { Answer } from '../../worker/protocol';
+import type { Selection } from '#core/model';
+import type { Answer } from '#worker/protocol/index';
 import { shownFrame } from './motion';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';

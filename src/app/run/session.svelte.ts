@@ -1,8 +1,8 @@
 import { untrack } from 'svelte';
-import type { Command } from '../../core/command';
-import type { BrokerId, Ms, Offset } from '../../core/ids';
-import type { ClusterConfig, Selection } from '../../core/model';
-import type { Language } from '../../i18n/messages';
+import type { Command } from '#core/command';
+import type { BrokerId, Ms, Offset } from '#core/ids';
+import type { ClusterConfig, Selection } from '#core/model';
+import type { Language } from '#i18n/messages';
 import type {
   Answer,
   Catalogue,
@@ -16,7 +16,7 @@ import type {
   OpeningRequest,
   RunInfo,
   SessionRequest,
-} from '../../worker/protocol';
+} from '#worker/protocol/index';
 import type { Moment } from './moment';
 import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';

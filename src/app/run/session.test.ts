@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import type { OpeningRequest, Request } from '../../worker/protocol';
-import { lesson } from '../../worker/testing/lesson';
+import type { OpeningRequest, Request } from '#worker/protocol/index';
+import { lesson } from '#worker/testing/lesson';
 import { RunPlayer } from './run-player.svelte';
 import { deleteRun } from './run-files';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';
-import { MemoryKeyValue } from '../../worker/storage/memory-key-value';
-import { busyRunFile } from '../../worker/testing/long-runs';
-import { openTab } from '../../worker/testing/worlds';
+import { MemoryKeyValue } from '#worker/storage/memory-key-value';
+import { busyRunFile } from '#worker/testing/long-runs';
+import { openTab } from '#worker/testing/worlds';
 
 /** A session on a real simulation whose replies of some type can be held back. */
 function world() {

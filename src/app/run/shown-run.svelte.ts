@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../core/ids';
-import type { Overview, RunInfo, RunSnapshot } from '../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import type { Overview, RunInfo, RunSnapshot } from '#worker/protocol/index';
 import { FrameStore, NO_FRAMES } from './frame-store';
 import { PinnedMetrics } from './pinned-metrics.svelte';
 import { Playhead } from './playhead.svelte';

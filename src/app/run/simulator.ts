@@ -7,7 +7,7 @@ import type {
   Request,
   RequestType,
   ResponseTo,
-} from '../../worker/protocol';
+} from '#worker/protocol/index';
 
 /** A request that takes long enough to report its progress. */
 export interface LongTask extends Progress {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { scenarios } from '../../content/catalogue';
-import { waitUntil } from '../../testing/wait-until';
-import type { Request } from '../../worker/protocol';
-import { MemoryKeyValue } from '../../worker/storage/memory-key-value';
-import { lesson } from '../../worker/testing/lesson';
-import { FakeBrowser, openTab } from '../../worker/testing/worlds';
+import type { Command } from '#core/command';
+import { scenarios } from '#content/catalogue';
+import { waitUntil } from '#testing/wait-until';
+import type { Request } from '#worker/protocol/index';
+import { MemoryKeyValue } from '#worker/storage/memory-key-value';
+import { lesson } from '#worker/testing/lesson';
+import { FakeBrowser, openTab } from '#worker/testing/worlds';
 import { deleteRun } from './run-files';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';

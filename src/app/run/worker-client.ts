@@ -1,5 +1,5 @@
-import { WorkerClient } from '../../rpc/client';
-import { browserPort, WorkerFailure, type WorkerPort } from '../../rpc/ports';
+import { WorkerClient } from '#rpc/client';
+import { browserPort, WorkerFailure, type WorkerPort } from '#rpc/ports';
 import {
   NO_STORE,
   PROTOCOL_VERSION,
@@ -8,7 +8,7 @@ import {
   type Request,
   type SimulatorCalls,
   type WorkerResponse,
-} from '../../worker/protocol';
+} from '#worker/protocol/index';
 import { endWhenCached } from './back-forward-cache';
 import { run as t } from './messages/run';
 import type { Simulator, SimulatorNotice } from './simulator';

@@ -2,9 +2,9 @@
   import { untrack } from 'svelte';
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import { openFiles } from '../features/open-files/open';
-  import type { PlaylistPosition } from '../../lessons/playlist';
-  import { markHistoryEntry, wasPresenting } from '../../present/mode.svelte';
-  import { isOwnLessonId } from '../../lessons/user-lesson';
+  import type { PlaylistPosition } from '#lessons/playlist';
+  import { markHistoryEntry, wasPresenting } from '#present/mode.svelte.ts';
+  import { isOwnLessonId } from '#lessons/user-lesson';
   import { pageTools } from '../run/page-tool';
   import { startSimulator } from '../run/worker-client';
   import { setRunContext } from '../run/context';
@@ -29,7 +29,7 @@
   import { requestPersistentStorage } from '../ui/persistent-storage';
   import { savedWork } from '../ui/saved-work/store.svelte';
   import { Updates } from './updates.svelte';
-  import { tabTitle } from '../../i18n/user-text';
+  import { tabTitle } from '#i18n/user-text';
 
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const app = createAppState(startSimulator(), () => reducedMotion.matches);

@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import type { ComparisonInfo } from '../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import Comparison from '../features/compare/Comparison.svelte';
   import { sourceOf } from '../ui/routes/comparison-route';
   import Glossary from '../features/reference/Glossary.svelte';
   import HandoutPage from '../features/pictures/HandoutPage.svelte';
-  import Playlists from '../../present/playlists/Playlists.svelte';
+  import Playlists from '#present/playlists/Playlists.svelte';
   import Fidelity from '../features/reference/Fidelity.svelte';
   import Kips from '../features/reference/Kips.svelte';
   import Questions from '../features/reference/Questions.svelte';
   import Rules from '../features/reference/Rules.svelte';
   import Versus from '../features/reference/Versus.svelte';
   import TranscriptPage from '../features/transcript/TranscriptPage.svelte';
-  import { videoExport, type VideoExport } from '../../video/export/chunk';
+  import { videoExport, type VideoExport } from '#video/export/chunk';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { contentTitle } from '../ui/routes/content-pages';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { shellDialogs as t } from './messages/shell-dialogs';
   import { common } from '../ui/messages/common';
-  import type { Command } from '../../core/command';
+  import type { Command } from '#core/command';
   import CompareDialog from '../features/compare/CompareDialog.svelte';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
@@ -15,7 +15,7 @@
   import { getUiContext } from '../ui/context';
   import ChunkOutlet, { loadFailure } from '../ui/ChunkOutlet.svelte';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
-  import { videoExport, type VideoExport } from '../../video/export/chunk';
+  import { videoExport, type VideoExport } from '#video/export/chunk';
 
   interface Props {
     readonly exercise: ActiveExercise;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { shell as t } from './messages/shell';
-  import { foreign } from '../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { getRunContext } from '../run/context';
 
   /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */

@@ -3,7 +3,7 @@
   import StageGuess from '../features/lesson/StageGuess.svelte';
   import type { Moment } from '../run/moment';
   import { Stage } from '../drawing';
-  import type { RunInfo } from '../../worker/protocol';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { spaceTimeView } from './chunks';

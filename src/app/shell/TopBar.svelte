@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { COURSE } from '../../content/course/order';
-  import { basicsOf } from '../../models/basics';
+  import { COURSE } from '#content/course/order';
+  import { basicsOf } from '#models/basics';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
@@ -8,7 +8,7 @@
   import { contentTitle, sectionOf } from '../ui/routes/content-pages';
   import { formatContentRoute } from '../ui/routes/content-route';
   import { openPicture } from './actions';
-  import type { PresentationMode } from '../../present/mode.svelte';
+  import type { PresentationMode } from '#present/mode.svelte.ts';
   import { shell as t } from './messages/shell';
   import Bar from './Bar.svelte';
   import MoreMenu from './MoreMenu.svelte';

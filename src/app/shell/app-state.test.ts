@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { waitUntil } from '../../testing/wait-until';
-import { breaking, lesson } from '../../worker/testing/lesson';
+import { waitUntil } from '#testing/wait-until';
+import { breaking, lesson } from '#worker/testing/lesson';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 

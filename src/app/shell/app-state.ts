@@ -1,7 +1,7 @@
 import { editing } from '../features/editor/editing.svelte';
 import { ActiveExercise } from '../run/active-exercise.svelte';
 import { LessonProgress } from '../features/library/progress.svelte';
-import { PresentationMode } from '../../present/mode.svelte';
+import { PresentationMode } from '#present/mode.svelte.ts';
 import { TourState } from '../features/tour/tour-state.svelte';
 import { createRunContext, type RunContext } from '../run/context';
 import type { Simulator } from '../run/simulator';

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
-import { withTalkEndings } from '../../present/playlists/talk-endings';
-import type { WindowProps } from '../../present/window-props';
+import { withTalkEndings } from '#present/playlists/talk-endings';
+import type { WindowProps } from '#present/window-props';
 import { pageTools } from '../run/page-tool';
 import { Chunk } from '../ui/chunk.svelte';
 import type { ContentRoute } from '../ui/routes/content-route';
@@ -11,9 +11,9 @@ export const presentationViews: Record<
   'audience' | 'presenter' | 'recording',
   Chunk<{ default: Component<WindowProps> | Component }>
 > = {
-  audience: new Chunk(() => import('../../present/AudienceView.svelte')),
-  presenter: new Chunk(() => import('../../present/Presenter.svelte')),
-  recording: new Chunk(() => import('../../video/RecordingView.svelte')),
+  audience: new Chunk(() => import('#present/AudienceView.svelte')),
+  presenter: new Chunk(() => import('#present/Presenter.svelte')),
+  recording: new Chunk(() => import('#video/RecordingView.svelte')),
 };
 
 type PageChunk = Chunk<{ default: Component<SitePageProps> }>;

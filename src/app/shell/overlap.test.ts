@@ -2,19 +2,19 @@
 // overlap, no message, gate or fault sign may cover a text, and a step of the course may have at most 60 words on the stage.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { INTERNALS, type Internal } from '../../core/internals';
-import { defined } from '../../core/testing/defined';
-import { loadLanguage } from '../../i18n/load';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { roundRobinPlacement } from '../../models/kafka/zones/placement';
-import { IS_FULL, sampled } from '../../testing/sweep';
-import { COMPARISON_SCRIPT } from '../../worker/frames/subject/script';
-import type { FrameData } from '../../worker/protocol';
+import { scenarios } from '#content/catalogue';
+import { INTERNALS, type Internal } from '#core/internals';
+import { defined } from '#core/testing/defined';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { roundRobinPlacement } from '#models/kafka/zones/placement';
+import { IS_FULL, sampled } from '#testing/sweep';
+import { COMPARISON_SCRIPT } from '#worker/frames/subject/script';
+import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../run/moment';
 import { slideLayout } from '../features/compare/layout/slide';
 import { SLIDE_STAGE } from '../features/pictures/slide-moments';
-import { presentationScale, PROJECTOR_STAGE } from '../../present/layout/audience-view';
+import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
 import { clusterPictureOf } from '../drawing/cluster/layout/testing/pictures';
 import { clusterProblemsOf, clusterWordsOn } from '../drawing/cluster/layout/testing/problems';
 import { SMALLEST_TYPE } from '../drawing/stage/layout/labels';

@@ -1,5 +1,5 @@
-import { capitalized, ended, paragraph } from '../../i18n/words';
-import type { Failure, RunInfo } from '../../worker/protocol';
+import { capitalized, ended, paragraph } from '#i18n/words';
+import type { Failure, RunInfo } from '#worker/protocol/index';
 import type { Route } from '../ui/routes/route';
 import { linkErrors as t } from './messages/link-errors';
 

@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { waitUntil } from '../../testing/wait-until';
+import { waitUntil } from '#testing/wait-until';
 import type { RunContext } from '../run/context';
 import { realSimulator } from '../run/testing/real-simulator';
 import { createAppState, type AppState } from './app-state';
 import { performKeyAction } from './key-actions';
-import { modelOf } from '../../models';
+import { modelOf } from '#models/index';
 
 async function freePlay(reducedMotion = true) {
   const app = createAppState(realSimulator().simulator, () => reducedMotion);

@@ -4,7 +4,7 @@ import 'fake-indexeddb/auto';
 import { Blob, File } from 'node:buffer';
 import { configure } from '@testing-library/dom';
 import { afterAll, afterEach, beforeEach, expect, vi } from 'vitest';
-import { WAIT_MS } from '../../testing/time-limits';
+import { WAIT_MS } from '#testing/time-limits';
 import { InlineWorker } from './inline-worker';
 import './quiet-history';
 import { emptyProfile } from './window';

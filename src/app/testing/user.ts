@@ -2,7 +2,7 @@
 import { fireEvent, screen, waitFor, within, type ByRoleMatcher } from '@testing-library/dom';
 import { userEvent } from '@testing-library/user-event';
 import { expect, vi } from 'vitest';
-import { waitUntil } from '../../testing/wait-until';
+import { waitUntil } from '#testing/wait-until';
 import { TAB_OF } from './folded-panels';
 import { idle } from './window';
 

@@ -2,7 +2,7 @@
 import { setTimeout as nextTask } from 'node:timers/promises';
 import { IDBFactory } from 'fake-indexeddb';
 import { mount, tick, unmount } from 'svelte';
-import { waitUntil } from '../../testing/wait-until';
+import { waitUntil } from '#testing/wait-until';
 import { editing } from '../features/editor/editing.svelte';
 import { parseEmbedUrl } from '../features/embed/url';
 import { registerPageTools } from '../run/page-tool';

@@ -1,4 +1,4 @@
-import type { CommandType } from '../../core/command';
+import type { CommandType } from '#core/command';
 
 /** What decides which marks a stage can have. */
 export interface LegendScope {

@@ -1,6 +1,6 @@
-import { languageTag } from '../../i18n/format';
-import { loadLanguage } from '../../i18n/load';
-import { ENGLISH, readChosenFrom, type Chosen, type Language } from '../../i18n/messages';
+import { languageTag } from '#i18n/format';
+import { loadLanguage } from '#i18n/load';
+import { ENGLISH, readChosenFrom, type Chosen, type Language } from '#i18n/messages';
 import { writeSaved, readSaved } from './local-storage';
 
 const KEY = 'isrscope.language';

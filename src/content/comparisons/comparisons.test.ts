@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { nonStandardWording } from '../../i18n/testing/dialect';
-import { listRecordings, recordingsFolder } from '../../cli/recordings';
-import type { KafkaBehaviour } from '../../models/kafka/config-schema';
-import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../../models/kafka/versions';
-import { kafka } from '../../models/kafka/model';
-import { alignByTime } from '../../engine/comparison/axis';
-import { findingDifferences } from '../../engine/comparison/differences';
-import type { Frame } from '../../engine/frame';
-import { openTrackOf } from '../../engine/track-handle';
-import { configOfSide, timed, type Comparison, type Side } from '../../lessons/comparison';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { listRecordings, recordingsFolder } from '#cli/recordings';
+import type { KafkaBehaviour } from '#models/kafka/config-schema';
+import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '#models/kafka/versions';
+import { kafka } from '#models/kafka/model';
+import { alignByTime } from '#engine/comparison/axis';
+import { findingDifferences } from '#engine/comparison/differences';
+import type { Frame } from '#engine/frame';
+import { openTrackOf } from '#engine/track-handle';
+import { configOfSide, timed, type Comparison, type Side } from '#lessons/comparison';
 import { comparisons, recordedComparisons, ruleComparisons } from './index';
-import { factsOf } from '../../lessons/facts';
+import { factsOf } from '#lessons/facts';
 import { scenarios } from '../catalogue';
-import { finish } from '../../engine/finish';
+import { finish } from '#engine/finish';
 
 /** A comparison's commands under a behaviour, and the invariants that broke. */
 function run(comparison: Comparison, side: Pick<Side, 'behaviour'>) {

@@ -1,5 +1,5 @@
-import { type Comparison, timed } from '../../lessons/comparison';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
+import { type Comparison, timed } from '#lessons/comparison';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import { scenario as deadFollower } from '../library/kafka/k2-01-dead-follower';
 import { scenario as cutToHighWatermark } from '../library/kafka/k7-01-cut-to-high-watermark';
 import { scenario as answerWithoutEpoch } from '../library/kafka/k7-02-answer-without-epoch';

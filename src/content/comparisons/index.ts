@@ -1,5 +1,5 @@
-import { GENERATION_NAMES } from '../../models/kafka/versions';
-import type { Comparison } from '../../lessons/comparison';
+import { GENERATION_NAMES } from '#models/kafka/versions';
+import type { Comparison } from '#lessons/comparison';
 import { epochRules } from './epochs';
 import { isrAndElectionRules } from './isr-and-elections';
 import { recorded } from './recorded';

@@ -1,6 +1,6 @@
-import { GENERATIONS } from '../../models/kafka/versions';
-import { type Comparison, timed } from '../../lessons/comparison';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
+import { GENERATIONS } from '#models/kafka/versions';
+import { type Comparison, timed } from '#lessons/comparison';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import { scenario as unconfirmedShrink } from '../library/kafka/k7-05-unconfirmed-shrink';
 import { scenario as fencedInTheIsr } from '../library/kafka/k7-06-fenced-in-the-isr';
 import { scenario as earlierStart } from '../library/kafka/k7-07-fetch-of-an-earlier-start';

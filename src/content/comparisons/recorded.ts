@@ -1,8 +1,8 @@
-import type { Command } from '../../core/command';
-import type { BrokerId, Ms } from '../../core/ids';
-import { GENERATIONS } from '../../models/kafka/versions';
-import { timed, type Comparison } from '../../lessons/comparison';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
+import type { Command } from '#core/command';
+import type { BrokerId, Ms } from '#core/ids';
+import { GENERATIONS } from '#models/kafka/versions';
+import { timed, type Comparison } from '#lessons/comparison';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import { scenario as lostRecord } from '../library/kafka/k7-01-cut-to-high-watermark';
 
 /** The timeouts of most recorded runs: a dead broker is detected after 3 s. */

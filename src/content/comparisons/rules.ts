@@ -1,8 +1,8 @@
-import type { KafkaBehaviour } from '../../models/kafka/config-schema';
-import { KAFKA_4_4 } from '../../models/kafka/defaults';
-import type { GenerationName } from '../../models/kafka/versions';
-import type { Comparison, Side } from '../../lessons/comparison';
-import type { Scenario } from '../../lessons/scenario';
+import type { KafkaBehaviour } from '#models/kafka/config-schema';
+import { KAFKA_4_4 } from '#models/kafka/defaults';
+import type { GenerationName } from '#models/kafka/versions';
+import type { Comparison, Side } from '#lessons/comparison';
+import type { Scenario } from '#lessons/scenario';
 
 /** The parts of a comparison that do not come from its scenario. */
 interface RuleWords {

@@ -1,9 +1,9 @@
 /** The cluster and the commands that the two scenarios about rack-aware placement share. */
-import type { Command } from '../../core/command';
-import type { KafkaConfig } from '../../models/kafka/config-schema';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { placeReplicas } from '../../models/kafka/topics/placer';
-import { roundRobinPlacement } from '../../models/kafka/zones/placement';
+import type { Command } from '#core/command';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { placeReplicas } from '#models/kafka/topics/placer';
+import { roundRobinPlacement } from '#models/kafka/zones/placement';
 
 const BROKERS = [1, 2, 3, 4, 5, 6];
 const ZONES = ['a', 'a', 'b', 'b', 'c', 'c'];

@@ -1,10 +1,10 @@
 /** What the lessons of part two have in common. */
-import type { Command } from '../../core/command';
-import type { BrokerId } from '../../core/ids';
-import type { ConsumerSetup } from '../../models/kafka/client-schemas';
-import type { KafkaConfig, KafkaSettings } from '../../models/kafka/config-schema';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import type { TopicSetup } from '../../models/kafka/topics/topic-setup';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import type { ConsumerSetup } from '#models/kafka/client-schemas';
+import type { KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import type { TopicSetup } from '#models/kafka/topics/topic-setup';
 
 const PRODUCER = 'producer';
 

@@ -1,15 +1,15 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { settingsOf } from '../../models/kafka/defaults';
-import { defined } from '../../core/testing/defined';
-import { listMetrics, readingOf } from '../../core/metric';
-import { groupAround } from '../../engine/partitions/frame-group';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { nonStandardWording } from '../../i18n/testing/dialect';
-import { KAFKA_METRICS } from '../../models/kafka/metrics/metrics';
-import { openTrack } from '../../models/load';
-import { conclusionOf } from '../../worker/scenarios/conclusion';
+import { settingsOf } from '#models/kafka/defaults';
+import { defined } from '#core/testing/defined';
+import { listMetrics, readingOf } from '#core/metric';
+import { groupAround } from '#engine/partitions/frame-group';
+import { choose, ENGLISH } from '#i18n/messages';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
+import { openTrack } from '#models/load';
+import { conclusionOf } from '#worker/scenarios/conclusion';
 import { scenarios } from '../catalogue';
-import { lessonStepsOf, stepOfLabel } from '../../lessons/check';
+import { lessonStepsOf, stepOfLabel } from '#lessons/check';
 import { COURSE, PART_TWO } from './order';
 import { loadLanguageAndLessons } from '../load-language';
 

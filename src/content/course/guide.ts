@@ -1,5 +1,5 @@
 /** What the course knows about a lesson beyond the lesson format, which therefore stays as it was released. */
-import type { Command } from '../../core/command';
+import type { Command } from '#core/command';
 
 export interface LessonGuide {
   /** The label of the step whose picture shows the problem, which is the lesson's first sentence. It must answer no question. */

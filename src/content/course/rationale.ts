@@ -1,4 +1,4 @@
-import type { Language } from '../../i18n/messages';
+import type { Language } from '#i18n/messages';
 
 /**
  * The paragraph of a lesson's article on why Kafka works that way. Only the site's renderer needs it, so it is not in

@@ -1,6 +1,6 @@
 /** The cluster in which a consumer can read from a follower. */
-import type { Command } from '../../core/command';
-import type { KafkaConfig } from '../../models/kafka/config-schema';
+import type { Command } from '#core/command';
+import type { KafkaConfig } from '#models/kafka/config-schema';
 import { clusterWithOnePartition } from './cluster';
 
 export const CONSUMER = 'consumer';

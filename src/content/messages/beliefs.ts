@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Common false beliefs about replication, as somebody would say them. */
 export const beliefs = messages('beliefs', {

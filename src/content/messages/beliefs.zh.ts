@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { beliefs as english } from './beliefs';
 
 export const beliefs: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The article of “Kafka replication in one minute”. */
 export const commentary = messages('commentary', {

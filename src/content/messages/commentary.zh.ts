@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { commentary as english } from './commentary';
 
 export const commentary: Translation<typeof english> = {

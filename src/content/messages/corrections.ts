@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What Apache Kafka 4.4 does instead of each false belief, in one or two sentences. */
 export const corrections = messages('corrections', {

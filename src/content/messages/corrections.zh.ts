@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { corrections as english } from './corrections';
 
 export const corrections: Translation<typeof english> = {

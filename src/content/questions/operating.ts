@@ -1,5 +1,5 @@
 import { alertMethod as t } from './messages/alert-method';
-import { METHOD_QUESTION } from '../../core/method-question';
+import { METHOD_QUESTION } from '#core/method-question';
 import {
   beat,
   comparison,

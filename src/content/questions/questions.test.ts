@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { loadLanguage } from '../../i18n/load';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { METHOD_QUESTION } from '../../core/method-question';
-import { questionPath } from '../../input/article-path';
-import { nonStandardWording } from '../../i18n/testing/dialect';
-import { openTrack } from '../../models/load';
-import { lessonStepsOf } from '../../lessons/check';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { METHOD_QUESTION } from '#core/method-question';
+import { questionPath } from '#input/article-path';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { openTrack } from '#models/load';
+import { lessonStepsOf } from '#lessons/check';
 import { comparisons } from '../comparisons';
 import { scenarios } from '../catalogue';
 import { questionGroups } from './index';

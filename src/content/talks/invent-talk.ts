@@ -1,4 +1,4 @@
-import type { Playlist, PlaylistItem } from '../../lessons/playlist';
+import type { Playlist, PlaylistItem } from '#lessons/playlist';
 import { DAY_LABELS, FIGURE_LESSONS } from '../essay/figure-lessons';
 import { inventTalk as t } from './messages/invent-talk';
 

@@ -2,7 +2,7 @@ import type { COURSE } from '../course/order';
 import type { OBJECTIVES } from '../chapter';
 import { inventPlaylist } from './invent-talk';
 import { talks as t } from './messages/talks';
-import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
+import type { Playlist, PlaylistItem, PlaylistSlide } from '#lessons/playlist';
 
 type Texts = ReturnType<typeof t>;
 type Text = { [Key in keyof Texts]: Texts[Key] extends string ? Key : never }[keyof Texts];

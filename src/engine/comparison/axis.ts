@@ -1,4 +1,4 @@
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
 import { transitionTo } from '../playback/transition-to';
 import type { TrackHandle } from '../track-handle';
 

@@ -1,4 +1,4 @@
-import { healthOf, isUnderReplicated } from '../../core/partition-health';
+import { healthOf, isUnderReplicated } from '#core/partition-health';
 import type { Frame } from '../frame';
 import { groupAround } from '../partitions/frame-group';
 import { situationsOf, totalScoreboard } from '../partitions/totals';

@@ -1,5 +1,5 @@
-import type { BrokerId, Offset } from '../../core/ids';
-import { recordsBetween, type Log, type RecordValue } from '../../core/log';
+import type { BrokerId, Offset } from '#core/ids';
+import { recordsBetween, type Log, type RecordValue } from '#core/log';
 import { mapPair, type Pair } from './axis';
 import type {
   ComparedCount,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import type { KafkaSettings } from '../../models/kafka/config-schema';
-import { kafka } from '../../models/kafka/model';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { GENERATIONS } from '../../models/kafka/versions';
+import type { Command } from '#core/command';
+import type { KafkaSettings } from '#models/kafka/config-schema';
+import { kafka } from '#models/kafka/model';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { GENERATIONS } from '#models/kafka/versions';
 import { openTrackOf, type TrackHandle } from '../track-handle';
 import { alignByTime, positionAt } from './axis';
 import { findingDifferences } from './differences';

@@ -1,11 +1,11 @@
-import type { SimulationEvent } from '../../core/event';
-import { isClientRequest, type BrokerId, type FrameIndex, type Offset } from '../../core/ids';
-import { batchAt, holdsBatch, recordsBetween, type Log, type RecordValue } from '../../core/log';
-import type { PartitionHealth } from '../../core/partition-health';
-import type { ProduceRequests } from '../../core/produce-requests';
-import type { ScoreCount } from '../../core/scoreboard';
-import { at } from '../../core/vector';
-import type { TrackedProduce } from '../../core/view';
+import type { SimulationEvent } from '#core/event';
+import { isClientRequest, type BrokerId, type FrameIndex, type Offset } from '#core/ids';
+import { batchAt, holdsBatch, recordsBetween, type Log, type RecordValue } from '#core/log';
+import type { PartitionHealth } from '#core/partition-health';
+import type { ProduceRequests } from '#core/produce-requests';
+import type { ScoreCount } from '#core/scoreboard';
+import { at } from '#core/vector';
+import type { TrackedProduce } from '#core/view';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 

@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The marks that are worth a label on the timeline, and can name a step. */
 export const markNames = messages('mark-names', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { markNames as english } from './mark-names';
 
 export const markNames: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { FrameIndex } from '../../core/ids';
+import type { FrameIndex } from '#core/ids';
 import type { TrackHandle } from '../track-handle';
 
 /** Frames that are shown as one. Both ends are inclusive. */

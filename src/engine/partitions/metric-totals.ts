@@ -1,11 +1,5 @@
-import type { FrameIndex } from '../../core/ids';
-import {
-  listMetrics,
-  readingOf,
-  totalsOf,
-  type MetricSet,
-  type MetricTotals,
-} from '../../core/metric';
+import type { FrameIndex } from '#core/ids';
+import { listMetrics, readingOf, totalsOf, type MetricSet, type MetricTotals } from '#core/metric';
 import type { TrackHandle } from '../track-handle';
 import { eachPartition } from './each-partition';
 

@@ -1,9 +1,9 @@
-import type { ControllerView, MetadataRecord } from '../../core/controller-view';
-import type { SimulationEvent } from '../../core/event';
-import type { FrameIndex, PartitionIndex } from '../../core/ids';
-import type { Situation } from '../../core/invariant';
-import type { FramedTransition } from '../../core/message-transition';
-import type { MessageView } from '../../core/view';
+import type { ControllerView, MetadataRecord } from '#core/controller-view';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex, PartitionIndex } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import type { FramedTransition } from '#core/message-transition';
+import type { MessageView } from '#core/view';
 import type { Frame } from '../frame';
 import { concerns } from '../situations';
 import type { Traffic } from '../traffic';

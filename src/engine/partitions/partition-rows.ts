@@ -8,11 +8,11 @@
  *     orders-0     row 0   row 1             row 2   row 3
  *     orders-1     row 0            row 1    row 2
  */
-import { firstIndex } from '../../core/first-index';
-import type { FrameIndex } from '../../core/ids';
-import type { Situation } from '../../core/invariant';
-import type { MetricIndex } from '../../core/metric';
-import type { ClusterView } from '../../core/view';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import type { MetricIndex } from '#core/metric';
+import type { ClusterView } from '#core/view';
 import { lastUpTo } from '../last-up-to';
 import { changesUpTo, noChanges, truncateChanges, type MetricChanges } from '../metric-changes';
 import {

@@ -1,7 +1,7 @@
 /** Sums over all partitions of a run. */
-import type { Situation } from '../../core/invariant';
-import type { Scoreboard } from '../../core/scoreboard';
-import { scoreboardOf } from '../../core/scoreboard-of';
+import type { Situation } from '#core/invariant';
+import type { Scoreboard } from '#core/scoreboard';
+import { scoreboardOf } from '#core/scoreboard-of';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { eachPartition } from './each-partition';

@@ -1,9 +1,9 @@
 /** How long things take on screen. All results are playing time in ms at normal speed. */
-import { isResponse, type Flight } from '../../core/flight';
-import type { Ms } from '../../core/ids';
-import type { Topic } from '../../core/subject';
-import { lagsOf, silencesOf } from '../../core/timeouts';
-import type { BrokerView, ClusterView, LogWindow, MessageView } from '../../core/view';
+import { isResponse, type Flight } from '#core/flight';
+import type { Ms } from '#core/ids';
+import type { Topic } from '#core/subject';
+import { lagsOf, silencesOf } from '#core/timeouts';
+import type { BrokerView, ClusterView, LogWindow, MessageView } from '#core/view';
 import type { PlannedStep } from './transition';
 
 export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, afterEvent: 120 };

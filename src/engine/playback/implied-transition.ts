@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../../core/event';
-import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
-import type { FrameIndex } from '../../core/ids';
+import type { SimulationEvent } from '#core/event';
+import { checkIn, errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '#core/flight';
+import type { FrameIndex } from '#core/ids';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';

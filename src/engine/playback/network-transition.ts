@@ -1,6 +1,6 @@
-import { errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '../../core/flight';
-import type { Ms } from '../../core/ids';
-import type { MessageView } from '../../core/view';
+import { errorIn, flightKeyOf, isFetch, isResponse, type Flight } from '#core/flight';
+import type { Ms } from '#core/ids';
+import type { MessageView } from '#core/view';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { PhaseList } from './phase-list';

@@ -1,7 +1,7 @@
-import { isLive } from '../../core/command';
-import type { Check, Flight } from '../../core/flight';
-import type { Ms } from '../../core/ids';
-import { ISR_CONDITIONS } from '../../core/isr-conditions';
+import { isLive } from '#core/command';
+import type { Check, Flight } from '#core/flight';
+import type { Ms } from '#core/ids';
+import { ISR_CONDITIONS } from '#core/isr-conditions';
 import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import {

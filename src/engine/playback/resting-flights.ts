@@ -6,7 +6,7 @@
  * 3. a request that its receiver is handling, since a frame can come before the response is sent;
  * 4. the messages in flight. An idle fetch and its empty response count as one request that waits.
  */
-import { firstIndex } from '../../core/first-index';
+import { firstIndex } from '#core/first-index';
 import {
   checkBy,
   checkIn,
@@ -19,11 +19,11 @@ import {
   requestKindOf,
   type Check,
   type Flight,
-} from '../../core/flight';
-import type { FrameIndex } from '../../core/ids';
-import type { FramedTransition } from '../../core/message-transition';
-import { topicOfMessage, type Topic } from '../../core/subject';
-import { brokerOf, type ClusterView, type MessageView } from '../../core/view';
+} from '#core/flight';
+import type { FrameIndex } from '#core/ids';
+import type { FramedTransition } from '#core/message-transition';
+import { topicOfMessage, type Topic } from '#core/subject';
+import { brokerOf, type ClusterView, type MessageView } from '#core/view';
 import type { TrackHandle } from '../track-handle';
 import { faultyLinkOf, flightAt, flightOf, stateOf } from './route';
 import type { PlaybackPlan } from './transition';

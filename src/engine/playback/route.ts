@@ -1,7 +1,7 @@
-import { checkIn, flightKeyOf, isResponse, type Flight } from '../../core/flight';
-import type { EndPoint, Ms } from '../../core/ids';
-import { holdsMessages } from '../../core/link';
-import type { ClusterView, LinkView, MessageView } from '../../core/view';
+import { checkIn, flightKeyOf, isResponse, type Flight } from '#core/flight';
+import type { EndPoint, Ms } from '#core/ids';
+import { holdsMessages } from '#core/link';
+import type { ClusterView, LinkView, MessageView } from '#core/view';
 
 /** Where a message is at a cluster time, given the faults of `view`. It moves evenly from its sending to its due time, or spends a link's delay half-way. */
 export function flightAt(message: MessageView, view: ClusterView<unknown>, nowMs: Ms): Flight {

@@ -1,6 +1,6 @@
-import type { Flight } from '../../core/flight';
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { Topic } from '../../core/subject';
+import type { Flight } from '#core/flight';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { Topic } from '#core/subject';
 
 /**
  * How playback gets from the frame before to a frame: a list of phases, each with one movement. A phase says only where

@@ -1,12 +1,12 @@
-import type { EventData } from '../../core/event';
-import { KAFKA_METRICS } from '../../models/kafka/metrics/metrics';
-import { metricIndex } from '../../core/metric';
-import type { ClusterConfig } from '../../core/model';
-import { clusterView, type ClusterPicture } from '../../core/testing/cluster';
+import type { EventData } from '#core/event';
+import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
+import { metricIndex } from '#core/metric';
+import type { ClusterConfig } from '#core/model';
+import { clusterView, type ClusterPicture } from '#core/testing/cluster';
 import { openTrackOf, type TrackHandle } from '../track-handle';
 import type { TimelineModel } from '../timeline-model';
-import { history } from '../../models/kafka/history';
-import { MEANINGS } from '../../models/kafka/meanings';
+import { history } from '#models/kafka/history/index';
+import { MEANINGS } from '#models/kafka/meanings/index';
 import { readerOf } from '../meaning';
 
 /** One frame of a script: the event, and the cluster after it. */

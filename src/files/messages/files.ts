@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a file cannot be opened. Each cause completes `cannotOpen` or `cannotOpenAt`. */
 export const files = messages('files', {

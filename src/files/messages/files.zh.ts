@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { files as english } from './files';
 
 /** Chinese of files.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a lesson file cannot be opened. */
 export const lessonFile = messages('lesson-file', {

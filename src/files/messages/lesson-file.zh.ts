@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { lessonFile as english } from './lesson-file';
 
 export const lessonFile: Translation<typeof english> = {

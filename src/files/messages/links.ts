@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a link that carries a file cannot be opened. */
 export const links = messages('links', {

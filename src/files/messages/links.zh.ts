@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { links as english } from './links';
 
 /** Chinese of links.ts. */

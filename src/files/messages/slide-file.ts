@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What is wrong with a slide's picture or link. */
 export const slideFile = messages('slide-file', {

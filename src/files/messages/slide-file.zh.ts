@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { slideFile as english } from './slide-file';
 
 export const slideFile: Translation<typeof english> = {

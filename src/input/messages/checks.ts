@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 const unit = (count: Value, isText: boolean): string =>
   `${isText ? 'character' : 'item'}${String(count) === '1' ? '' : 's'}`;

@@ -1,5 +1,5 @@
 import type { checks as english } from './checks';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of checks.ts. */
 export const checks: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What is wrong with a number that was typed. */
 export const numberProblems = messages('number-problems', {

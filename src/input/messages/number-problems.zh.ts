@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { numberProblems as english } from './number-problems';
 
 export const numberProblems: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Labels for the answer choices that are not numbers, sets or error names. */
 export const grading = messages('grading', {

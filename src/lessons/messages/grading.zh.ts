@@ -1,5 +1,5 @@
 import type { grading as english } from './grading';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** grading.ts in Chinese. */
 export const grading: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What disagrees between a user's lesson and its run. */
 export const lessonProblems = messages('lesson-problems', {

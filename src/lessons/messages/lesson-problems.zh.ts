@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { lessonProblems as english } from './lesson-problems';
 
 export const lessonProblems: Translation<typeof english> = {

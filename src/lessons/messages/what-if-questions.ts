@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 export const whatIfQuestions = messages('what-if-questions', {
   cluster: 'the cluster',

@@ -1,5 +1,5 @@
-import { joined } from '../../i18n/characters';
-import type { Translation } from '../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { whatIfQuestions as english } from './what-if-questions';
 
 export const whatIfQuestions: Translation<typeof english> = {

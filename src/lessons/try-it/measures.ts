@@ -1,11 +1,11 @@
 /** Reads each measure off the frames of a whole run. */
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { Situation } from '../../core/invariant';
-import { healthOf, isUnderReplicated } from '../../core/partition-health';
-import type { ScoreCount } from '../../core/scoreboard';
-import { scoreboardOf } from '../../core/scoreboard-of';
-import { at as itemAt, slice } from '../../core/vector';
-import { brokerOf, type ClusterView } from '../../core/view';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import { healthOf, isUnderReplicated } from '#core/partition-health';
+import type { ScoreCount } from '#core/scoreboard';
+import { scoreboardOf } from '#core/scoreboard-of';
+import { at as itemAt, slice } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
 import type { LessonFrame } from '../lesson-frame';
 import { leaderCountOf, partitionViewsOf } from '../partitions';
 import type { MeasureName } from './measure-names';

@@ -1,8 +1,8 @@
-import type { Command } from '../../core/command';
-import type { SimulationEvent } from '../../core/event';
-import type { Ms } from '../../core/ids';
-import type { ClusterConfig } from '../../core/model';
-import type { NamedSubject } from '../../core/subject';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { Ms } from '#core/ids';
+import type { ClusterConfig } from '#core/model';
+import type { NamedSubject } from '#core/subject';
 import type { MeasureName } from './measure-names';
 
 /** One question, one slider and at most one switch. Each of their positions is a variation of one short run. */

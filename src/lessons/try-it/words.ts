@@ -1,6 +1,6 @@
-import { number } from '../../i18n/format';
-import { chosen } from '../../i18n/messages';
-import { byteRate, ended, milliseconds } from '../../i18n/words';
+import { number } from '#i18n/format';
+import { chosen } from '#i18n/messages';
+import { byteRate, ended, milliseconds } from '#i18n/words';
 import { MEASURE_UNITS } from './measure-names';
 import type { Measured } from './measures';
 import { measureNames } from './messages/measure-names';

@@ -1,9 +1,9 @@
 import { changes as t } from './messages/changes';
 import { linkStates } from './messages/link-state';
 import { processStates } from './messages/process-state';
-import type { BrokerId, Offset } from '../../core/ids';
-import { brokerOf, waiterCount, type BrokerView, type ClusterView } from '../../core/view';
-import { braces, milliseconds } from '../../i18n/words';
+import type { BrokerId, Offset } from '#core/ids';
+import { brokerOf, waiterCount, type BrokerView, type ClusterView } from '#core/view';
+import { braces, milliseconds } from '#i18n/words';
 
 /** A view with logs of any kind, as long as they have an end. */
 type AnyView = ClusterView<{ readonly endOffset: Offset }>;

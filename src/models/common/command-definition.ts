@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import type { BrokerView, ClusterView } from '../../core/view';
+import type { BrokerView, ClusterView } from '#core/view';
 
 /** The schema of one command: an object with a literal `type`, optionally piped through further checks. */
 export type CommandSchema = v.GenericSchema<unknown, { readonly type: string }> & {

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX } from '../../core/limits';
-import type { ClusterView } from '../../core/view';
-import { milliseconds, quoted } from '../../i18n/words';
-import { brokerId, list, recordValue, signed, text, whole } from '../../input/schemas';
+import { BATCH_RECORDS_MAX, PRODUCER_NAME_MAX } from '#core/limits';
+import type { ClusterView } from '#core/view';
+import { milliseconds, quoted } from '#i18n/words';
+import { brokerId, list, recordValue, signed, text, whole } from '#input/schemas';
 import { defineCommand, type FormContext, type InputHints } from './command-definition';
 import { commonCommands as t } from './messages/common-commands';
 import { partitionEntries, recordEntries } from './target';

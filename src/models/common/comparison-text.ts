@@ -1,8 +1,8 @@
-import { inQuotes } from '../../i18n/words';
-import { words } from '../../i18n/messages/words';
-import type { BrokerId } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
-import type { Comparison } from '../../core/why';
+import { inQuotes } from '#i18n/words';
+import { words } from '#i18n/messages/words';
+import type { BrokerId } from '#core/ids';
+import type { RecordValue } from '#core/log';
+import type { Comparison } from '#core/why';
 import { operandName } from './operand-name';
 
 /** Parts of sentences that answer why; they come with the first question. */

@@ -1,4 +1,4 @@
-import { parseWholeNumber } from '../../input/whole-number';
+import { parseWholeNumber } from '#input/whole-number';
 import type { Choice, FieldProblem, FieldValues } from './command-definition';
 import type { CommonConfig } from './config';
 import { commonConfig as t } from './messages/common-config';

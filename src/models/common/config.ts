@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { BROKERS_MAX } from '../../core/limits';
-import { signed, whole } from '../../input/schemas';
+import { BROKERS_MAX } from '#core/limits';
+import { signed, whole } from '#input/schemas';
 
 /** The fields that every configuration has in `isrscope-run/1` and in stored runs, whether its model uses them or not. */
 export const commonConfigEntries = {

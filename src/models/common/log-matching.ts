@@ -1,6 +1,6 @@
-import type { Invariant } from '../../core/invariant';
-import { brokerOf } from '../../core/view';
-import { phrasesOf } from '../../i18n/phrases';
+import type { Invariant } from '#core/invariant';
+import { brokerOf } from '#core/view';
+import { phrasesOf } from '#i18n/phrases';
 import { invariantMessages as t } from './messages/invariants';
 
 const findings = phrasesOf(t);

@@ -1,6 +1,6 @@
-import type { SharedEvent } from '../../core/event';
-import { IMPORTANCE } from '../../engine/importance';
-import { type Meanings, previousInStep } from '../../engine/meaning';
+import type { SharedEvent } from '#core/event';
+import { IMPORTANCE } from '#engine/importance';
+import { type Meanings, previousInStep } from '#engine/meaning';
 import {
   elapsedSentence,
   openedSentence,

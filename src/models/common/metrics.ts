@@ -1,6 +1,6 @@
-import { readableEnd } from '../../core/history';
-import { effectiveMinIsrOf, waiterCount } from '../../core/view';
-import type { BrokerMetric, ClusterMetric, Reading } from '../../core/metric';
+import { readableEnd } from '#core/history';
+import { effectiveMinIsrOf, waiterCount } from '#core/view';
+import type { BrokerMetric, ClusterMetric, Reading } from '#core/metric';
 
 /** Group of the numbers that no MBean has: what the model knows of the partition as a whole. */
 export const NUMBERS = 'Known to the model alone';

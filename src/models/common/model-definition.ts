@@ -1,9 +1,9 @@
-import type { Command } from '../../core/command';
+import type { Command } from '#core/command';
 import type * as v from 'valibot';
-import type { Capabilities } from '../../core/capabilities';
-import type { ClusterConfig } from '../../core/config';
-import type { FaultRules } from '../../core/fault';
-import type { MetricSet } from '../../core/metric';
+import type { Capabilities } from '#core/capabilities';
+import type { ClusterConfig } from '#core/config';
+import type { FaultRules } from '#core/fault';
+import type { MetricSet } from '#core/metric';
 import type { CommandGroup } from './command-definition';
 
 /** What the page knows about a model from its first frame on. */

@@ -1,5 +1,5 @@
-import { chosen, nameIn } from '../../i18n/messages';
-import type { Operand, Why } from '../../core/why';
+import { chosen, nameIn } from '#i18n/messages';
+import type { Operand, Why } from '#core/why';
 
 /** English labels for operand names that are too terse to show. Events keep the names that the rules give them. */
 const LABELS: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** The words about several partitions that captions and previews share. */
-import type { EventGroup } from '../../core/model';
-import { listed, paragraph } from '../../i18n/words';
+import type { EventGroup } from '#core/model';
+import { listed, paragraph } from '#i18n/words';
 import { partitionSentences as t } from './messages/partition-sentences';
 
 /** More partitions than this are counted instead of named. */

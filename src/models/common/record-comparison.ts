@@ -1,6 +1,6 @@
-import type { BrokerId } from '../../core/ids';
-import { batchAt, type Log, type LogRecord } from '../../core/log';
-import { compare, condition, type Comparison } from '../../core/why';
+import type { BrokerId } from '#core/ids';
+import { batchAt, type Log, type LogRecord } from '#core/log';
+import { compare, condition, type Comparison } from '#core/why';
 
 /** The comparison that fails for a record which the leader's log lacks: it is too short, or has another there. */
 export function lackingComparison(

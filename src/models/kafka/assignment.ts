@@ -3,9 +3,9 @@
 // - RA-4 When a reassignment completes (PartitionReassignmentReplicas.maybeCompleteReassignment)
 // - RA-10 A second reassignment (ReplicationControlManager.changePartitionReassignment)
 
-import type { Registration } from '../../core/controller-view';
-import type { BrokerId } from '../../core/ids';
-import { compare, type Comparison } from '../../core/why';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { compare, type Comparison } from '#core/why';
 import { sorted } from './state';
 
 /** The replica list, and the reassignment that is in progress. */

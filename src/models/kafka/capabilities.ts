@@ -1,3 +1,3 @@
-import type { Capabilities } from '../../core/capabilities';
+import type { Capabilities } from '#core/capabilities';
 
 export const CAPABILITIES: Capabilities = { controller: true, network: true, cappedMinIsr: true };

@@ -5,8 +5,8 @@ import {
   KEYS_MAX,
   PRODUCER_NAME_MAX,
   SETTING_LENGTH_MAX,
-} from '../../core/limits';
-import { list, signed, text, whole } from '../../input/schemas';
+} from '#core/limits';
+import { list, signed, text, whole } from '#input/schemas';
 import { partitionEntries, recordKey, topicEntry } from '../common/target';
 
 export const clientName = text(PRODUCER_NAME_MAX, 1);

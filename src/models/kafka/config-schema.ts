@@ -6,8 +6,8 @@ import {
   CLUSTER_TIME_MAX_MS,
   VOTERS_MAX,
   ZONE_NAME_MAX,
-} from '../../core/limits';
-import { list, signed, text, whole } from '../../input/schemas';
+} from '#core/limits';
+import { list, signed, text, whole } from '#input/schemas';
 import { commonConfigEntries } from '../common/config';
 import { initialClients } from './client-schemas';
 import { topicSetup } from './topics/topic-setup';

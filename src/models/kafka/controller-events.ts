@@ -1,6 +1,6 @@
-import type { Registration } from '../../core/controller-view';
-import type { BrokerId, LeaderEpoch, Ms } from '../../core/ids';
-import type { ErrorCode } from '../../core/error-codes';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId, LeaderEpoch, Ms } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
 
 /** What is asked of the controller, what it registers, and what a leader makes of its answer. */
 export type ControllerEvent =

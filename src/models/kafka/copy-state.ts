@@ -1,5 +1,5 @@
-import type { Draft } from '../../core/draft';
-import type { PartitionIndex } from '../../core/ids';
+import type { Draft } from '#core/draft';
+import type { PartitionIndex } from '#core/ids';
 import type { ClientsState, Consumer, Producer, SentBatch } from './clients/state';
 import type { BrokerState, Disk, Fetcher, KafkaState, Leading, ReplicaState } from './state';
 

@@ -3,10 +3,10 @@
 // Periodic timers are offset by fixed fractions of their period, since real brokers do not start together.
 
 import type { KafkaConfig, KafkaSettings } from './config-schema';
-import type { BrokerId } from '../../core/ids';
-import { emptyLog } from '../../core/log';
-import type { StepContext } from '../../core/model';
-import { because } from '../../core/why';
+import type { BrokerId } from '#core/ids';
+import { emptyLog } from '#core/log';
+import type { StepContext } from '#core/model';
+import { because } from '#core/why';
 import { passTime } from './rules/clock';
 import { checkInitialClients, configureConsumer, configureProducer } from './clients/configure';
 import { runClients } from './clients/run';

@@ -1,6 +1,6 @@
-import { dispatch, type Command, type CommandHandlers } from '../../core/command';
-import { because } from '../../core/why';
-import { phrasesOf } from '../../i18n/phrases';
+import { dispatch, type Command, type CommandHandlers } from '#core/command';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import { APPLICATION_HANDLERS } from './clients/commands';
 import { missingBefore } from './clients/network/order';
 import { runClients } from './clients/run';

@@ -1,5 +1,5 @@
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
-import type { BrokerId } from '../../core/ids';
+import type { BrokerId } from '#core/ids';
 
 /** Apache Kafka 4.4 as it is. */
 export const KAFKA_4_4: KafkaBehaviour = {

@@ -1,20 +1,12 @@
-import type { LinkState } from '../../core/view';
+import type { LinkState } from '#core/view';
 import type { ClientEvent } from './clients/events';
 import type { RunCondition } from './commands/time';
 import type { ReplicaEvent } from './replica-events';
 import type { ZoneEvent } from './zones/events';
 import type { ControllerEvent } from './controller-events';
-import type {
-  BrokerId,
-  EndPoint,
-  LeaderEpoch,
-  Ms,
-  NodeId,
-  Offset,
-  StepNumber,
-} from '../../core/ids';
-import type { ErrorCode } from '../../core/error-codes';
-import type { RecordValue } from '../../core/log';
+import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import type { RecordValue } from '#core/log';
 import type { DiskEvent } from './disks/events';
 import type { ThrottleEvent } from './throttle/events';
 

@@ -1,11 +1,11 @@
 /** The faults that the sandbox, the experiments and the what-ifs can cause, and what repairs each. */
-import type { Command, CommandOf } from '../../core/command';
-import type { FaultKind, FaultRules, PossibleFault } from '../../core/fault';
-import type { BrokerId, EndPoint, Ms, NodeId } from '../../core/ids';
-import { CLUSTER_TIME_MAX_MS } from '../../core/limits';
-import { isUp, linkOf, brokerOf, type ClusterView } from '../../core/view';
-import { losesMessages } from '../../core/link';
-import type { ZoneView } from '../../core/zone-view';
+import type { Command, CommandOf } from '#core/command';
+import type { FaultKind, FaultRules, PossibleFault } from '#core/fault';
+import type { BrokerId, EndPoint, Ms, NodeId } from '#core/ids';
+import { CLUSTER_TIME_MAX_MS } from '#core/limits';
+import { isUp, linkOf, brokerOf, type ClusterView } from '#core/view';
+import { losesMessages } from '#core/link';
+import type { ZoneView } from '#core/zone-view';
 import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
 

@@ -1,4 +1,4 @@
-import type { EndPoint, Ms } from '../../core/ids';
+import type { EndPoint, Ms } from '#core/ids';
 import {
   EMPTY_LIST,
   itemsOf,
@@ -7,7 +7,7 @@ import {
   withItem,
   type Measure,
   type SummaryList,
-} from '../../core/summary-list';
+} from '#core/summary-list';
 import type { Content, Message } from './protocol';
 
 /**

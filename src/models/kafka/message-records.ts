@@ -1,6 +1,6 @@
-import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
-import { sequenceFieldOf } from '../../core/log';
-import type { CarriedRecord } from '../../core/view';
+import { MESSAGE_RECORDS_SHOWN } from '#core/limits';
+import { sequenceFieldOf } from '#core/log';
+import type { CarriedRecord } from '#core/view';
 import type { Content } from './protocol';
 
 /** The first records that a message carries or answers for, for the picture, at most `MESSAGE_RECORDS_SHOWN`. */

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../../core/error-codes';
-import type { MessageSummary } from '../../core/message-summary';
+import type { ErrorCode } from '#core/error-codes';
+import type { MessageSummary } from '#core/message-summary';
 import type { Content } from './protocol';
 
 /** What a message says, for the picture and for the sentences about it. */

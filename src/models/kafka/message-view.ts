@@ -1,5 +1,5 @@
-import type { LeaderEpoch } from '../../core/ids';
-import type { Handling, MessagePart, MessageView } from '../../core/view';
+import type { LeaderEpoch } from '#core/ids';
+import type { Handling, MessagePart, MessageView } from '#core/view';
 import { recordsOf } from './message-records';
 import { summaryOf } from './message-summary';
 import { clientNameOf, partsOf, type Content, type Message } from './protocol';

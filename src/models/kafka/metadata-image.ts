@@ -1,5 +1,5 @@
-import type { BrokerId, PartitionIndex } from '../../core/ids';
-import type { Registration } from '../../core/controller-view';
+import type { BrokerId, PartitionIndex } from '#core/ids';
+import type { Registration } from '#core/controller-view';
 import type { Throttle } from './throttle/state';
 
 /** The metadata log up to `offset` (exclusive), applied. */

@@ -1,6 +1,6 @@
-import { metricIndex } from '../../core/metric';
-import type { TimelineModel } from '../../engine/timeline-model';
-import { readerOf } from '../../engine/meaning';
+import { metricIndex } from '#core/metric';
+import type { TimelineModel } from '#engine/timeline-model';
+import { readerOf } from '#engine/meaning';
 import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../core/command';
-import type { BrokerId } from '../../core/ids';
-import { effectiveMinIsrOf } from '../../core/view';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import { effectiveMinIsrOf } from '#core/view';
 import { configForm } from './config-form';
 import type { KafkaSettings } from './config-schema';
 import { newRunSettings } from './defaults';

@@ -1,6 +1,6 @@
-import type { CommandOf } from '../../core/command';
+import type { CommandOf } from '#core/command';
 import type { ClientAnswered, EpochEnd } from './events';
-import type { Acks } from '../../core/event';
+import type { Acks } from '#core/event';
 import type {
   BrokerId,
   EndPoint,
@@ -9,11 +9,11 @@ import type {
   Offset,
   PartitionIndex,
   StepNumber,
-} from '../../core/ids';
-import type { ErrorCode } from '../../core/error-codes';
-import type { Batch, Log, LogRecord, ProducerStamp, RecordValue } from '../../core/log';
-import type { Registration } from '../../core/controller-view';
-import type { Why } from '../../core/why';
+} from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import type { Batch, Log, LogRecord, ProducerStamp, RecordValue } from '#core/log';
+import type { Registration } from '#core/controller-view';
+import type { Why } from '#core/why';
 import type { DeleteRecordsAnswered, ReassignmentAnswered } from './replica-events';
 import type { MetadataImage } from './metadata-image';
 

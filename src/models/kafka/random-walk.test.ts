@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lacksQuorum } from '../../core/zone-view';
-import { sampleSize } from '../../testing/sweep';
+import { lacksQuorum } from '#core/zone-view';
+import { sampleSize } from '#testing/sweep';
 import { COMMAND_GROUPS } from './commands/index';
 import { kafka } from './model';
 import { replicasOn, type Fetcher, type KafkaState } from './state';

@@ -1,5 +1,5 @@
-import type { ErrorCode } from '../../core/error-codes';
-import type { BrokerId, Offset, StepNumber } from '../../core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import type { BrokerId, Offset, StepNumber } from '#core/ids';
 
 /** The events of reassignments and of the log start offset. */
 export type ReplicaEvent =

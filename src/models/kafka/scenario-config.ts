@@ -1,5 +1,5 @@
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
-import type { BrokerId } from '../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { KAFKA_4_4, kafkaDefaults } from './defaults';
 
 /** From the start of the model's clock to its first frame: the topic is created and everybody knows it. */

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { defined } from '../../core/testing/defined';
-import { appendStep, createTrack } from '../../engine/track';
-import { IS_FULL } from '../../testing/sweep';
+import { defined } from '#core/testing/defined';
+import { appendStep, createTrack } from '#engine/track';
+import { IS_FULL } from '#testing/sweep';
 import { runClientsToRest } from './clients/run';
 import { kafkaDefinition } from './definition';
 import { kafka } from './model';

@@ -1,11 +1,11 @@
 import type { KafkaEvent } from './events';
-import type { Draft } from '../../core/draft';
-import type { EventData } from '../../core/event';
-import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, StepNumber } from '../../core/ids';
-import { losesMessages } from '../../core/link';
-import type { StepContext } from '../../core/model';
-import type { BrokerMeters } from '../../core/view';
-import { because, type Why } from '../../core/why';
+import type { Draft } from '#core/draft';
+import type { EventData } from '#core/event';
+import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, StepNumber } from '#core/ids';
+import { losesMessages } from '#core/link';
+import type { StepContext } from '#core/model';
+import type { BrokerMeters } from '#core/view';
+import { because, type Why } from '#core/why';
 import { gapsAfterLoss, orderedConnectionOf, streamOf } from './clients/network/order';
 import { delayOf, leastDelayOf } from './rules/delays';
 import { messageView, sharedMessageView } from './message-view';
@@ -33,7 +33,7 @@ import {
   withMessage,
   type MessageQueue,
 } from './in-flight';
-import type { MessageTransition } from '../../core/message-transition';
+import type { MessageTransition } from '#core/message-transition';
 import {
   changedBroker,
   changedClients,

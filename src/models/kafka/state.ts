@@ -1,8 +1,8 @@
 import type { KafkaConfig, KafkaSettings } from './config-schema';
-import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, StepNumber } from '../../core/ids';
-import type { Batch, Log, ProducerStamp, RecordValue } from '../../core/log';
-import type { ControllerMeters, MetadataRecord } from '../../core/controller-view';
-import type { BrokerMeters, LinkView } from '../../core/view';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, StepNumber } from '#core/ids';
+import type { Batch, Log, ProducerStamp, RecordValue } from '#core/log';
+import type { ControllerMeters, MetadataRecord } from '#core/controller-view';
+import type { BrokerMeters, LinkView } from '#core/view';
 import type { ClientsState } from './clients/state';
 import type { MetadataImage } from './metadata-image';
 import type { FetchRequest } from './protocol';

@@ -1,8 +1,8 @@
 import type { KafkaConfig } from './config-schema';
 import { mapped } from './copy-state';
-import type { Draft } from '../../core/draft';
-import type { BrokerId } from '../../core/ids';
-import type { ControllerView, RegisteredBroker, Registration } from '../../core/controller-view';
+import type { Draft } from '#core/draft';
+import type { BrokerId } from '#core/ids';
+import type { ControllerView, RegisteredBroker, Registration } from '#core/controller-view';
 import type {
   AppliedMetadata,
   BrokerView,
@@ -14,7 +14,7 @@ import type {
   TimerView,
   WaiterView,
   MessageView,
-} from '../../core/view';
+} from '#core/view';
 import { clientsOutline, clientsView } from './clients/view';
 import { gapBefore } from './clients/network/order';
 import type { InFlight } from './in-flight';
@@ -37,8 +37,8 @@ import { assignmentOf } from './assignment';
 import { firesBefore, visitTimers, type Timer } from './rules/running-timers';
 import { CAPABILITIES } from './capabilities';
 import { topologyView } from './zones/view';
-import { endsOf } from '../../core/summary-list';
-import { MESSAGES_LISTED, WAITERS_LISTED } from '../../core/limits';
+import { endsOf } from '#core/summary-list';
+import { MESSAGES_LISTED, WAITERS_LISTED } from '#core/limits';
 import type { Message } from './protocol';
 import { partitionOf, topicConfigOf } from './topics/scope';
 import { storageView } from './disks/view';

@@ -1,4 +1,4 @@
-import type { Ms, Offset, StepNumber } from '../../core/ids';
+import type { Ms, Offset, StepNumber } from '#core/ids';
 import {
   EMPTY_LIST,
   itemsWhere,
@@ -6,7 +6,7 @@ import {
   withItem,
   type Measure,
   type SummaryList,
-} from '../../core/summary-list';
+} from '#core/summary-list';
 
 /** A request in a leader's purgatory. */
 interface Waiting {

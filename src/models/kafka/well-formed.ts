@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { logStartOf, replicasOf, type KafkaState, type ReplicaState } from './state';
 import { partitionOf, scopedTo } from './topics/scope';
 

@@ -1,4 +1,4 @@
-import type { Capabilities } from '../../core/capabilities';
+import type { Capabilities } from '#core/capabilities';
 
 export const CAPABILITIES: Capabilities = {
   controller: false,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import type { ClusterConfig, Selection } from '../../core/model';
+import type { Command } from '#core/command';
+import type { ClusterConfig, Selection } from '#core/model';
 import { miniKafka } from './model';
-import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
-import { causeOfSelection } from '../../engine/selection-cause';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { causeOfSelection } from '#engine/selection-cause';
 
 const CONFIG: ClusterConfig = {
   brokers: [1, 2, 3],

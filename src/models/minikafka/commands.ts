@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { PRODUCER_NAME_MAX } from '../../core/limits';
-import { brokersNamed, quoted } from '../../i18n/words';
+import { PRODUCER_NAME_MAX } from '#core/limits';
+import { brokersNamed, quoted } from '#i18n/words';
 import * as common from '../common/commands';
-import { brokerId, brokerList, signed, text } from '../../input/schemas';
+import { brokerId, brokerList, signed, text } from '#input/schemas';
 import { defineCommand, type CommandsOf } from '../common/command-definition';
 import { miniKafkaCommands as t } from './messages/minikafka-commands';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ClusterConfig, InputError } from '../../core/model';
+import { type ClusterConfig, InputError } from '#core/model';
 import { checkConfig } from './config';
 import { Run } from './testing/play';
 

@@ -1,7 +1,7 @@
 import { configChecks as t } from '../common/messages/config-checks';
 import type { MiniKafkaConfig } from './config-schema';
-import { InputError } from '../../core/model';
-import { BROKER_ID_MAX, BROKERS_MAX, NUMBER_MAX } from '../../core/limits';
+import { InputError } from '#core/model';
+import { BROKER_ID_MAX, BROKERS_MAX, NUMBER_MAX } from '#core/limits';
 
 function checkNumber(field: string, value: number, min: number, max = NUMBER_MAX): void {
   if (!Number.isInteger(value)) throw new InputError(field, t().notWhole(value));

@@ -1,8 +1,8 @@
-import { emptyLog } from '../../core/log';
+import { emptyLog } from '#core/log';
 import { checkConfig } from './config';
 import type { MiniKafkaConfig } from './config-schema';
 import type { MiniKafkaState } from './state';
-import { EMPTY_LIST } from '../../core/summary-list';
+import { EMPTY_LIST } from '#core/summary-list';
 
 /** The state before the cluster is opened. Throws InputError for a configuration that MiniKafka rejects. */
 export function create(config: MiniKafkaConfig): MiniKafkaState {

@@ -1,7 +1,7 @@
-import { dispatch, type Command, type CommandHandlers } from '../../core/command';
-import type { Ms } from '../../core/ids';
-import type { StepContext } from '../../core/model';
-import { because } from '../../core/why';
+import { dispatch, type Command, type CommandHandlers } from '#core/command';
+import type { Ms } from '#core/ids';
+import type { StepContext } from '#core/model';
+import { because } from '#core/why';
 import type { MiniKafkaCommand } from './commands';
 import { RULES } from './rule-catalogue';
 import { produce } from './rules/append';

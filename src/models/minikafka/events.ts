@@ -1,6 +1,6 @@
-import type { OffsetRange } from '../../core/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../core/ids';
-import type { LogRecord } from '../../core/log';
+import type { OffsetRange } from '#core/event';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
+import type { LogRecord } from '#core/log';
 
 /** The events that only MiniKafka has. */
 export type MiniKafkaEvent =

@@ -1,10 +1,10 @@
-import type { ClusterOpened, EventType, SharedEvent, SimulationEvent } from '../../core/event';
-import type { BrokerId } from '../../core/ids';
-import { appendBatch, newestEpoch, truncateTo } from '../../core/log';
+import type { ClusterOpened, EventType, SharedEvent, SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { appendBatch, newestEpoch, truncateTo } from '#core/log';
 import { announceEpoch, producersFromLog, recordBatch } from './rules/producers';
 import { leaderReplica, type MiniKafkaState, type Replica } from './state';
 import type { MiniKafkaEvent } from './events';
-import { EMPTY_LIST } from '../../core/summary-list';
+import { EMPTY_LIST } from '#core/summary-list';
 import { withoutWaiter, withWaiter } from './waiter-list';
 
 /** The single writer: the state after `event`. Decides nothing and checks nothing. */

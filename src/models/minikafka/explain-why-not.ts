@@ -1,7 +1,7 @@
-import type { BrokerId } from '../../core/ids';
-import type { Selection } from '../../core/model';
-import type { WhyNot } from '../../core/why-not';
-import { brokersNamed, series } from '../../i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { Selection } from '#core/model';
+import type { WhyNot } from '#core/why-not';
+import { brokersNamed, series } from '#i18n/words';
 import { failedComparison } from '../common/comparison-text';
 import { miniKafkaWhyNot as t } from './messages/minikafka-why-not';
 import { isrPredicates } from './rules/refresh-isr';

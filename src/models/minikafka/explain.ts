@@ -1,10 +1,10 @@
 import { miniKafkaWhy as t } from './messages/minikafka-why';
-import type { BrokerId, Offset, StepNumber } from '../../core/ids';
-import { recordsBetween } from '../../core/log';
-import type { Explanation, Selection } from '../../core/model';
+import type { BrokerId, Offset, StepNumber } from '#core/ids';
+import { recordsBetween } from '#core/log';
+import type { Explanation, Selection } from '#core/model';
 import { brokersEach, failedComparison, recordValue } from '../common/comparison-text';
-import { braces } from '../../i18n/words';
-import { about, because, compare } from '../../core/why';
+import { braces } from '#i18n/words';
+import { about, because, compare } from '#core/why';
 import { lowestIsrEnd } from './rules/high-watermark';
 import { isrPredicates } from './rules/refresh-isr';
 import { RULES } from './rule-catalogue';

@@ -1,8 +1,8 @@
 /** MiniKafka has no processes and no network that could fail, so only an operator disturbs it. */
-import type { Command, CommandType } from '../../core/command';
-import type { FaultKind, FaultRules, PossibleFault } from '../../core/fault';
-import type { BrokerId } from '../../core/ids';
-import type { ClusterView } from '../../core/view';
+import type { Command, CommandType } from '#core/command';
+import type { FaultKind, FaultRules, PossibleFault } from '#core/fault';
+import type { BrokerId } from '#core/ids';
+import type { ClusterView } from '#core/view';
 
 type View = ClusterView<unknown>;
 

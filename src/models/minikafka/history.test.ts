@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampleSize } from '../../testing/sweep';
+import { sampleSize } from '#testing/sweep';
 import { miniKafka } from './model';
 import { anyRun } from './testing/arbitrary';
-import { appendStep, createTrack, frameCount, framesBetween } from '../../engine/track';
-import type { Frame } from '../../engine/frame';
-import type { Command } from '../../core/command';
-import { divergenceOf, readableEnd } from '../../core/history';
-import type { StepNumber } from '../../core/ids';
-import { firstDifference, recordsBetween, type LogRecord } from '../../core/log';
-import type { ClusterConfig } from '../../core/model';
-import { at, slice } from '../../core/vector';
-import { brokerOf, type ClusterView } from '../../core/view';
+import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import type { Frame } from '#engine/frame';
+import type { Command } from '#core/command';
+import { divergenceOf, readableEnd } from '#core/history';
+import type { StepNumber } from '#core/ids';
+import { firstDifference, recordsBetween, type LogRecord } from '#core/log';
+import type { ClusterConfig } from '#core/model';
+import { at, slice } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
 import type { MiniKafkaHistory } from './history';
 
 function play(config: ClusterConfig, commands: readonly Command[]) {

@@ -1,4 +1,4 @@
-import type { EventType, SimulationEvent } from '../../core/event';
+import type { EventType, SimulationEvent } from '#core/event';
 import {
   divergenceOf,
   observeShared,
@@ -8,11 +8,11 @@ import {
   withRead,
   type History,
   type HistoryTracker,
-} from '../../core/history';
-import type { BrokerId, Offset } from '../../core/ids';
-import { checkLossesAbove, type ProduceRequests } from '../../core/produce-requests';
-import { append, emptyVector, type Vector } from '../../core/vector';
-import { brokerOf, type ClusterView } from '../../core/view';
+} from '#core/history';
+import type { BrokerId, Offset } from '#core/ids';
+import { checkLossesAbove, type ProduceRequests } from '#core/produce-requests';
+import { append, emptyVector, type Vector } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
 
 export interface MiniKafkaHistory extends History {
   /** The first leader of each epoch, by epoch. */

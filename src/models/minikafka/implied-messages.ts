@@ -1,12 +1,12 @@
-import type { Command } from '../../core/command';
-import type { EventOf, SimulationEvent } from '../../core/event';
-import type { ImpliedMessage } from '../../core/flight';
-import type { BrokerId, EndPoint, LeaderEpoch } from '../../core/ids';
-import { MESSAGE_RECORDS_SHOWN } from '../../core/limits';
-import { batchAt, sequenceFieldOf, type ProducerStamp, type RecordValue } from '../../core/log';
-import type { MessageSummary } from '../../core/message-summary';
-import { brokerOf, type CarriedRecord, type ClusterView, type MessageView } from '../../core/view';
-import type { Frame } from '../../engine/frame';
+import type { Command } from '#core/command';
+import type { EventOf, SimulationEvent } from '#core/event';
+import type { ImpliedMessage } from '#core/flight';
+import type { BrokerId, EndPoint, LeaderEpoch } from '#core/ids';
+import { MESSAGE_RECORDS_SHOWN } from '#core/limits';
+import { batchAt, sequenceFieldOf, type ProducerStamp, type RecordValue } from '#core/log';
+import type { MessageSummary } from '#core/message-summary';
+import { brokerOf, type CarriedRecord, type ClusterView, type MessageView } from '#core/view';
+import type { Frame } from '#engine/frame';
 
 type Content = Pick<
   MessageView,

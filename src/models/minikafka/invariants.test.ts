@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/model';
-import { textOf } from '../../i18n/phrases';
-import { appendStep, createTrack, frameAt } from '../../engine/track';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { textOf } from '#i18n/phrases';
+import { appendStep, createTrack, frameAt } from '#engine/track';
 import { INVARIANTS } from './invariants';
 import { miniKafka } from './model';
 import { FETCH, fetchOnly, produce, promote, REFRESH, remove, RESTART } from './testing/play';

@@ -1,8 +1,8 @@
-import { divergenceOf, readableEnd } from '../../core/history';
-import type { Invariant } from '../../core/invariant';
-import { at } from '../../core/vector';
-import { brokerOf } from '../../core/view';
-import { phrasesOf } from '../../i18n/phrases';
+import { divergenceOf, readableEnd } from '#core/history';
+import type { Invariant } from '#core/invariant';
+import { at } from '#core/vector';
+import { brokerOf } from '#core/view';
+import { phrasesOf } from '#i18n/phrases';
 import { logMatching } from '../common/log-matching';
 import { invariantMessages as t } from '../common/messages/invariants';
 import type { MiniKafkaHistory } from './history';

@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../../core/event';
+import type { SimulationEvent } from '#core/event';
 import type { IsrChanged } from './events';
-import type { BrokerId, FrameIndex } from '../../core/ids';
-import type { Comparison } from '../../core/why';
-import type { ModelRows } from '../../engine/rows';
-import { lastAbout, lastHighWatermark, lastKind } from '../../engine/search-back';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import type { Comparison } from '#core/why';
+import type { ModelRows } from '#engine/rows';
+import { lastAbout, lastHighWatermark, lastKind } from '#engine/search-back';
 
 /** An ISR change and its place. */
 interface Place {

@@ -1,9 +1,9 @@
-import type { SimulationEvent, EventOf, SharedEvent } from '../../core/event';
-import type { Offset, FrameIndex } from '../../core/ids';
-import { readableEnd } from '../../core/history';
-import { IMPORTANCE } from '../../engine/importance';
-import { type Meanings, previousInStep } from '../../engine/meaning';
-import type { ModelRows } from '../../engine/rows';
+import type { SimulationEvent, EventOf, SharedEvent } from '#core/event';
+import type { Offset, FrameIndex } from '#core/ids';
+import { readableEnd } from '#core/history';
+import { IMPORTANCE } from '#engine/importance';
+import { type Meanings, previousInStep } from '#engine/meaning';
+import type { ModelRows } from '#engine/rows';
 import {
   lastKind,
   lastHighWatermark,
@@ -12,8 +12,8 @@ import {
   lastElection,
   newest,
   lastEnd,
-} from '../../engine/search-back';
-import { quoted, braces } from '../../i18n/words';
+} from '#engine/search-back';
+import { quoted, braces } from '#i18n/words';
 import { SHARED } from '../common/meanings';
 import {
   reopening,

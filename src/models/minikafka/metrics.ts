@@ -1,4 +1,4 @@
-import { facetsOf, type MetricSet } from '../../core/metric';
+import { facetsOf, type MetricSet } from '#core/metric';
 import {
   BEHIND,
   brokerNumber,

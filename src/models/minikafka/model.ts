@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../../core/event';
-import type { StepNumber } from '../../core/ids';
-import { metricIndex } from '../../core/metric';
-import type { StepContext } from '../../core/model';
-import type { TimelineModel } from '../../engine/timeline-model';
-import { readerOf } from '../../engine/meaning';
+import type { SimulationEvent } from '#core/event';
+import type { StepNumber } from '#core/ids';
+import { metricIndex } from '#core/metric';
+import type { StepContext } from '#core/model';
+import type { TimelineModel } from '#engine/timeline-model';
+import { readerOf } from '#engine/meaning';
 import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
@@ -17,7 +17,7 @@ import { openCluster } from './rules/restart';
 import type { MiniKafkaState } from './state';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
-import { phrasesOf } from '../../i18n/phrases';
+import { phrasesOf } from '#i18n/phrases';
 import { sentence } from './messages/sentence';
 
 /** The same context, on which each event is written into the state by `evolve` before it becomes a frame. */

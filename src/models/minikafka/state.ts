@@ -1,6 +1,6 @@
-import type { Acks } from '../../core/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../core/ids';
-import type { Log, ProducerStamp, RecordValue } from '../../core/log';
+import type { Acks } from '#core/event';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
+import type { Log, ProducerStamp, RecordValue } from '#core/log';
 import type { MiniKafkaConfig } from './config-schema';
 import type { WaiterList } from './waiter-list';
 

@@ -5,13 +5,13 @@ import type {
   SavedMetadata,
   Settings,
   WaiterView,
-} from '../../core/view';
+} from '#core/view';
 import type { MiniKafkaConfig } from './config-schema';
 import type { MiniKafkaState, ProducerState, Replica, Saved } from './state';
 import { CAPABILITIES } from './capabilities';
 import type { AckWaiter } from './waiter-list';
-import { endsOf } from '../../core/summary-list';
-import { WAITERS_LISTED } from '../../core/limits';
+import { endsOf } from '#core/summary-list';
+import { WAITERS_LISTED } from '#core/limits';
 
 const settingsOf = new WeakMap<MiniKafkaConfig, Settings>();
 

@@ -1,12 +1,12 @@
-import type { BrokerId, Offset, StepNumber } from '../../core/ids';
+import type { BrokerId, Offset, StepNumber } from '#core/ids';
 import {
   itemsWhere,
   replaceWhere,
   withItem,
   type Measure,
   type SummaryList,
-} from '../../core/summary-list';
-import type { RecordValue } from '../../core/log';
+} from '#core/summary-list';
+import type { RecordValue } from '#core/log';
 
 /** A pending acks=all request. */
 export interface AckWaiter {

@@ -1,6 +1,6 @@
-import { slice } from '../../core/vector';
+import { slice } from '#core/vector';
 import { leaderReplica, replicaOf, type MiniKafkaState } from './state';
-import { itemsOf } from '../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 function fail(message: string): never {
   throw new Error(`minikafka: ${message}`);

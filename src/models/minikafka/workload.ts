@@ -1,5 +1,5 @@
-import type { Command } from '../../core/command';
-import type { Ms, StepNumber } from '../../core/ids';
+import type { Command } from '#core/command';
+import type { Ms, StepNumber } from '#core/ids';
 import type { MiniKafkaState } from './state';
 
 /** In live play, MiniKafka makes one call at every multiple of this interval since the run's start. */

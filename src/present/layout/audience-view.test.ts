@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { INTERNALS } from '../../core/internals';
-import { phoneStageHeight, stageLayout } from '../../app/drawing/stage/layout/layout';
+import { INTERNALS } from '#core/internals';
+import { phoneStageHeight, stageLayout } from '#app/drawing/stage/layout/layout';
 import {
   brokerZoom,
   presentationScale,

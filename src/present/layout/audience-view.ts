@@ -1,12 +1,12 @@
-import type { BrokerId } from '../../core/ids';
+import type { BrokerId } from '#core/ids';
 import {
   laneOf,
   READABLE_SCALE,
   stageLayout,
   stageScale,
   type StageSize,
-} from '../../app/drawing/layout';
-import { clamp, grow, type Box } from '../../app/ui/layout/geometry';
+} from '#app/drawing/layout';
+import { clamp, grow, type Box } from '#app/ui/layout/geometry';
 
 /** The stage on a 1280x720 screen. It is just high enough for six brokers at `PROJECTOR_SCALE`. */
 export const PROJECTOR_STAGE = { width: 1280, height: 520 } as const;

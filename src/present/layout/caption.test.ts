@@ -1,9 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { localizeScenario } from '../../lessons/localize';
-import { loadLanguageAndLessons } from '../../content/load-language';
-import { captionText } from '../../app/drawing/caption/layout/caption-text';
+import { scenarios } from '#content/catalogue';
+import { choose, ENGLISH } from '#i18n/messages';
+import { localizeScenario } from '#lessons/localize';
+import { loadLanguageAndLessons } from '#content/load-language';
+import { captionText } from '#app/drawing/caption/layout/caption-text';
 import { CAPTION_STYLE, captionStyle } from './caption';
 
 afterEach(() => {

@@ -1,5 +1,5 @@
-import { textWidth } from '../../app/ui/layout/text';
-import type { CaptionText } from '../../app/drawing/layout';
+import { textWidth } from '#app/ui/layout/text';
+import type { CaptionText } from '#app/drawing/layout';
 
 /** Font sizes in a caption, in pixels at 1280x720. */
 export interface CaptionStyle {

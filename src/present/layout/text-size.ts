@@ -1,4 +1,4 @@
-import { clamp } from '../../app/ui/layout/geometry';
+import { clamp } from '#app/ui/layout/geometry';
 
 /** Sizes are in units in which the smallest widescreen display is 1280 by 720. */
 const WIDTH = 1200;

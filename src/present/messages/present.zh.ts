@@ -1,5 +1,5 @@
 import type { present as english } from './present';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of present.ts. */
 export const present: Translation<typeof english> = {

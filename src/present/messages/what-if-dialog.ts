@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 export const whatIfDialog = messages('what-if-dialog', {
   aboutLesson: (title: string) => `These questions are about “${title}”.`,

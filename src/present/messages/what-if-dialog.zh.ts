@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { whatIfDialog as english } from './what-if-dialog';
 
 export const whatIfDialog: Translation<typeof english> = {

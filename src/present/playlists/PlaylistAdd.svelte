@@ -1,8 +1,8 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { PlaylistItem } from '../../lessons/playlist';
-  import type { Catalogue, ScenarioSummary } from '../../worker/protocol';
-  import { scenarioOf } from '../../app/run/scenario-of';
+  import type { PlaylistItem } from '#lessons/playlist';
+  import type { Catalogue, ScenarioSummary } from '#worker/protocol/index';
+  import { scenarioOf } from '#app/run/scenario-of';
 
   /** Adds steps of a scenario to a playlist. */
   const {

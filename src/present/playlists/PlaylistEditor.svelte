@@ -7,23 +7,23 @@
     type PlaylistItem,
     type PlaylistPosition,
     type PlaylistSlide,
-  } from '../../lessons/playlist';
+  } from '#lessons/playlist';
   import { lastingItems, portablePlaylist } from './carried-lessons';
   import { PLAYLIST_ITEMS_MAX, TITLE_LENGTH_MAX } from './limits';
-  import { fileNameOf } from '../../i18n/file-name';
-  import { paragraph } from '../../i18n/words';
-  import type { Catalogue } from '../../worker/protocol';
-  import { copyToClipboard } from '../../app/ui/clipboard';
+  import { fileNameOf } from '#i18n/file-name';
+  import { paragraph } from '#i18n/words';
+  import type { Catalogue } from '#worker/protocol/index';
+  import { copyToClipboard } from '#app/ui/clipboard';
   import { titled, withItems, withNewSlide } from './edit';
   import { lengthText, slideKindName } from './labels';
-  import { linkCode } from '../../files/link-code';
-  import { LONG_LINK } from '../../input/share-code';
+  import { linkCode } from '#files/link-code';
+  import { LONG_LINK } from '#input/share-code';
   import { playlistStore } from './store.svelte';
-  import { saveFile } from '../../app/run/run-files';
+  import { saveFile } from '#app/run/run-files';
   import PlaylistAdd from './PlaylistAdd.svelte';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
-  import { getRunContext } from '../../app/run/context';
+  import { getRunContext } from '#app/run/context';
 
   /** A playlist of this browser; each change is kept at once. */
   const {

@@ -8,12 +8,12 @@
     type PlaylistItem,
     type PlaylistPosition,
     type PlaylistSlide,
-  } from '../../lessons/playlist';
+  } from '#lessons/playlist';
   import { PLAYLIST_ITEMS_MAX, PLAYLIST_NOTE_MAX } from './limits';
-  import type { Catalogue } from '../../worker/protocol';
+  import type { Catalogue } from '#worker/protocol/index';
   import { fitsFile, inserted, moved, noted, without, withSlide } from './edit';
   import { decisionProblem, itemName, itemProblem, playlistProblem, itemOrigin } from './labels';
-  import { isLocalLink } from '../../files/slide-link';
+  import { isLocalLink } from '#files/slide-link';
   import SlideFields from './SlideFields.svelte';
   import SlidePreview from './SlidePreview.svelte';
 

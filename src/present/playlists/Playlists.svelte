@@ -1,18 +1,18 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import { isLinkCode } from '../../files/link-code';
-  import { ACCEPTED_FILES, getFileOpener } from '../../app/ui/file-opener';
+  import { isLinkCode } from '#files/link-code';
+  import { ACCEPTED_FILES, getFileOpener } from '#app/ui/file-opener';
   import { playlistStore, type SavedPlaylist } from './store.svelte';
   import { lengthText, problemText } from './labels';
-  import { saveFile } from '../../app/run/run-files';
+  import { saveFile } from '#app/run/run-files';
   import PlaylistEditor from './PlaylistEditor.svelte';
   import SharedPlaylist from './SharedPlaylist.svelte';
   import ReadyMadeTalk from './ReadyMadeTalk.svelte';
   import TalkList from './TalkList.svelte';
-  import { readyMadeTalks } from '../../content/talks/talks';
-  import type { PlaylistPosition } from '../../lessons/playlist';
-  import { getRunContext } from '../../app/run/context';
-  import { savedWork } from '../../app/ui/saved-work/store.svelte';
+  import { readyMadeTalks } from '#content/talks/talks';
+  import type { PlaylistPosition } from '#lessons/playlist';
+  import { getRunContext } from '#app/run/context';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { toolSlides } from './talk-endings';
 
   /** The ready-made talks and the user's playlists, or one of them, or a playlist from a link. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { Playlist, PlaylistPosition } from '../../lessons/playlist';
-  import type { Catalogue } from '../../worker/protocol';
+  import type { Playlist, PlaylistPosition } from '#lessons/playlist';
+  import type { Catalogue } from '#worker/protocol/index';
   import { playlistProblem } from './labels';
 
   /** Presents a playlist from its start, and leads to its handout. `id` names the playlist in URLs. */

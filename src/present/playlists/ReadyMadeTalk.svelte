@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Catalogue } from '../../worker/protocol';
-  import type { PlaylistPosition } from '../../lessons/playlist';
+  import type { Catalogue } from '#worker/protocol/index';
+  import type { PlaylistPosition } from '#lessons/playlist';
   import { lengthText } from './labels';
   import { playlist as t } from './messages/playlist';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
   import { playlistStore } from './store.svelte';
-  import type { Talk } from '../../content/talks/talks';
+  import type { Talk } from '#content/talks/talks';
 
   interface Props {
     readonly talk: Talk;

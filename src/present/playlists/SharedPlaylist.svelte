@@ -1,13 +1,13 @@
 <script lang="ts">
   import { playlist as t } from './messages/playlist';
-  import type { Catalogue } from '../../worker/protocol';
-  import { getRunContext } from '../../app/run/context';
+  import type { Catalogue } from '#worker/protocol/index';
+  import { getRunContext } from '#app/run/context';
   import { linkedPlaylist } from './linked-playlist';
   import { playlistStore } from './store.svelte';
   import { lengthText, problemText } from './labels';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
-  import type { PlaylistPosition } from '../../lessons/playlist';
+  import type { PlaylistPosition } from '#lessons/playlist';
 
   /** A playlist that came with a link: it can be presented, and is kept only when one wants it. */
   const {

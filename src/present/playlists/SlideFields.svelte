@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { InputError } from '../../core/model';
-  import { hasMoreThanText, type PlaylistSlide } from '../../lessons/playlist';
+  import { InputError } from '#core/model';
+  import { hasMoreThanText, type PlaylistSlide } from '#lessons/playlist';
   import {
     SLIDE_CODE_LINES_MAX,
     SLIDE_CODE_MAX,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlaylistSlide } from '../../lessons/playlist';
+  import type { PlaylistSlide } from '#lessons/playlist';
   import Miniature from '../Miniature.svelte';
   import TextSlide from '../TextSlide.svelte';
 

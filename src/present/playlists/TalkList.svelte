@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Catalogue } from '../../worker/protocol';
-  import type { PlaylistPosition } from '../../lessons/playlist';
+  import type { Catalogue } from '#worker/protocol/index';
+  import type { PlaylistPosition } from '#lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
   import { playlist as t } from './messages/playlist';
-  import { readyMadeTalks } from '../../content/talks/talks';
+  import { readyMadeTalks } from '#content/talks/talks';
   import { toolSlides } from './talk-endings';
 
   const {

@@ -1,14 +1,14 @@
-import { LINK_BYTES_MAX, PLAYLIST_BYTES_MAX } from '../../core/limits';
-import { writeLesson } from '../../files/lesson-format';
-import type { Content } from '../../files/kinds';
-import { PLAYLIST_LESSONS_MAX } from '../../lessons/lesson-limits';
-import { GUEST_PREFIX, isUserLessonId } from '../../lessons/user-lesson';
-import { scenarioOf } from '../../app/run/scenario-of';
-import type { Session } from '../../app/run/session.svelte';
-import { RejectedRequest } from '../../app/run/simulator';
+import { LINK_BYTES_MAX, PLAYLIST_BYTES_MAX } from '#core/limits';
+import { writeLesson } from '#files/lesson-format';
+import type { Content } from '#files/kinds';
+import { PLAYLIST_LESSONS_MAX } from '#lessons/lesson-limits';
+import { GUEST_PREFIX, isUserLessonId } from '#lessons/user-lesson';
+import { scenarioOf } from '#app/run/scenario-of';
+import type { Session } from '#app/run/session.svelte.ts';
+import { RejectedRequest } from '#app/run/simulator';
 import { playlist as t } from './messages/playlist';
-import { isSlide, isStep, type Playlist, type PlaylistItem } from '../../lessons/playlist';
-import { writePlaylist } from '../../files/write-playlist';
+import { isSlide, isStep, type Playlist, type PlaylistItem } from '#lessons/playlist';
+import { writePlaylist } from '#files/write-playlist';
 
 /** In this browser, a playlist names the user's lessons by id. In a file or a link, it carries them along. */
 

@@ -1,8 +1,8 @@
-import { charactersOf } from '../../i18n/characters';
-import { toolRoute } from '../../input/tool';
-import type { Catalogue } from '../../worker/protocol';
-import { scenarioOf } from '../../app/run/scenario-of';
-import { decisionOf, isSlide, type Playlist } from '../../lessons/playlist';
+import { charactersOf } from '#i18n/characters';
+import { toolRoute } from '#input/tool';
+import type { Catalogue } from '#worker/protocol/index';
+import { scenarioOf } from '#app/run/scenario-of';
+import { decisionOf, isSlide, type Playlist } from '#lessons/playlist';
 
 /** About 140 spoken words a minute. */
 const CHARACTERS_PER_SECOND = 14;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isStep, type Playlist } from '../../lessons/playlist';
+import { isStep, type Playlist } from '#lessons/playlist';
 import { inserted, moved, noted, titled, withItems, without } from './edit';
 
 const item = (beat: string) => ({ modelId: 'm', scenarioId: 's', beat, note: '' });

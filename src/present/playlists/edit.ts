@@ -1,12 +1,12 @@
-import type { Playlist, PlaylistItem, PlaylistSlide } from '../../lessons/playlist';
+import type { Playlist, PlaylistItem, PlaylistSlide } from '#lessons/playlist';
 import {
   PLAYLIST_BYTES_MAX,
   PLAYLIST_ITEMS_MAX,
   PLAYLIST_NOTE_MAX,
   SLIDE_HEADING_MAX,
   TITLE_LENGTH_MAX,
-} from '../../core/limits';
-import { writePlaylist } from '../../files/write-playlist';
+} from '#core/limits';
+import { writePlaylist } from '#files/write-playlist';
 
 /** Changes of a playlist; each answers a new one. `at` counts items from 0. */
 

@@ -1,8 +1,8 @@
-import { readyMadeTalks } from '../../content/talks/talks';
-import { isLinkCode } from '../../files/link-code';
-import type { Playlist } from '../../lessons/playlist';
-import type { Session } from '../../app/run/session.svelte';
-import { savedWork } from '../../app/ui/saved-work/store.svelte';
+import { readyMadeTalks } from '#content/talks/talks';
+import { isLinkCode } from '#files/link-code';
+import type { Playlist } from '#lessons/playlist';
+import type { Session } from '#app/run/session.svelte.ts';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 import { playlistProblem, problemText } from './labels';
 import { linkedPlaylist } from './linked-playlist';
 import { playlist as t } from './messages/playlist';

@@ -1,5 +1,5 @@
 import { playlistMinutes } from './duration';
-import { capitalized } from '../../i18n/words';
+import { capitalized } from '#i18n/words';
 import {
   decisionOf,
   slideLines,
@@ -8,11 +8,11 @@ import {
   type Playlist,
   type PlaylistItem,
   type PlaylistSlide,
-} from '../../lessons/playlist';
-import { problemOf } from '../../files/playlist-problem';
+} from '#lessons/playlist';
+import { problemOf } from '#files/playlist-problem';
 import { playlist as t } from './messages/playlist';
-import type { Catalogue } from '../../worker/protocol';
-import { knownScenarios, scenarioOf } from '../../app/run/scenario-of';
+import type { Catalogue } from '#worker/protocol/index';
+import { knownScenarios, scenarioOf } from '#app/run/scenario-of';
 
 /** What is wrong with a field of an input, as one text: the field and the reason. */
 export function problemText({ field, reason }: { field: string; reason: string }): string {

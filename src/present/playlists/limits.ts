@@ -11,4 +11,4 @@ export {
   SLIDE_PICTURE_BYTES_MAX,
   SLIDE_TEXT_MAX,
   TITLE_LENGTH_MAX,
-} from '../../core/limits';
+} from '#core/limits';

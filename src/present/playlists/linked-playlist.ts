@@ -1,10 +1,10 @@
-import { InputError } from '../../core/model';
-import { leadingFormat } from '../../files/json';
-import { textOfCode } from '../../files/link-code';
-import { readAs } from '../../files/read-file';
-import { CARRYING_FORMATS } from '../../files/write-playlist';
-import type { Session } from '../../app/run/session.svelte';
-import { RejectedRequest } from '../../app/run/simulator';
+import { InputError } from '#core/model';
+import { leadingFormat } from '#files/json';
+import { textOfCode } from '#files/link-code';
+import { readAs } from '#files/read-file';
+import { CARRYING_FORMATS } from '#files/write-playlist';
+import type { Session } from '#app/run/session.svelte.ts';
+import { RejectedRequest } from '#app/run/simulator';
 import { adoptPlaylist } from './carried-lessons';
 import { readPlaylist } from './playlist-file';
 import type { SavedPlaylist } from './store.svelte';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { PLAYLIST_ITEMS_MAX } from '../../core/limits';
-import { readAs } from '../../files/read-file';
-import { isStep, type Playlist } from '../../lessons/playlist';
-import { problemOf } from '../../files/playlist-problem';
+import { PLAYLIST_ITEMS_MAX } from '#core/limits';
+import { readAs } from '#files/read-file';
+import { isStep, type Playlist } from '#lessons/playlist';
+import { problemOf } from '#files/playlist-problem';
 import { readPlaylist } from './playlist-file';
-import { writePlaylist } from '../../files/write-playlist';
+import { writePlaylist } from '#files/write-playlist';
 
 const playlist: Playlist = {
   title: 'Losing a leader',

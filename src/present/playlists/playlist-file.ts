@@ -1,17 +1,17 @@
 import * as v from 'valibot';
-import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
-import { InputError } from '../../core/model';
-import { playlistItems } from '../../files/playlist-schema';
+import { PLAYLIST_BYTES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { playlistItems } from '#files/playlist-schema';
 import {
   FORMAT,
   FORMAT_WITH_DECISIONS,
   FORMAT_WITH_PICTURES,
   FORMAT_WITH_SLIDES,
-} from '../../files/write-playlist';
-import { checks as t } from '../../input/messages/checks';
-import { text } from '../../input/schemas';
-import { validate, parseJson } from '../../input/validate';
-import type { Playlist } from '../../lessons/playlist';
+} from '#files/write-playlist';
+import { checks as t } from '#input/messages/checks';
+import { text } from '#input/schemas';
+import { validate, parseJson } from '#input/validate';
+import type { Playlist } from '#lessons/playlist';
 
 const KIND = /^isrscope-playlist\//;
 const FORMATS = [FORMAT, FORMAT_WITH_SLIDES, FORMAT_WITH_PICTURES, FORMAT_WITH_DECISIONS];

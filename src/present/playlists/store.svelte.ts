@@ -1,12 +1,12 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { Playlist } from '../../lessons/playlist';
+import type { Playlist } from '#lessons/playlist';
 import { readPlaylist } from './playlist-file';
-import { writePlaylist } from '../../files/write-playlist';
-import { PLAYLIST_BYTES_MAX } from '../../core/limits';
-import { InputError } from '../../core/model';
-import { PLAYLIST_START as START } from '../../app/ui/saved-work/keys';
-import { savedWork } from '../../app/ui/saved-work/store.svelte';
-import { randomId } from '../../app/ui/random-id';
+import { writePlaylist } from '#files/write-playlist';
+import { PLAYLIST_BYTES_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { PLAYLIST_START as START } from '#app/ui/saved-work/keys';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+import { randomId } from '#app/ui/random-id';
 
 /** A playlist that this browser keeps. One that cannot be read stays as it is, and says why. */
 export interface SavedPlaylist {

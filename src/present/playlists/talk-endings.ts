@@ -1,4 +1,4 @@
-import { pageTools, type TalkEnding } from '../../app/run/page-tool';
+import { pageTools, type TalkEnding } from '#app/run/page-tool';
 
 let endings: readonly TalkEnding[] = [];
 

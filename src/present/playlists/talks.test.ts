@@ -1,16 +1,16 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { registerPageTools } from '../../app/run/page-tool';
-import { PAGE_TOOLS } from '../../app/tools';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { scenarios } from '../../content/catalogue';
-import { openTab } from '../../worker/testing/worlds';
-import { lessonStepsOf } from '../../lessons/check';
-import { isSlide, isStep } from '../../lessons/playlist';
+import { registerPageTools } from '#app/run/page-tool';
+import { PAGE_TOOLS } from '#app/tools';
+import { choose, ENGLISH } from '#i18n/messages';
+import { scenarios } from '#content/catalogue';
+import { openTab } from '#worker/testing/worlds';
+import { lessonStepsOf } from '#lessons/check';
+import { isSlide, isStep } from '#lessons/playlist';
 import { playlistMinutes } from './duration';
 import { playlistProblem } from './labels';
 import { readPlaylist } from './playlist-file';
-import { writePlaylist } from '../../files/write-playlist';
-import { readyMadeTalks } from '../../content/talks/talks';
+import { writePlaylist } from '#files/write-playlist';
+import { readyMadeTalks } from '#content/talks/talks';
 import { toolSlides, withTalkEndings } from './talk-endings';
 
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defined } from '../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 
 /** The program in docs/library.md, and what the page says that it prints. */
 export function documentedExample(): { code: string; output: string } {

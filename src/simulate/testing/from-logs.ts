@@ -1,10 +1,10 @@
 /** Works out what became of each record from the brokers' logs and what the producers were told. It reads no count. */
-import type { ProduceAcknowledged } from '../../core/event';
-import type { BrokerId } from '../../core/ids';
-import { batchAt, recordsBetween, type Log, type RecordValue } from '../../core/log';
-import { brokerOf, type ClusterView } from '../../core/view';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { ProduceAcknowledged } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { batchAt, recordsBetween, type Log, type RecordValue } from '#core/log';
+import { brokerOf, type ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
 
 export type Fates = Readonly<
   Record<'lost' | 'duplicated' | 'reordered' | 'vanished' | 'acknowledged', readonly RecordValue[]>

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import DecisionFigure from '../../app/features/essay/DecisionFigure.svelte';
-  import { essay as t } from '../../app/features/essay/messages/essay';
-  import Workbench from '../../app/features/essay/Workbench.svelte';
-  import { plainText } from '../../app/ui/documents/document';
-  import InlineText from '../../app/ui/documents/InlineText.svelte';
+  import DecisionFigure from '#app/features/essay/DecisionFigure.svelte';
+  import { essay as t } from '#app/features/essay/messages/essay';
+  import Workbench from '#app/features/essay/Workbench.svelte';
+  import { plainText } from '#app/ui/documents/document';
+  import InlineText from '#app/ui/documents/InlineText.svelte';
   import { site } from '../messages/site';
   import Layout from '../pages/Layout.svelte';
   import type { EssayBlock } from './essay-content';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { FigureWords } from '../../app/features/essay/figure-words';
-  import { essay } from '../../app/features/essay/messages/essay';
-  import { common } from '../../app/ui/messages/common';
+  import type { FigureWords } from '#app/features/essay/figure-words';
+  import { essay } from '#app/features/essay/messages/essay';
+  import { common } from '#app/ui/messages/common';
   import { site as t } from '../messages/site';
 
   /** A figure's still (essay-markup.ts), and its answers for where nothing can be played. */

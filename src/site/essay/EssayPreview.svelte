@@ -1,9 +1,9 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { essay as t } from '../../app/features/essay/messages/essay';
-  import { momentAt } from '../../app/features/essay/playable-story.svelte';
-  import StoryStage from '../../app/features/essay/StoryStage.svelte';
+  import { essay as t } from '#app/features/essay/messages/essay';
+  import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
+  import StoryStage from '#app/features/essay/StoryStage.svelte';
   import PreviewFrame from '../pages/PreviewFrame.svelte';
   import type { EssayBlock } from './essay-content';
 

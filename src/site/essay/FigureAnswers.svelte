@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { essay as t } from '../../app/features/essay/messages/essay';
-  import { momentAt } from '../../app/features/essay/playable-story.svelte';
-  import type { PlayedFigure } from '../../app/features/essay/stories';
-  import StoryStage from '../../app/features/essay/StoryStage.svelte';
-  import { paragraph } from '../../i18n/words';
+  import { essay as t } from '#app/features/essay/messages/essay';
+  import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
+  import type { PlayedFigure } from '#app/features/essay/stories';
+  import StoryStage from '#app/features/essay/StoryStage.svelte';
+  import { paragraph } from '#i18n/words';
 
   /** Each option's day in words, and a picture of the one that ends badly, or else of the last. */
   const { figure }: { figure: PlayedFigure } = $props();

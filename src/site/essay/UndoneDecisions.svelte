@@ -1,17 +1,17 @@
 <script lang="ts">
-  import { cardMessages } from '../../app/drawing/parts';
-  import { essay as t } from '../../app/features/essay/messages/essay';
-  import OutcomeText from '../../app/features/essay/OutcomeText.svelte';
-  import { NINE_DAYS } from '../../content/essay/bad-days';
+  import { cardMessages } from '#app/drawing/parts';
+  import { essay as t } from '#app/features/essay/messages/essay';
+  import OutcomeText from '#app/features/essay/OutcomeText.svelte';
+  import { NINE_DAYS } from '#content/essay/bad-days';
   import {
     choiceText,
     DECISIONS,
     KAFKA_DESIGN,
     type Decision,
     type Design,
-  } from '../../content/essay/design';
-  import { designs } from '../../content/essay/messages/designs';
-  import type { Outcome } from '../../content/essay/outcome';
+  } from '#content/essay/design';
+  import { designs } from '#content/essay/messages/designs';
+  import type { Outcome } from '#content/essay/outcome';
   import type { EssayBlock } from './essay-content';
 
   /** The workbench as a table: Kafka's design, and what each other choice makes worse. */

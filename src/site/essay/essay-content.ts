@@ -1,16 +1,10 @@
 /** The essay's document, with the runs of its figures. */
-import { DesignTrial } from '../../app/features/essay/design-trial.svelte';
-import { readFigure } from '../../app/features/essay/figure-words';
-import { playedFigure } from '../../app/features/essay/stories';
-import { sendRequest, type Simulator } from '../../app/run/simulator';
-import type { Block, Document } from '../../app/ui/documents/document';
-import {
-  CHOICES,
-  DECISIONS,
-  isRejected,
-  KAFKA_DESIGN,
-  type Design,
-} from '../../content/essay/design';
+import { DesignTrial } from '#app/features/essay/design-trial.svelte.ts';
+import { readFigure } from '#app/features/essay/figure-words';
+import { playedFigure } from '#app/features/essay/stories';
+import { sendRequest, type Simulator } from '#app/run/simulator';
+import type { Block, Document } from '#app/ui/documents/document';
+import { CHOICES, DECISIONS, isRejected, KAFKA_DESIGN, type Design } from '#content/essay/design';
 
 export type EssayBlock = Awaited<ReturnType<typeof played>>;
 

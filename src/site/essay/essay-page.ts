@@ -1,9 +1,9 @@
 import english from 'virtual:essay';
 import chinese from 'virtual:essay.zh';
-import { essay as t } from '../../app/features/essay/messages/essay';
-import type { Simulator } from '../../app/run/simulator';
-import { chosen } from '../../i18n/messages';
-import { essayPath } from '../../input/article-path';
+import { essay as t } from '#app/features/essay/messages/essay';
+import type { Simulator } from '#app/run/simulator';
+import { chosen } from '#i18n/messages';
+import { essayPath } from '#input/article-path';
 import type { SitePart } from '../page';
 import { pageOf, previewOf } from '../render-page';
 import { stillMarkup } from '../still-markup';

@@ -1,6 +1,6 @@
 /** What the essay does before the simulator has loaded. */
-import { DESIGN_PREFIX, essayFigures, reveal } from '../../app/features/essay/essay-markup';
-import { copyToClipboard } from '../../app/ui/clipboard';
+import { DESIGN_PREFIX, essayFigures, reveal } from '#app/features/essay/essay-markup';
+import { copyToClipboard } from '#app/ui/clipboard';
 import { whenWithin } from '../when-within';
 
 export function prepareEssay(want: (figure: HTMLElement) => void): void {

@@ -1,15 +1,15 @@
 import english from 'virtual:essay';
 import chinese from 'virtual:essay.zh';
 import { expect, test } from 'vitest';
-import { brokerNotes } from '../../app/features/essay/broker-notes';
-import { readFigure } from '../../app/features/essay/figure-words';
-import { plainText, type Block } from '../../app/ui/documents/document';
-import { clusterOf, KAFKA_DESIGN, producerConfigOf } from '../../content/essay/design';
-import { FIGURES, storyRequest } from '../../content/essay/figures';
-import { outcomeText } from '../../content/essay/outcome';
-import { faultyLinkOf } from '../../engine/playback/route';
-import { kafkaDefaults } from '../../models/kafka/defaults';
-import { storyOf } from '../../worker/essay/story';
+import { brokerNotes } from '#app/features/essay/broker-notes';
+import { readFigure } from '#app/features/essay/figure-words';
+import { plainText, type Block } from '#app/ui/documents/document';
+import { clusterOf, KAFKA_DESIGN, producerConfigOf } from '#content/essay/design';
+import { FIGURES, storyRequest } from '#content/essay/figures';
+import { outcomeText } from '#content/essay/outcome';
+import { faultyLinkOf } from '#engine/playback/route';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { storyOf } from '#worker/essay/story';
 
 function textOf(block: Block): string {
   if (block.kind === 'list') return block.items.map(plainText).join('\n');

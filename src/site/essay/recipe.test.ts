@@ -1,25 +1,19 @@
 import english from 'virtual:essay';
 import chinese from 'virtual:essay.zh';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { plainText, type Block } from '../../app/ui/documents/document';
-import {
-  commandsOf,
-  configOf,
-  MORNING,
-  NINE_DAYS,
-  type BadDay,
-} from '../../content/essay/bad-days';
-import { KAFKA_DESIGN } from '../../content/essay/design';
-import { inventPlaylist } from '../../content/talks/invent-talk';
-import { defined } from '../../core/testing/defined';
-import { loadLanguage } from '../../i18n/load';
-import { choose, ENGLISH } from '../../i18n/messages';
-import { isSlide } from '../../lessons/playlist';
-import { play } from '../../models/kafka/testing/player';
-import { withBehaviour } from '../../models/kafka/testing/search';
-import { behaviourOfRelease } from '../../models/kafka/versions';
-import { openTrack } from '../../models/load';
-import { outcomeOf } from '../../worker/essay/replay';
+import { plainText, type Block } from '#app/ui/documents/document';
+import { commandsOf, configOf, MORNING, NINE_DAYS, type BadDay } from '#content/essay/bad-days';
+import { KAFKA_DESIGN } from '#content/essay/design';
+import { inventPlaylist } from '#content/talks/invent-talk';
+import { defined } from '#core/testing/defined';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { isSlide } from '#lessons/playlist';
+import { play } from '#models/kafka/testing/player';
+import { withBehaviour } from '#models/kafka/testing/search';
+import { behaviourOfRelease } from '#models/kafka/versions';
+import { openTrack } from '#models/load';
+import { outcomeOf } from '#worker/essay/replay';
 
 const ENABLE_ELR =
   /kafka-features\.sh --bootstrap-server \S+ upgrade\s+\\\s+--feature eligible\.leader\.replicas\.version=1/;

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The words that the site's pages add to those of the scenarios. */
 export const site = messages('site', {

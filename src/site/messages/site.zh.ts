@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { site as english } from './site';
 
 export const site: Translation<typeof english> = {

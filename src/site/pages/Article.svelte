@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { withUnitsJoined } from '../../app/drawing/layout';
-  import { library } from '../../app/features/library/messages/library';
-  import type { Marked } from '../../app/ui/glossary/glossary';
-  import { lessonEnding } from '../../app/ui/messages/lesson-ending';
-  import { commentaryOf } from '../../content/commentary';
-  import { transitionOf } from '../../content/course/guides';
-  import { COURSE } from '../../content/course/order';
-  import { foreign } from '../../i18n/format';
-  import { firstSentence } from '../../i18n/words';
-  import { stepSection, TRY_SECTION } from '../../input/article-link';
-  import { TRY_LABEL } from '../../input/try-position';
-  import type { LibraryEntry } from '../../worker/protocol/library';
+  import { withUnitsJoined } from '#app/drawing/layout';
+  import { library } from '#app/features/library/messages/library';
+  import type { Marked } from '#app/ui/glossary/glossary';
+  import { lessonEnding } from '#app/ui/messages/lesson-ending';
+  import { commentaryOf } from '#content/commentary';
+  import { transitionOf } from '#content/course/guides';
+  import { COURSE } from '#content/course/order';
+  import { foreign } from '#i18n/format';
+  import { firstSentence } from '#i18n/words';
+  import { stepSection, TRY_SECTION } from '#input/article-link';
+  import { TRY_LABEL } from '#input/try-position';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { articleOfEntry, contents, playerAt } from '../links';
   import { site as t } from '../messages/site';
   import { rationaleOf } from '../rationales';

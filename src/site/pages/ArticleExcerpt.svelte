@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { withUnitsJoined } from '../../app/drawing/layout';
-  import { languageTag } from '../../i18n/format';
+  import { withUnitsJoined } from '#app/drawing/layout';
+  import { languageTag } from '#i18n/format';
   import { figureOf, type Excerpt } from '../excerpt';
   import { site as t } from '../messages/site';
 

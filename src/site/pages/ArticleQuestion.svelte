@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { lesson as t } from '../../app/features/lesson/messages/lesson';
-  import BreakableName from '../../app/ui/BreakableName.svelte';
-  import { misconceptionOf } from '../../content/misconceptions';
-  import type { QuestionInfo } from '../../worker/protocol';
+  import { lesson as t } from '#app/features/lesson/messages/lesson';
+  import BreakableName from '#app/ui/BreakableName.svelte';
+  import { misconceptionOf } from '#content/misconceptions';
+  import type { QuestionInfo } from '#worker/protocol/index';
   import { site } from '../messages/site';
 
   const { question }: { question: QuestionInfo } = $props();

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import EssayLink from '../../app/features/library/EssayLink.svelte';
-  import { courseParts } from '../../app/features/library/messages/course-parts';
-  import { library } from '../../app/features/library/messages/library';
-  import { common } from '../../app/ui/messages/common';
-  import { contentTitle } from '../../app/ui/routes/content-pages';
-  import { COURSE_PARTS, partOf } from '../../content/course/order';
-  import { alertMethod } from '../../content/questions/messages/alert-method';
-  import { METHOD_QUESTION } from '../../core/method-question';
-  import { questionPath } from '../../input/article-path';
-  import type { LibraryEntry } from '../../worker/protocol/library';
+  import EssayLink from '#app/features/library/EssayLink.svelte';
+  import { courseParts } from '#app/features/library/messages/course-parts';
+  import { library } from '#app/features/library/messages/library';
+  import { common } from '#app/ui/messages/common';
+  import { contentTitle } from '#app/ui/routes/content-pages';
+  import { COURSE_PARTS, partOf } from '#content/course/order';
+  import { alertMethod } from '#content/questions/messages/alert-method';
+  import { METHOD_QUESTION } from '#core/method-question';
+  import { questionPath } from '#input/article-path';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { articleOfEntry } from '../links';
   import { site as t } from '../messages/site';
   import type { SiteTool } from '../site-tool';

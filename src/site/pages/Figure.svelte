@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { SLIDER_MAX } from '../../app/run/step-slider';
-  import { common } from '../../app/ui/messages/common';
+  import { SLIDER_MAX } from '#app/run/step-slider';
+  import { common } from '#app/ui/messages/common';
   import { site as t } from '../messages/site';
 
   /** A still, which the simulator can cover with the moving picture (figure-state.ts). */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LibraryEntry } from '../../worker/protocol/library';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { articleOfEntry, contents } from '../links';
   import { site as t } from '../messages/site';
 

@@ -1,9 +1,9 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { Stage } from '../../app/drawing';
-  import type { Moment } from '../../app/run/moment';
-  import type { Internal } from '../../core/internals';
+  import { Stage } from '#app/drawing/index';
+  import type { Moment } from '#app/run/moment';
+  import type { Internal } from '#core/internals';
   import PreviewFrame from './PreviewFrame.svelte';
 
   /** A lesson's preview. */

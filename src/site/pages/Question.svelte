@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { shownLink, type Known } from '../../app/features/reference/scenario-link';
-  import BreakableName from '../../app/ui/BreakableName.svelte';
-  import { contentTitle } from '../../app/ui/routes/content-pages';
-  import type { AskedQuestion } from '../../content/questions/entry';
-  import { questionPath } from '../../input/article-path';
-  import { toolRoute } from '../../input/tool';
+  import { shownLink, type Known } from '#app/features/reference/scenario-link';
+  import BreakableName from '#app/ui/BreakableName.svelte';
+  import { contentTitle } from '#app/ui/routes/content-pages';
+  import type { AskedQuestion } from '#content/questions/entry';
+  import { questionPath } from '#input/article-path';
+  import { toolRoute } from '#input/tool';
   import type { Excerpt } from '../excerpt';
   import { site as t } from '../messages/site';
   import type { SiteTool } from '../site-tool';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { MarkList } from '../../app/drawing/legend';
-  import GlossaryList from '../../app/features/reference/GlossaryList.svelte';
-  import QuestionList from '../../app/features/reference/QuestionList.svelte';
+  import { MarkList } from '#app/drawing/legend';
+  import GlossaryList from '#app/features/reference/GlossaryList.svelte';
+  import QuestionList from '#app/features/reference/QuestionList.svelte';
   import type { ReferenceContent } from '../reference-content';
   import Layout from './Layout.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import Bar from '../../app/shell/Bar.svelte';
-  import { shell as t } from '../../app/shell/messages/shell';
+  import Bar from '#app/shell/Bar.svelte';
+  import { shell as t } from '#app/shell/messages/shell';
   import { inPlayer } from '../links';
 
   /** The top bar of a page that works without a script. */

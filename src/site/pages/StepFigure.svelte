@@ -1,7 +1,7 @@
 <script lang="ts">
-  import FigureStage from '../../app/features/article/FigureStage.svelte';
-  import type { Moment } from '../../app/run/moment';
-  import type { RunInfo } from '../../worker/protocol';
+  import FigureStage from '#app/features/article/FigureStage.svelte';
+  import type { Moment } from '#app/run/moment';
+  import type { RunInfo } from '#worker/protocol/index';
   import type { ArticleStep } from '../reader';
   import Figure from './Figure.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { StepCode } from '../../app/drawing';
-  import GuessVerdict from '../../app/features/lesson/GuessVerdict.svelte';
-  import type { RunInfo } from '../../worker/protocol';
+  import { StepCode } from '#app/drawing/index';
+  import GuessVerdict from '#app/features/lesson/GuessVerdict.svelte';
+  import type { RunInfo } from '#worker/protocol/index';
   import type { ArticleStep } from '../reader';
   import ArticleQuestion from './ArticleQuestion.svelte';
   import StepFigure from './StepFigure.svelte';

@@ -1,15 +1,15 @@
 <script lang="ts">
-  import Hero from '../../app/features/home/Hero.svelte';
-  import OneMinute from '../../app/features/home/OneMinute.svelte';
-  import Sections from '../../app/features/home/Sections.svelte';
-  import { home } from '../../app/features/home/messages/home';
-  import { OrderPlayer } from '../../app/features/home/order-player.svelte';
-  import { startHash } from '../../app/features/library/entries.svelte';
-  import SitePage from '../../app/shell/SitePage.svelte';
-  import { createUiContext, setUiContext } from '../../app/ui/context';
-  import { COURSE } from '../../content/course/order';
-  import { contentsPath } from '../../input/article-path';
-  import type { OrderStill } from '../../worker/protocol/home';
+  import Hero from '#app/features/home/Hero.svelte';
+  import OneMinute from '#app/features/home/OneMinute.svelte';
+  import Sections from '#app/features/home/Sections.svelte';
+  import { home } from '#app/features/home/messages/home';
+  import { OrderPlayer } from '#app/features/home/order-player.svelte.ts';
+  import { startHash } from '#app/features/library/entries.svelte.ts';
+  import SitePage from '#app/shell/SitePage.svelte';
+  import { createUiContext, setUiContext } from '#app/ui/context';
+  import { COURSE } from '#content/course/order';
+  import { contentsPath } from '#input/article-path';
+  import type { OrderStill } from '#worker/protocol/home';
   import { site as t } from '../messages/site';
   import SiteBar from './SiteBar.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import TryLayout from '../../app/features/article/TryLayout.svelte';
-  import { optionsText } from '../../app/features/try-it/figure-data';
-  import { chartDescription } from '../../app/features/try-it/chart-description';
-  import { chartLayout } from '../../app/features/try-it/layout/chart';
-  import OutcomeChart from '../../app/features/try-it/OutcomeChart.svelte';
-  import { valueText } from '../../lessons/try-it/words';
+  import TryLayout from '#app/features/article/TryLayout.svelte';
+  import { optionsText } from '#app/features/try-it/figure-data';
+  import { chartDescription } from '#app/features/try-it/chart-description';
+  import { chartLayout } from '#app/features/try-it/layout/chart';
+  import OutcomeChart from '#app/features/try-it/OutcomeChart.svelte';
+  import { valueText } from '#lessons/try-it/words';
   import { site as t } from '../messages/site';
   import type { ArticleTry } from '../reader';
   import Figure from './Figure.svelte';

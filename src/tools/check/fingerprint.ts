@@ -2,12 +2,12 @@
 // the ISR and ELR, every process's view of them, the messages in flight and their order, and the producer's records.
 // It leaves out clock readings, counters and background traffic, and keeps only the order of epochs.
 
-import type { Ms } from '../../core/ids';
-import { batchesAbove, type Batch } from '../../core/log';
-import { itemsOf } from '../../core/summary-list';
-import { registrationOf } from '../../models/kafka/metadata-image';
-import type { Message } from '../../models/kafka/protocol';
-import { linkOf } from '../../models/kafka/rules/links';
+import type { Ms } from '#core/ids';
+import { batchesAbove, type Batch } from '#core/log';
+import { itemsOf } from '#core/summary-list';
+import { registrationOf } from '#models/kafka/metadata-image';
+import type { Message } from '#models/kafka/protocol';
+import { linkOf } from '#models/kafka/rules/links';
 import {
   brokerState,
   isAlive,
@@ -16,11 +16,11 @@ import {
   type KafkaState,
   type Leading,
   type ReplicaState,
-} from '../../models/kafka/state';
+} from '#models/kafka/state';
 import { Hash } from './hash';
 import { hasJustWritten, isPending, producerOf, recordsOf } from './records';
 import { handoverCountdownMs } from './timeline';
-import { partitionOf } from '../../models/kafka/topics/scope';
+import { partitionOf } from '#models/kafka/topics/scope';
 
 /** A 53-bit hash of a state and of `progress`, which says how far its run has come. */
 export function fingerprintOf(state: KafkaState, progress: number, recordsMax: number): number {

@@ -1,4 +1,4 @@
-import { kafkaVersionOf } from '../../models/kafka/versions';
+import { kafkaVersionOf } from '#models/kafka/versions';
 import {
   ACKS,
   CONTROLLER_PLACEMENTS,

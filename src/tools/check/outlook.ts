@@ -6,10 +6,10 @@
 // because their metadata delays and their rank in elections differ. reductions.test.ts compares the verdicts with
 // those of the plain search.
 
-import { itemsOf } from '../../core/summary-list';
-import { registrationOf } from '../../models/kafka/metadata-image';
-import type { Message } from '../../models/kafka/protocol';
-import { linkOf } from '../../models/kafka/rules/links';
+import { itemsOf } from '#core/summary-list';
+import { registrationOf } from '#models/kafka/metadata-image';
+import type { Message } from '#models/kafka/protocol';
+import { linkOf } from '#models/kafka/rules/links';
 import {
   isAlive,
   replicasOf,
@@ -17,10 +17,10 @@ import {
   type BrokerState,
   type KafkaState,
   type ReplicaState,
-} from '../../models/kafka/state';
+} from '#models/kafka/state';
 import { fetcherStatus } from './fingerprint';
 import { acknowledgedValues, holds, producerOf, waitingSinceMs } from './records';
-import { partitionOf, topicConfigOf } from '../../models/kafka/topics/scope';
+import { partitionOf, topicConfigOf } from '#models/kafka/topics/scope';
 
 /**
  * Whether every further acknowledgement comes from the final leader: the broker that leads when the run ends.

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { GENERATION_NAMES } from '../../models/kafka/versions';
-import { IS_FULL, sampled } from '../../testing/sweep';
+import { GENERATION_NAMES } from '#models/kafka/versions';
+import { IS_FULL, sampled } from '#testing/sweep';
 import { brokersOf, Cluster, configOf, openedState } from './cluster';
 import type { Options } from './explore';
 import { hasFaultsLeft, ROWS, write } from './failures';

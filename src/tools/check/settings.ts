@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { BROKERS_MAX } from '../../core/limits';
-import { whole } from '../../input/schemas';
-import { kafkaVersionOf } from '../../models/kafka/versions';
+import { BROKERS_MAX } from '#core/limits';
+import { whole } from '#input/schemas';
+import { kafkaVersionOf } from '#models/kafka/versions';
 
 const minors = (major: number, last: number) =>
   Array.from({ length: last + 1 }, (_, minor) => `${major}.${minor}`);

@@ -1,4 +1,4 @@
-import type { Tool } from '../../input/tool';
+import type { Tool } from '#input/tool';
 import { checkTool as t } from './messages/check-tool';
 
 declare module '../../input/tool' {

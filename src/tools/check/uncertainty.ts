@@ -1,4 +1,4 @@
-import { describeTopicConfigs, describeTopics, has, viaBroker } from '../../input/kafka-tools';
+import { describeTopicConfigs, describeTopics, has, viaBroker } from '#input/kafka-tools';
 import type { Dependence, RowId, RowResult } from './result';
 import {
   rejectsEveryWrite,

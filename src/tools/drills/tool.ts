@@ -1,4 +1,4 @@
-import type { Tool } from '../../input/tool';
+import type { Tool } from '#input/tool';
 import { drillsTool as t } from './messages/drills-tool';
 
 declare module '../../input/tool' {

@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampled, sampleSize } from '../../testing/sweep';
+import { sampled, sampleSize } from '#testing/sweep';
 import { safeToRestart } from './explain/restart';
 import { adviseRestart } from './testing/cluster-of';
 import { readEvidence } from './read-evidence';

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { sampled } from '../../testing/sweep';
+import { sampled } from '#testing/sweep';
 import { LIMITS } from './limits';
 import { readEvidence } from './read-evidence';
 import { readStreams } from './read-streams';

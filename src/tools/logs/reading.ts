@@ -10,7 +10,7 @@ import {
   type PartitionEvidence,
   type SkipReason,
 } from './evidence';
-import { groupBy } from '../../core/group-by';
+import { groupBy } from '#core/group-by';
 import { partitionName } from './explain/partition';
 import { allowancesOf, withinAllowance } from './states/allowance';
 import { doubtsOf } from './states/doubts';

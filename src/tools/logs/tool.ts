@@ -1,4 +1,4 @@
-import type { Tool, ToolFileKind } from '../../input/tool';
+import type { Tool, ToolFileKind } from '#input/tool';
 import { logsTool as t } from './messages/logs-tool';
 
 declare module '../../input/tool' {

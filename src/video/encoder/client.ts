@@ -1,5 +1,5 @@
-import { WorkerClient } from '../../rpc/client';
-import { browserPort } from '../../rpc/ports';
+import { WorkerClient } from '#rpc/client';
+import { browserPort } from '#rpc/ports';
 import type { Encoded, EncoderCalls, Fallbacks, VideoOptions, Writer } from './protocol';
 
 /** The page's writer: a worker that lives for one file, until `signal` aborts. */

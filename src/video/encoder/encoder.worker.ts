@@ -1,6 +1,6 @@
 /// <reference lib="webworker" />
 
-import { serve } from '../../rpc/serve';
+import { serve } from '#rpc/serve';
 import type { Encoded, EncoderCalls, Writer } from './protocol';
 import { loadWriter } from './writer';
 

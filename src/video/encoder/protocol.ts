@@ -1,4 +1,4 @@
-import type { Call } from '../../rpc/call';
+import type { Call } from '#rpc/call';
 
 export type VideoFormat = 'webm' | 'mp4' | 'gif';
 

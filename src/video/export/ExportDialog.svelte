@@ -9,7 +9,7 @@
     withSupportedFormat,
     type ExportChoices,
   } from './export-choices';
-  import Dialog from '../../app/ui/Dialog.svelte';
+  import Dialog from '#app/ui/Dialog.svelte';
   import ExportForm from './ExportForm.svelte';
   import ExportProgress from './ExportProgress.svelte';
   import ExportResult from './ExportResult.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { video as t } from '../messages/video';
-  import type { StepInfo } from '../../worker/protocol';
+  import type { StepInfo } from '#worker/protocol/index';
   import type { VideoFormat } from '../encoder/protocol';
   import type { VideoScript } from '../layout/script';
   import { OFFERS, PACES, withFormat, type ExportChoices } from './export-choices';

@@ -1,4 +1,4 @@
-import { Chunk } from '../../app/ui/chunk.svelte';
+import { Chunk } from '#app/ui/chunk.svelte.ts';
 
 /** The export dialog, with the encoder and everything else that only an export needs. */
 export const videoExport = new Chunk(() => import('./export'));

@@ -1,6 +1,6 @@
 import type { VideoFormat } from '../encoder/protocol';
 import type { Support } from './support';
-import { writeSaved, readSaved } from '../../app/ui/local-storage';
+import { writeSaved, readSaved } from '#app/ui/local-storage';
 
 /** What a person chooses for a video of a run. Which frames is chosen anew each time. */
 export interface ExportChoices {

@@ -2,8 +2,8 @@
 // fonts. The SVG must be a data: URL, because Chromium taints the canvas for a blob: URL.
 
 import { flushSync, mount, unmount } from 'svelte';
-import { stylesheetText } from '../../app/ui/stylesheet';
-import { writableAsXml } from '../../app/ui/xml';
+import { stylesheetText } from '#app/ui/stylesheet';
+import { writableAsXml } from '#app/ui/xml';
 import type { Size } from '../layout/size';
 import type { FrameContent } from '../subject';
 import SubjectFrame from '../SubjectFrame.svelte';

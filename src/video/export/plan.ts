@@ -1,6 +1,6 @@
 import { video as t } from '../messages/video';
-import type { Ms } from '../../core/ids';
-import type { StepInfo } from '../../worker/protocol';
+import type { Ms } from '#core/ids';
+import type { StepInfo } from '#worker/protocol/index';
 import { shotsOf } from '../layout/pacing';
 import { videoMs } from '../layout/frames';
 import { shotsBetween } from '../layout/range';

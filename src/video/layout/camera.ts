@@ -1,6 +1,6 @@
 /** The camera moves in on a comparison or a truncation as it begins, and then back out. It never moves otherwise. */
-import { bottomOf, clamp, phase, rightOf, type Box } from '../../app/ui/layout/geometry';
-import type { Ms } from '../../core/ids';
+import { bottomOf, clamp, phase, rightOf, type Box } from '#app/ui/layout/geometry';
+import type { Ms } from '#core/ids';
 import type { Shot } from './script';
 
 const MOVE_MS = 900;

@@ -1,6 +1,6 @@
 import { subtitlesOf } from './subtitles';
 import { videoCaptions as t } from '../messages/video-captions';
-import type { Ms } from '../../core/ids';
+import type { Ms } from '#core/ids';
 import { printable, withoutHtml } from './file-text';
 import { videoMs } from './frames';
 import { questionText } from './pacing';

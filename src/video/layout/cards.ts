@@ -1,5 +1,5 @@
 /** The slides of a video: its title card, its closing card and a playlist's own slides. */
-import { ended, paragraph } from '../../i18n/words';
+import { ended, paragraph } from '#i18n/words';
 import { videoCaptions as t } from '../messages/video-captions';
 import type { Caption, Slide, VideoScript } from './script';
 

@@ -1,5 +1,5 @@
 /** Keeps users' text as text in the files that go with a video. */
-import { oneLine } from '../../i18n/user-text';
+import { oneLine } from '#i18n/user-text';
 
 /** Embeddings and overrides would reorder the text after them. */
 const DIRECTION_CONTROLS = /[\u202a-\u202e]/g;

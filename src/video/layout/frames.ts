@@ -1,6 +1,6 @@
-import type { Box } from '../../app/ui/layout/geometry';
+import type { Box } from '#app/ui/layout/geometry';
 import { cameraOf } from './camera';
-import type { FrameIndex, Ms } from '../../core/ids';
+import type { FrameIndex, Ms } from '#core/ids';
 import type { VideoScript, Shot, Caption } from './script';
 
 /** What a video frame shows; equal values give identical images. */

@@ -7,10 +7,10 @@
  *     words   | headline              | explanation                     |
  */
 import { sort, sum } from 'd3';
-import { firstIndex } from '../../core/first-index';
-import type { FrameIndex, Ms } from '../../core/ids';
-import { IMPORTANCE, mostImportant } from '../../engine/importance';
-import type { FrameSentence } from '../../worker/protocol';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
+import { IMPORTANCE, mostImportant } from '#engine/importance';
+import type { FrameSentence } from '#worker/protocol/index';
 import { cameraOf } from './camera';
 import { splitShots, videoMs } from './frames';
 import type { Shot, Span, VideoScript } from './script';

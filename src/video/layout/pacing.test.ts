@@ -4,7 +4,7 @@ import { questionText, readingMs, shotsOf } from './pacing';
 import { beginningOf, videoMs, stillsOf, posterOf } from './frames';
 import type { Shot } from './script';
 import { SCRIPT } from './testing/script';
-import { IMPORTANCE } from '../../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 
 const shots = shotsOf(SCRIPT, 1);
 const shotsWith = (text: string): readonly Shot[] =>

@@ -4,12 +4,12 @@
  *     text    | title card | opening | step 1         | question 5 4 3 2 1 | answer         | closing card |
  *     stage                | lead-in | motion | still | motion | still     | motion | still |
  */
-import { firstIndex } from '../../core/first-index';
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { StepInfo, QuestionInfo } from '../../worker/protocol';
-import { charactersOf } from '../../i18n/characters';
-import { IMPORTANCE } from '../../engine/importance';
-import { firstSentence } from '../../i18n/words';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
+import { charactersOf } from '#i18n/characters';
+import { IMPORTANCE } from '#engine/importance';
+import { firstSentence } from '#i18n/words';
 import { videoCaptions as t } from '../messages/video-captions';
 import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';

@@ -1,6 +1,6 @@
 /** What the export dialog and the recorder make of a video's shots: its images, and the files that go with it. */
-import type { Ms } from '../../core/ids';
-import { isolate } from '../../i18n/user-text';
+import type { Ms } from '#core/ids';
+import { isolate } from '#i18n/user-text';
 import type { FrameSource } from '../encoder/protocol';
 import { videoCaptions as t } from '../messages/video-captions';
 import { chapterListOf, chaptersOf, cuesOf, vttOf, type Cue } from './captions';

@@ -1,4 +1,4 @@
-import type { FrameIndex } from '../../core/ids';
+import type { FrameIndex } from '#core/ids';
 import { readingMs } from './pacing';
 import type { Shot } from './script';
 

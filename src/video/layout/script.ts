@@ -1,7 +1,12 @@
-import type { Box } from '../../app/ui/layout/geometry';
-import type { Phase } from '../../engine/playback/transition';
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { StepInfo, FrameSentence, QuestionInfo, ScenarioSummary } from '../../worker/protocol';
+import type { Box } from '#app/ui/layout/geometry';
+import type { Phase } from '#engine/playback/transition';
+import type { FrameIndex, Ms } from '#core/ids';
+import type {
+  StepInfo,
+  FrameSentence,
+  QuestionInfo,
+  ScenarioSummary,
+} from '#worker/protocol/index';
 
 /** Everything needed to make a video of a scenario: the worker's data about its run, without any drawing. */
 export interface VideoScript {

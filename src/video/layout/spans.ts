@@ -1,6 +1,6 @@
-import type { Movement } from '../../app/drawing/parts';
-import { clamp } from '../../app/ui/layout/geometry';
-import type { FrameData } from '../../worker/protocol';
+import type { Movement } from '#app/drawing/parts';
+import { clamp } from '#app/ui/layout/geometry';
+import type { FrameData } from '#worker/protocol/index';
 import type { Span } from './script';
 
 /** Anything slower is not seen to move, in the stage's units per ms. */

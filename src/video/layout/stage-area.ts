@@ -1,6 +1,6 @@
-import type { RunInfo } from '../../worker/protocol';
-import { phoneStageHeight } from '../../app/drawing/layout';
-import { presentationScale, STAGE_SHARE } from '../../present/layout/audience-view';
+import type { RunInfo } from '#worker/protocol/index';
+import { phoneStageHeight } from '#app/drawing/layout';
+import { presentationScale, STAGE_SHARE } from '#present/layout/audience-view';
 import type { Size } from './size';
 
 /** The area of a video frame that holds the stage. */

@@ -1,8 +1,8 @@
 /** Divides a spoken line into subtitles. A recording does not tell when each word comes, so times are estimated from the text. */
 import { least, sum } from 'd3';
-import type { Ms } from '../../core/ids';
-import { charactersOf } from '../../i18n/characters';
-import { firstSentence } from '../../i18n/words';
+import type { Ms } from '#core/ids';
+import { charactersOf } from '#i18n/characters';
+import { firstSentence } from '#i18n/words';
 import { printable } from './file-text';
 
 const SUBTITLE_MS_MAX = 7_000;

@@ -1,8 +1,8 @@
 import { videoCaptions as t } from '../messages/video-captions';
-import type { Ms } from '../../core/ids';
-import { isolate, oneLine } from '../../i18n/user-text';
-import { milliseconds } from '../../i18n/words';
-import type { QuestionInfo } from '../../worker/protocol';
+import type { Ms } from '#core/ids';
+import { isolate, oneLine } from '#i18n/user-text';
+import { milliseconds } from '#i18n/words';
+import type { QuestionInfo } from '#worker/protocol/index';
 import { chaptersOf } from './captions';
 import { asMarkdown } from './file-text';
 import { lastFrameOf } from './frames';

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The fixed texts in a video’s captions and transcript. */
 export const videoCaptions = messages('video-captions', {

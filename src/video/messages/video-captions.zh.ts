@@ -1,5 +1,5 @@
 import type { videoCaptions as english } from './video-captions';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of video-captions.ts. */
 export const videoCaptions: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The video export dialog and the texts inside a video. */
 export const video = messages('video', {

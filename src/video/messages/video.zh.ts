@@ -1,5 +1,5 @@
 import type { video as english } from './video';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of video.ts. */
 export const video: Translation<typeof english> = {

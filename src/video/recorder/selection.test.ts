@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { COURSE } from '../../content/course/order';
+import { scenarios } from '#content/catalogue';
+import { COURSE } from '#content/course/order';
 import { optionsOf } from './options';
 import { scenariosOf } from './record';
 

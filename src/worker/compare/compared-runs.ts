@@ -1,23 +1,23 @@
-import type { Command } from '../../core/command';
-import type { StepNumber } from '../../core/ids';
-import type { Internal } from '../../core/internals';
-import type { ClusterConfig } from '../../core/model';
+import type { Command } from '#core/command';
+import type { StepNumber } from '#core/ids';
+import type { Internal } from '#core/internals';
+import type { ClusterConfig } from '#core/model';
 import {
   alignBySteps,
   alignByTime,
   mapPair,
   type Instant,
   type Pair,
-} from '../../engine/comparison/axis';
-import type { Difference } from '../../engine/comparison/difference';
-import type { TrackHandle } from '../../engine/track-handle';
-import { isShareCode } from '../../input/share-code';
-import { configOfSide, type Comparison, type Side } from '../../lessons/comparison';
-import { comparisons } from '../../content/comparisons';
-import { modelPairs, type StepLabel } from '../../content/comparisons/model-pairs';
-import { modelDifferences } from '../../content/comparisons/messages/model-differences';
-import { topicId, topicTexts } from '../../content/comparisons/model-differences';
-import { loadModel, openTrack } from '../../models/load';
+} from '#engine/comparison/axis';
+import type { Difference } from '#engine/comparison/difference';
+import type { TrackHandle } from '#engine/track-handle';
+import { isShareCode } from '#input/share-code';
+import { configOfSide, type Comparison, type Side } from '#lessons/comparison';
+import { comparisons } from '#content/comparisons/index';
+import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
+import { modelDifferences } from '#content/comparisons/messages/model-differences';
+import { topicId, topicTexts } from '#content/comparisons/model-differences';
+import { loadModel, openTrack } from '#models/load';
 import { changeNames } from './change-names';
 import { withLastPause } from './last-pause';
 import { findRun } from '../runs/find-run';
@@ -30,7 +30,7 @@ import { runCommands } from '../runs/run-commands';
 import { namesMessage, vary } from '../vary';
 import { startVaried } from '../vary/replay-varied';
 import { cannotCompare } from '../vary/settings';
-import { isolate } from '../../i18n/user-text';
+import { isolate } from '#i18n/user-text';
 import { worker } from '../messages/worker';
 
 type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>;

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { differenceSentence } from '../../app/features/compare/layout/sentence';
-import { comparisonHash, sourceOf } from '../../app/ui/routes/comparison-route';
-import { parseRoute } from '../../app/ui/routes/route';
-import { modelPairs } from '../../content/comparisons/model-pairs';
-import { topicId } from '../../content/comparisons/model-differences';
-import { scenarioLoaders } from '../../content/scenario-loaders';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
+import { differenceSentence } from '#app/features/compare/layout/sentence';
+import { comparisonHash, sourceOf } from '#app/ui/routes/comparison-route';
+import { parseRoute } from '#app/ui/routes/route';
+import { modelPairs } from '#content/comparisons/model-pairs';
+import { topicId } from '#content/comparisons/model-differences';
+import { scenarioLoaders } from '#content/scenario-loaders';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import type { ComparisonSource } from '../protocol';
 import { openTab } from '../testing/worlds';
 

@@ -1,10 +1,10 @@
-import type { FrameIndex } from '../../core/ids';
-import { mapPair, positionAt, type Pair } from '../../engine/comparison/axis';
-import { findingDifferences, hasSeveralPartitions } from '../../engine/comparison/differences';
-import { showsScoreboard } from '../../core/scoreboard-of';
-import { finalScoreboard } from '../../engine/partitions/totals';
-import type { Comparison, ComparisonSummary } from '../../lessons/comparison';
-import { comparisons, recordedComparisons } from '../../content/comparisons';
+import type { FrameIndex } from '#core/ids';
+import { mapPair, positionAt, type Pair } from '#engine/comparison/axis';
+import { findingDifferences, hasSeveralPartitions } from '#engine/comparison/differences';
+import { showsScoreboard } from '#core/scoreboard-of';
+import { finalScoreboard } from '#engine/partitions/totals';
+import type { Comparison, ComparisonSummary } from '#lessons/comparison';
+import { comparisons, recordedComparisons } from '#content/comparisons/index';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
 import { captionOf } from '../frames/frame-answer';
 import { frameData, shownTransition } from '../frames/frame-data';
@@ -20,7 +20,7 @@ import { COMPARISON_SCRIPT } from '../frames/subject/script';
 import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
-import { mostImportant } from '../../engine/importance';
+import { mostImportant } from '#engine/importance';
 import { headlineAt } from '../frames/headline';
 
 /** Instants per response. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { openTrack } from '../../models/load';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { openTrack } from '#models/load';
 import { withLastPause } from './last-pause';
 
 async function withPausedFollower(acks: string) {

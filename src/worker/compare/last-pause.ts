@@ -1,8 +1,8 @@
-import { LimitError } from '../../core/model';
-import type { ClusterView } from '../../core/view';
-import { mapPair, type Pair } from '../../engine/comparison/axis';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
+import { LimitError } from '#core/model';
+import type { ClusterView } from '#core/view';
+import { mapPair, type Pair } from '#engine/comparison/axis';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
 
 /** How long a waiting producer is followed, in cluster time. */
 const PAUSE_MS_MAX = 30_000;

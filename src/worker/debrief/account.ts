@@ -1,6 +1,6 @@
 /** All that a debrief says about an outcome after its headline. */
-import type { TrackHandle } from '../../engine/track-handle';
-import { roundedDuration } from '../../i18n/words';
+import type { TrackHandle } from '#engine/track-handle';
+import { roundedDuration } from '#i18n/words';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';

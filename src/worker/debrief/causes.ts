@@ -9,8 +9,8 @@
  *
  * One pair of replays proves a cause, so the other subsets are replayed only while some fault may still be a bystander.
  */
-import type { Ms } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Ms } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
 import { namesMessage } from '../vary';
 import { faultsOf, startMsOf, type Fault } from '../vary/faults';
 import { counterpartsIn, lengthOf, type Outcome } from './outcomes';

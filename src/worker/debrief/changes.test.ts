@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sandboxWith, wait } from '../../app/features/sandbox/testing/sandbox-with';
+import { sandboxWith, wait } from '#app/features/sandbox/testing/sandbox-with';
 import { changesIn } from './changes';
 import { endMsOf } from './replays';
 

@@ -1,11 +1,11 @@
 /** How a partition changed in a span: who came to lead it, who left its ISR and why, and what else failed by itself. */
-import type { SimulationEvent } from '../../core/event';
-import type { BrokerId, FrameIndex, Ms } from '../../core/ids';
-import { brokerOf, isUp } from '../../core/view';
-import type { Frame } from '../../engine/frame';
-import type { TrackHandle } from '../../engine/track-handle';
-import { brokersNamed, capitalized, ended, paragraph } from '../../i18n/words';
-import { explainerOf } from '../../models/explainers';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, FrameIndex, Ms } from '#core/ids';
+import { brokerOf, isUp } from '#core/view';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
+import { brokersNamed, capitalized, ended, paragraph } from '#i18n/words';
+import { explainerOf } from '#models/explainers';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { frameAt, framesIn, headlineOf, type Span, type Step } from './step';
 import { longestOf, obstacleOf, stretchesOf } from './waits';

@@ -1,8 +1,8 @@
 /** Finds the outcome that a query asks about. */
-import { isOfRecords } from '../../core/harms';
-import type { FrameIndex, Ms } from '../../core/ids';
-import { forkAt } from '../../engine/fork';
-import type { TrackHandle } from '../../engine/track-handle';
+import { isOfRecords } from '#core/harms';
+import type { FrameIndex, Ms } from '#core/ids';
+import { forkAt } from '#engine/fork';
+import type { TrackHandle } from '#engine/track-handle';
 import type { Debrief, DebriefQuery } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { frameOfOutcome } from './headline';

@@ -1,8 +1,8 @@
-import type { TimelineModel } from '../../engine/timeline-model';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph } from '../../i18n/words';
-import { targets } from '../../models/common/messages/targets';
-import { namedPartitions } from '../../models/common/partition-sentences';
+import type { TimelineModel } from '#engine/timeline-model';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph } from '#i18n/words';
+import { targets } from '#models/common/messages/targets';
+import { namedPartitions } from '#models/common/partition-sentences';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Account, Debrief, DebriefQuery, Remedy } from '../protocol';
 import { faultsOf } from '../vary/faults';

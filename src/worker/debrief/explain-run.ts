@@ -1,5 +1,5 @@
-import type { TimelineModel } from '../../engine/timeline-model';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { TimelineModel } from '#engine/timeline-model';
+import type { TrackHandle } from '#engine/track-handle';
 import type { Account, Remedy } from '../protocol';
 import { accountOf } from './account';
 import { findCauses } from './causes';

@@ -1,10 +1,10 @@
 /** What a debrief can say and show at once, before any replay. */
-import { isOfRecords } from '../../core/harms';
-import type { FrameIndex } from '../../core/ids';
-import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import { slice } from '../../core/vector';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, quoted, roundedDuration } from '../../i18n/words';
+import { isOfRecords } from '#core/harms';
+import type { FrameIndex } from '#core/ids';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { slice } from '#core/vector';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph, quoted, roundedDuration } from '#i18n/words';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';

@@ -1,10 +1,10 @@
 /** Joins the harms in a run's history into outcomes, and finds the same outcome in another run. */
-import { isOfRecords, openWaits, type Harm } from '../../core/harms';
-import type { Ms, PartitionIndex } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
-import { recordHarmsOf } from '../../core/scoreboard-of';
-import { slice } from '../../core/vector';
-import type { TrackHandle } from '../../engine/track-handle';
+import { isOfRecords, openWaits, type Harm } from '#core/harms';
+import type { Ms, PartitionIndex } from '#core/ids';
+import type { RecordValue } from '#core/log';
+import { recordHarmsOf } from '#core/scoreboard-of';
+import { slice } from '#core/vector';
+import type { TrackHandle } from '#engine/track-handle';
 
 /** Harm of one kind that recurs within this time is one outcome, unless writes were healthy in between. */
 export const RECURS_WITHIN_MS = 10_000;

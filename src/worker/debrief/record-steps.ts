@@ -1,12 +1,12 @@
 /** What became of the first record of an outcome, whether a simulated producer or a hand-made request wrote it. */
-import type { EventType, SimulationEvent } from '../../core/event';
-import type { RecordHarm } from '../../core/harms';
-import type { BrokerId } from '../../core/ids';
-import { holdsBatch, type Batch } from '../../core/log';
-import type { ClusterView } from '../../core/view';
-import type { Frame } from '../../engine/frame';
-import type { TrackHandle } from '../../engine/track-handle';
-import { brokersNamed, quoted } from '../../i18n/words';
+import type { EventType, SimulationEvent } from '#core/event';
+import type { RecordHarm } from '#core/harms';
+import type { BrokerId } from '#core/ids';
+import { holdsBatch, type Batch } from '#core/log';
+import type { ClusterView } from '#core/view';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
+import { brokersNamed, quoted } from '#i18n/words';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { captionOf, frameAt, framesIn, headlineOf, type Step } from './step';
 

@@ -1,12 +1,12 @@
 /** How to end a wait that still lasts. Each answer is tried on a copy of the run. */
-import type { Command } from '../../core/command';
-import { isOfRecords } from '../../core/harms';
-import type { Ms } from '../../core/ids';
-import { finalScoreboard, totalScoreboard } from '../../engine/partitions/totals';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, roundedDuration } from '../../i18n/words';
-import { commandSentence, modelOf } from '../../models';
-import { namedPartitions } from '../../models/common/partition-sentences';
+import type { Command } from '#core/command';
+import { isOfRecords } from '#core/harms';
+import type { Ms } from '#core/ids';
+import { finalScoreboard, totalScoreboard } from '#engine/partitions/totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph, roundedDuration } from '#i18n/words';
+import { commandSentence, modelOf } from '#models/index';
+import { namedPartitions } from '#models/common/partition-sentences';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
 import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';

@@ -4,15 +4,15 @@
  * may become a duplicate. The same broker must lead at the first cause. A setting that shortens a wait by half, and by 5 s or
  * more, counts too.
  */
-import { isOfRecords } from '../../core/harms';
-import type { Ms } from '../../core/ids';
-import { LimitError } from '../../core/model';
-import { vanishedRecordsOf } from '../../core/scoreboard-of';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import { finalScoreboard } from '../../engine/partitions/totals';
-import type { TimelineModel } from '../../engine/timeline-model';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, roundedDuration } from '../../i18n/words';
+import { isOfRecords } from '#core/harms';
+import type { Ms } from '#core/ids';
+import { LimitError } from '#core/model';
+import { vanishedRecordsOf } from '#core/scoreboard-of';
+import { eachPartition } from '#engine/partitions/each-partition';
+import { finalScoreboard } from '#engine/partitions/totals';
+import type { TimelineModel } from '#engine/timeline-model';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph, roundedDuration } from '#i18n/words';
 import { debriefRemedies as t } from '../messages/debrief-remedies';
 import type { Remedy } from '../protocol';
 import { Rejection } from '../validation/rejection';

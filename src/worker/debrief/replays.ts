@@ -1,9 +1,9 @@
 /** Long work of a debrief. It yields its share done, from 0 to 1, wherever it can be paused or left. */
-import type { Command } from '../../core/command';
-import { isOfRecords, openWaits } from '../../core/harms';
-import type { Ms } from '../../core/ids';
-import { last } from '../../core/vector';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Command } from '#core/command';
+import { isOfRecords, openWaits } from '#core/harms';
+import type { Ms } from '#core/ids';
+import { last } from '#core/vector';
+import type { TrackHandle } from '#engine/track-handle';
 import { checkSize } from '../validation/growth-limits';
 import { vary } from '../vary';
 import type { Fault } from '../vary/faults';

@@ -1,9 +1,9 @@
 /** The settings that can matter to an outcome, each with what it costs. */
-import { isOfRecords } from '../../core/harms';
-import { logDirOf } from '../../core/log-dir-view';
-import { brokerOf, type ClusterView } from '../../core/view';
-import type { TrackHandle } from '../../engine/track-handle';
-import { roundedDuration } from '../../i18n/words';
+import { isOfRecords } from '#core/harms';
+import { logDirOf } from '#core/log-dir-view';
+import { brokerOf, type ClusterView } from '#core/view';
+import type { TrackHandle } from '#engine/track-handle';
+import { roundedDuration } from '#i18n/words';
 import { debriefRemedies as t } from '../messages/debrief-remedies';
 import type { SettingChanges } from '../protocol';
 import type { Outcome } from './outcomes';

@@ -1,8 +1,8 @@
-import { firstIndex } from '../../core/first-index';
-import type { BrokerId, FrameIndex, Ms } from '../../core/ids';
-import type { Frame } from '../../engine/frame';
-import type { TrackHandle } from '../../engine/track-handle';
-import { firstSentence } from '../../i18n/words';
+import { firstIndex } from '#core/first-index';
+import type { BrokerId, FrameIndex, Ms } from '#core/ids';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
+import { firstSentence } from '#i18n/words';
 
 /** One thing that a debrief says, in the chosen language, with the frame that shows it. */
 export interface Step {

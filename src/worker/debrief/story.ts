@@ -2,13 +2,13 @@
  * The steps from an outcome's causes to the outcome. They are the model's own words: its captions for the faults, and
  * its Why not for all that had to wait. What only a bystander did is left out.
  */
-import { isOfRecords } from '../../core/harms';
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { WhyNot } from '../../core/why-not';
-import { forkAt } from '../../engine/fork';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph, roundedDuration } from '../../i18n/words';
-import { commandSentence } from '../../models';
+import { isOfRecords } from '#core/harms';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { WhyNot } from '#core/why-not';
+import { forkAt } from '#engine/fork';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph, roundedDuration } from '#i18n/words';
+import { commandSentence } from '#models/index';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import type { DebriefLine } from '../protocol';
 import type { Fault } from '../vary/faults';

@@ -1,8 +1,8 @@
 import { range } from 'd3';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { sandboxWith, wait } from '../../app/features/sandbox/testing/sandbox-with';
-import type { Command } from '../../core/command';
-import type { MessageView } from '../../core/view';
+import { sandboxWith, wait } from '#app/features/sandbox/testing/sandbox-with';
+import type { Command } from '#core/command';
+import type { MessageView } from '#core/view';
 import { obstacleOf, whyWaiting } from './waits';
 
 describe('after every broker has crashed, lost records and restarted', () => {

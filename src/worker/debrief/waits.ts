@@ -1,10 +1,10 @@
 /** Asks the model's Why not at many moments of a span, and merges the answers over time. */
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { Selection } from '../../core/model';
-import { slice } from '../../core/vector';
-import type { WhyNot } from '../../core/why-not';
-import type { TrackHandle } from '../../engine/track-handle';
-import { explainerOf } from '../../models/explainers';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { Selection } from '#core/model';
+import { slice } from '#core/vector';
+import type { WhyNot } from '#core/why-not';
+import type { TrackHandle } from '#engine/track-handle';
+import { explainerOf } from '#models/explainers';
 import { frameAt, timeOf, type Span } from './step';
 
 /** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */

@@ -1,13 +1,13 @@
 /** Tells a day in the shop's words, from its commands and from what differs between two frames. */
-import type { Design } from '../../content/essay/design';
-import type { Shown } from '../../content/essay/figures';
-import { ORDER } from '../../content/lost-order';
-import type { Command } from '../../core/command';
-import type { BrokerId } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
-import { brokerOf } from '../../core/view';
-import type { TrackHandle } from '../../engine/track-handle';
-import { brokersNamed, capitalized, quoted, quotedList } from '../../i18n/words';
+import type { Design } from '#content/essay/design';
+import type { Shown } from '#content/essay/figures';
+import { ORDER } from '#content/lost-order';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import type { RecordValue } from '#core/log';
+import { brokerOf } from '#core/view';
+import type { TrackHandle } from '#engine/track-handle';
+import { brokersNamed, capitalized, quoted, quotedList } from '#i18n/words';
 import { story as t } from '../messages/story';
 import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';

@@ -1,14 +1,14 @@
 /** A day as a lesson, whose steps have the captions of the day's story. */
-import { MORNING, type Trial } from '../../content/essay/bad-days';
-import type { LinkedDesign } from '../../content/essay/design-link';
-import { DAY_LABELS, type FIGURE_LESSONS } from '../../content/essay/figure-lessons';
-import { SHOWN_IN_WORKBENCH, talkRequest, type Shown } from '../../content/essay/figures';
-import { designs } from '../../content/essay/messages/designs';
-import type { NamedSubject } from '../../core/subject';
-import { paragraph } from '../../i18n/words';
-import { beatAt, splitAt, withBeat } from '../../lessons/edit';
-import { breaksOf } from '../../lessons/problems';
-import type { Scenario } from '../../lessons/scenario';
+import { MORNING, type Trial } from '#content/essay/bad-days';
+import type { LinkedDesign } from '#content/essay/design-link';
+import { DAY_LABELS, type FIGURE_LESSONS } from '#content/essay/figure-lessons';
+import { SHOWN_IN_WORKBENCH, talkRequest, type Shown } from '#content/essay/figures';
+import { designs } from '#content/essay/messages/designs';
+import type { NamedSubject } from '#core/subject';
+import { paragraph } from '#i18n/words';
+import { beatAt, splitAt, withBeat } from '#lessons/edit';
+import { breaksOf } from '#lessons/problems';
+import type { Scenario } from '#lessons/scenario';
 import { lessonFromRun } from '../lessons/from-run';
 import { replayLesson } from '../lessons/replay-lesson';
 import { cutAt, replayOf } from '../lessons/review';

@@ -1,8 +1,8 @@
 /** Where a day stops when it is presented, and what each stop says. */
-import { MORNING } from '../../content/essay/bad-days';
-import { byImportance, IMPORTANCE } from '../../engine/importance';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph } from '../../i18n/words';
+import { MORNING } from '#content/essay/bad-days';
+import { byImportance, IMPORTANCE } from '#engine/importance';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph } from '#i18n/words';
 import { designTalk as t } from '../messages/design-talk';
 import type { Story } from '../protocol/essay';
 import { momentsOf, wordsFor } from '../runs/captioned-steps';

@@ -1,4 +1,4 @@
-import { linkCode } from '../../files/link-code';
+import { linkCode } from '#files/link-code';
 import type { DesignRouteParams } from '../protocol/requests';
 import type { RunContext } from '../runs/run-context';
 import { sandboxFile } from './sandbox';

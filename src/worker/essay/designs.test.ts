@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { NINE_DAYS } from '../../content/essay/bad-days';
-import { CHOICES, DECISIONS, isRejected, KAFKA_DESIGN } from '../../content/essay/design';
-import { designFragment, readDesignFragment } from '../../content/essay/design-link';
+import { NINE_DAYS } from '#content/essay/bad-days';
+import { CHOICES, DECISIONS, isRejected, KAFKA_DESIGN } from '#content/essay/design';
+import { designFragment, readDesignFragment } from '#content/essay/design-link';
 import essay from '../../content/essay/essay.md?raw';
-import { SHOWN_IN_WORKBENCH } from '../../content/essay/figures';
-import { sampled } from '../../testing/sweep';
+import { SHOWN_IN_WORKBENCH } from '#content/essay/figures';
+import { sampled } from '#testing/sweep';
 import type { FrameData } from '../protocol';
 import { outcomesOf } from './replay';
 import { storyOf } from './story';

@@ -1,12 +1,12 @@
 /** A day's frames, without the marks and messages that a figure is not about. */
-import { MORNING } from '../../content/essay/bad-days';
-import type { Shown } from '../../content/essay/figures';
-import { ORDER } from '../../content/lost-order';
-import { errorIn, isFetch, type Flight } from '../../core/flight';
-import { TOPICS, type Topic } from '../../core/subject';
-import { withFlights } from '../../engine/playback/transition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { CLUSTER_COLUMNS } from '../../engine/window';
+import { MORNING } from '#content/essay/bad-days';
+import type { Shown } from '#content/essay/figures';
+import { ORDER } from '#content/lost-order';
+import { errorIn, isFetch, type Flight } from '#core/flight';
+import { TOPICS, type Topic } from '#core/subject';
+import { withFlights } from '#engine/playback/transition';
+import type { TrackHandle } from '#engine/track-handle';
+import { CLUSTER_COLUMNS } from '#engine/window';
 import { frameData } from '../frames/frame-data';
 import { NO_SCRIPT, type Script } from '../frames/subject/script';
 import type { FrameData, Staging } from '../protocol';

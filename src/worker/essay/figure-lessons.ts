@@ -1,4 +1,4 @@
-import { FIGURE_LESSONS } from '../../content/essay/figure-lessons';
+import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import type { ScenarioLoaders } from '../scenarios/scenarios';
 
 /** Each makes its lesson in the current language. */

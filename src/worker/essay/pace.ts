@@ -1,7 +1,7 @@
 /** A figure plays a whole day in one go. What it does not draw takes no time, and each caption stays long enough to be read. */
-import { changeMs, movementMs } from '../../engine/playback/durations';
-import { transitionWith, type Phase } from '../../engine/playback/transition';
-import { charactersOf } from '../../i18n/characters';
+import { changeMs, movementMs } from '#engine/playback/durations';
+import { transitionWith, type Phase } from '#engine/playback/transition';
+import { charactersOf } from '#i18n/characters';
 import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';
 

@@ -1,7 +1,7 @@
 /** The essay's runs are replayed for one response, and never opened or stored. */
-import type { Trial } from '../../content/essay/bad-days';
-import type { Design } from '../../content/essay/design';
-import type { Shown } from '../../content/essay/figures';
+import type { Trial } from '#content/essay/bad-days';
+import type { Design } from '#content/essay/design';
+import type { Shown } from '#content/essay/figures';
 import type { RunContext } from '../runs/run-context';
 import { outcomesOf } from './replay';
 import { storyOf } from './story';

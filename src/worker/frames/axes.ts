@@ -1,11 +1,11 @@
 /** The timeline's two axes. Both come from the phases that playback shows, so dragging and playing agree. */
-import { firstIndex } from '../../core/first-index';
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { FrameTimes, PlayingAxis, TimeRange } from '../../engine/frame-times';
-import { LONG_WAIT_MS, samplesOf } from '../../engine/overview';
-import type { PlaybackPlan } from '../../engine/playback/transition';
-import type { Stretch } from '../../engine/stretch';
-import type { TrackHandle } from '../../engine/track-handle';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { FrameTimes, PlayingAxis, TimeRange } from '#engine/frame-times';
+import { LONG_WAIT_MS, samplesOf } from '#engine/overview';
+import type { PlaybackPlan } from '#engine/playback/transition';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
 import { shownTransition } from './frame-data';
 
 /** Two fast-forwards with less playing time between them are marked as one. */

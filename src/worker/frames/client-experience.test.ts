@@ -1,17 +1,17 @@
 // A heading is a promise to a client, so these tests write to the model and see whether it is kept.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { experienceOf } from '../../core/client-experience';
-import type { Command } from '../../core/command';
-import { healthOf } from '../../core/partition-health';
-import { splitPartitionName } from '../../core/partition-name';
-import { defined } from '../../core/testing/defined';
-import type { ClusterView } from '../../core/view';
-import { situationsOf } from '../../engine/partitions/totals';
-import type { TrackHandle } from '../../engine/track-handle';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { anyTopicsWalk, walk } from '../../models/kafka/testing/walk';
-import { openTrack } from '../../models/load';
+import { experienceOf } from '#core/client-experience';
+import type { Command } from '#core/command';
+import { healthOf } from '#core/partition-health';
+import { splitPartitionName } from '#core/partition-name';
+import { defined } from '#core/testing/defined';
+import type { ClusterView } from '#core/view';
+import { situationsOf } from '#engine/partitions/totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { anyTopicsWalk, walk } from '#models/kafka/testing/walk';
+import { openTrack } from '#models/load';
 
 /** A fetcher's backoff and a waiting fetch fit into this. A session or a lag limit does not. */
 const PROMPT_MS = 3_000;

@@ -1,13 +1,13 @@
-import type { BrokerId, FrameIndex } from '../../core/ids';
-import type { Selection } from '../../core/model';
-import { type ClusterView, type BrokerView, brokerOf, effectiveMinIsrOf } from '../../core/view';
-import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import { situationsOf } from '../../engine/partitions/totals';
-import { showsWholeCluster } from '../../engine/playback/resting-flights';
-import type { TrackHandle } from '../../engine/track-handle';
-import { braces, paragraph, brokersNamed, capitalized } from '../../i18n/words';
-import { targets } from '../../models/common/messages/targets';
-import { namedPartitions } from '../../models/common/partition-sentences';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import type { Selection } from '#core/model';
+import { type ClusterView, type BrokerView, brokerOf, effectiveMinIsrOf } from '#core/view';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { situationsOf } from '#engine/partitions/totals';
+import { showsWholeCluster } from '#engine/playback/resting-flights';
+import type { TrackHandle } from '#engine/track-handle';
+import { braces, paragraph, brokersNamed, capitalized } from '#i18n/words';
+import { targets } from '#models/common/messages/targets';
+import { namedPartitions } from '#models/common/partition-sentences';
 import { clusterState as t } from '../messages/cluster-state';
 
 /** What lasts in a picture. The sentences count nothing, so they stay the same while the clock runs. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { openTrack } from '../../models/load';
+import type { Command } from '#core/command';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { openTrack } from '#models/load';
 import { columnPlanOf } from './column-plan';
 import { NO_SCRIPT, type Script } from './subject/script';
 

@@ -1,8 +1,8 @@
 /** Which partitions a step is about, and what a whole lesson needs of the cluster view's columns. */
-import type { EventType } from '../../core/event';
-import type { FrameIndex, PartitionIndex } from '../../core/ids';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { EventType } from '#core/event';
+import type { FrameIndex, PartitionIndex } from '#core/ids';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
 import type { WholeCluster } from '../protocol';
 import type { Script } from './subject/script';
 

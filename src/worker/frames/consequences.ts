@@ -1,12 +1,12 @@
 /** Reads from previewed events what a user would want to know beforehand. It names no offset, since those pass in live play. */
-import type { BrokerId, Ms } from '../../core/ids';
-import { checkLossesAbove, type ProduceRequests } from '../../core/produce-requests';
-import { establishedLeader, type PartitionView } from '../../core/view';
-import type { PreviewedEvent } from '../../engine/preview';
-import { brokersNamed, capitalized } from '../../i18n/words';
-import { targets } from '../../models/common/messages/targets';
+import type { BrokerId, Ms } from '#core/ids';
+import { checkLossesAbove, type ProduceRequests } from '#core/produce-requests';
+import { establishedLeader, type PartitionView } from '#core/view';
+import type { PreviewedEvent } from '#engine/preview';
+import { brokersNamed, capitalized } from '#i18n/words';
+import { targets } from '#models/common/messages/targets';
 import { preview as t } from '../messages/preview';
-import { byImportance, IMPORTANCE } from '../../engine/importance';
+import { byImportance, IMPORTANCE } from '#engine/importance';
 
 export interface Consequence {
   readonly kind:

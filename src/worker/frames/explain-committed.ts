@@ -1,9 +1,9 @@
-import type { BrokerId, Offset } from '../../core/ids';
-import { recordsBetween, type Log } from '../../core/log';
-import { quoted } from '../../i18n/words';
-import { brokerOf } from '../../core/view';
+import type { BrokerId, Offset } from '#core/ids';
+import { recordsBetween, type Log } from '#core/log';
+import { quoted } from '#i18n/words';
+import { brokerOf } from '#core/view';
 import { requestFacts as t } from '../messages/request-facts';
-import type { Frame } from '../../engine/frame';
+import type { Frame } from '#engine/frame';
 
 /**
  * The sentence for a record that was committed and is above the high watermark again, after a crash or an election:

@@ -1,11 +1,11 @@
 /** A model explains one partition at a time. In the cluster view, this picks the one that says the most, and names it. */
-import type { FrameIndex } from '../../core/ids';
-import type { Selection } from '../../core/model';
-import type { ClusterView } from '../../core/view';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { targets } from '../../models/common/messages/targets';
-import { explainerOf } from '../../models/explainers';
+import type { FrameIndex } from '#core/ids';
+import type { Selection } from '#core/model';
+import type { ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { targets } from '#models/common/messages/targets';
+import { explainerOf } from '#models/explainers';
 import type { Answer } from '../protocol';
 import { explainSelection } from './explain-selection';
 

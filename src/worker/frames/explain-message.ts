@@ -1,7 +1,7 @@
-import type { FrameIndex } from '../../core/ids';
-import { findJourney, sentAt } from '../../engine/find-journey';
-import type { TrackExplainer } from '../../engine/track-handle';
-import { localizeWhy } from '../../models/common/operand-name';
+import type { FrameIndex } from '#core/ids';
+import { findJourney, sentAt } from '#engine/find-journey';
+import type { TrackExplainer } from '#engine/track-handle';
+import { localizeWhy } from '#models/common/operand-name';
 import { causeAt, frameAnswer, startMsOf } from './frame-answer';
 import type { Answer } from '../protocol';
 

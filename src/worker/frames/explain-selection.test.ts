@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { recordsBetween } from '../../core/log';
-import type { Selection } from '../../core/model';
-import { slice } from '../../core/vector';
-import { openTrack } from '../../models/load';
-import { produceSpans } from '../../engine/produce-spans';
-import { sampled } from '../../testing/sweep';
-import { explainerOf } from '../../models/explainers';
+import { scenarios } from '#content/catalogue';
+import { recordsBetween } from '#core/log';
+import type { Selection } from '#core/model';
+import { slice } from '#core/vector';
+import { openTrack } from '#models/load';
+import { produceSpans } from '#engine/produce-spans';
+import { sampled } from '#testing/sweep';
+import { explainerOf } from '#models/explainers';
 import { explainSelection } from './explain-selection';
 
 async function played(id: string) {

@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../../core/event';
-import type { FrameIndex } from '../../core/ids';
-import type { Frame } from '../../engine/frame';
-import { showsWholeCluster } from '../../engine/playback/resting-flights';
-import type { TrackHandle } from '../../engine/track-handle';
-import { localizeWhy } from '../../models/common/operand-name';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex } from '#core/ids';
+import type { Frame } from '#engine/frame';
+import { showsWholeCluster } from '#engine/playback/resting-flights';
+import type { TrackHandle } from '#engine/track-handle';
+import { localizeWhy } from '#models/common/operand-name';
 import type { Answer } from '../protocol';
 import { groupSentence } from './whole-cluster';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 import { frameData } from './frame-data';

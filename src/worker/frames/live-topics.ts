@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
-import { splitPartitionName } from '../../core/partition-name';
+import type { FrameIndex } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
+import { splitPartitionName } from '#core/partition-name';
 import type { LiveTopic } from '../protocol';
 
 /** The settings of every topic after a frame. As in `kafka-topics`, the replication factor is that of partition 0. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { kafkaDefaults, settingsOf } from '../../models/kafka/defaults';
-import type { Command } from '../../core/command';
+import { kafkaDefaults, settingsOf } from '#models/kafka/defaults';
+import type { Command } from '#core/command';
 import { produce } from '../testing/stored';
 import { openTab, type Tab } from '../testing/worlds';
 

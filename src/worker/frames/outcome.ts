@@ -1,19 +1,19 @@
-import { isLive, type Command } from '../../core/command';
-import type { EventType, SimulationEvent } from '../../core/event';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import { changedNumbers } from '../../models/common/changes';
+import { isLive, type Command } from '#core/command';
+import type { EventType, SimulationEvent } from '#core/event';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { changedNumbers } from '#models/common/changes';
 import { requestFacts as t } from '../messages/request-facts';
-import { commandSentence } from '../../models';
-import { forkAt } from '../../engine/fork';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import { targets } from '../../models/common/messages/targets';
-import { runsClock } from '../../engine/runs-clock';
-import type { TrackHandle } from '../../engine/track-handle';
+import { commandSentence } from '#models/index';
+import { forkAt } from '#engine/fork';
+import { eachPartition } from '#engine/partitions/each-partition';
+import { targets } from '#models/common/messages/targets';
+import { runsClock } from '#engine/runs-clock';
+import type { TrackHandle } from '#engine/track-handle';
 import { errorOf } from './frame-answer';
 import { checkGrowth } from '../validation/growth-limits';
 import type { Outcome } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
-import type { PreviewedEvent } from '../../engine/preview';
+import type { PreviewedEvent } from '#engine/preview';
 import { headlineOf } from './headline';
 
 /** Longer than it takes to remove a follower from the ISR with Kafka's default replica.lag.time.max.ms. */

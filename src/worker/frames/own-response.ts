@@ -1,7 +1,7 @@
-import type { Command } from '../../core/command';
-import type { SimulationEvent } from '../../core/event';
-import type { PreviewedEvent } from '../../engine/preview';
-import { quoted } from '../../i18n/words';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { PreviewedEvent } from '#engine/preview';
+import { quoted } from '#i18n/words';
 import { preview as t } from '../messages/preview';
 import { isAnswer } from './outcome';
 

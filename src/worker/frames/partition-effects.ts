@@ -1,9 +1,9 @@
 /** What a preview adds in a run with several partitions: which others are affected, and which suffer. */
-import { healthOf, type PartitionHealth } from '../../core/partition-health';
-import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import type { ClusterView } from '../../core/view';
-import type { PreviewedEvent } from '../../engine/preview';
-import { namedPartitions } from '../../models/common/partition-sentences';
+import { healthOf, type PartitionHealth } from '#core/partition-health';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import type { ClusterView } from '#core/view';
+import type { PreviewedEvent } from '#engine/preview';
+import { namedPartitions } from '#models/common/partition-sentences';
 import { preview as t } from '../messages/preview';
 import { losesRecords, timeOf, type Consequence, type HandMade } from './consequences';
 

@@ -1,7 +1,7 @@
 /** On the way to a lesson's step, the picture has that step's subject, so each frame is sent with the steps around it. */
-import type { FrameIndex } from '../../core/ids';
-import type { Frame } from '../../engine/frame';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { FrameIndex } from '#core/ids';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
 import type { FrameData } from '../protocol';
 import { frameData, lightSubject, type FrameOptions } from './frame-data';
 import { subjectOf } from './subject/subject';

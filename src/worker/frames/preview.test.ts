@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import type { Command } from '../../core/command';
-import type { TrackHandle } from '../../engine/track-handle';
-import { modelOf } from '../../models';
-import { openTrack } from '../../models/load';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
+import { openTrack } from '#models/load';
 import { previewResponse } from './preview';
 
 const clock = (ms: number): Command => ({ type: 'advanceClock', ms });

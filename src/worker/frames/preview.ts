@@ -9,15 +9,15 @@
  *
  * A fault of a disk has more to say: how its broker handles it, and whether writes stall.
  */
-import type { Command } from '../../core/command';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import { PREVIEW_EVENTS_MAX } from '../../core/limits';
-import { forkAt } from '../../engine/fork';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { PreviewedEvent } from '../../engine/preview';
-import type { TrackHandle } from '../../engine/track-handle';
-import { ended, firstSentence, paragraph, roundedDuration } from '../../i18n/words';
-import { electionSentence } from '../../models/common/partition-sentences';
+import type { Command } from '#core/command';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { PREVIEW_EVENTS_MAX } from '#core/limits';
+import { forkAt } from '#engine/fork';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { PreviewedEvent } from '#engine/preview';
+import type { TrackHandle } from '#engine/track-handle';
+import { ended, firstSentence, paragraph, roundedDuration } from '#i18n/words';
+import { electionSentence } from '#models/common/partition-sentences';
 import { preview as t } from '../messages/preview';
 import type { Preview } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
@@ -43,7 +43,7 @@ import {
   isStorageFault,
   unfinishedCopy,
 } from './storage-effects';
-import { mostImportant } from '../../engine/importance';
+import { mostImportant } from '#engine/importance';
 
 /** Longer than a broker's session, and than the time between two of its checkpoints. */
 const SESSION_MS = 12_000;

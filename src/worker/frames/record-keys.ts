@@ -1,6 +1,6 @@
 /** The keys of the newest records. The model keeps only the partition that a key has chosen, so they come from the commands. */
-import type { StepNumber } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { StepNumber } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
 import type { WholeCluster } from '../protocol';
 
 /** Each key can cost a replay of its frame's block, and a producer's card lists fewer records than this. */

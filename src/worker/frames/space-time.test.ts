@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { configOf } from '../../models/kafka/testing/options';
+import { configOf } from '#models/kafka/testing/options';
 import { openScenario } from '../testing/opened';
 import { openTab } from '../testing/worlds';
 

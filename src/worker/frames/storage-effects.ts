@@ -1,10 +1,10 @@
 /** What a preview adds about log directories and throttles. */
-import type { Command } from '../../core/command';
-import type { BrokerId } from '../../core/ids';
-import { isOutpaced } from '../../core/throttle-view';
-import { brokerOf, type ClusterView } from '../../core/view';
-import type { PreviewedEvent } from '../../engine/preview';
-import { roundedDuration } from '../../i18n/words';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import { isOutpaced } from '#core/throttle-view';
+import { brokerOf, type ClusterView } from '#core/view';
+import type { PreviewedEvent } from '#engine/preview';
+import { roundedDuration } from '#i18n/words';
 import { preview as t } from '../messages/preview';
 
 /** Whether a command makes a disk or a fetcher fail or slow down. That shows only with the next writes. */

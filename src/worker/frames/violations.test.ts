@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/config';
-import { openTrackOf } from '../../engine/track-handle';
-import { KAFKA_4_4, olderRules } from '../../models/kafka/defaults';
-import { kafka } from '../../models/kafka/model';
+import { scenarios } from '#content/catalogue';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import { openTrackOf } from '#engine/track-handle';
+import { KAFKA_4_4, olderRules } from '#models/kafka/defaults';
+import { kafka } from '#models/kafka/model';
 import {
   crash,
   FENCED,
@@ -14,12 +14,12 @@ import {
   resume,
   start,
   wait,
-} from '../../models/kafka/testing/commands';
-import { configOf, type RigOptions } from '../../models/kafka/testing/options';
-import { sampled } from '../../testing/sweep';
+} from '#models/kafka/testing/commands';
+import { configOf, type RigOptions } from '#models/kafka/testing/options';
+import { sampled } from '#testing/sweep';
 import { violationsAt } from './violations';
-import { plainCluster } from '../../models/kafka/testing/walk-clusters';
-import type { KafkaConfig } from '../../models/kafka/config-schema';
+import { plainCluster } from '#models/kafka/testing/walk-clusters';
+import type { KafkaConfig } from '#models/kafka/config-schema';
 
 function trackOf(config: ClusterConfig, commands: readonly Command[]) {
   const track = openTrackOf(kafka, config);

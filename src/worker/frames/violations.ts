@@ -1,10 +1,10 @@
-import type { FrameIndex } from '../../core/ids';
-import { scoreboardOf } from '../../core/scoreboard-of';
-import { brokerOf } from '../../core/view';
-import type { Violation } from '../../engine/record-frame';
-import type { TrackHandle } from '../../engine/track-handle';
-import { textOf } from '../../i18n/phrases';
-import { paragraph } from '../../i18n/words';
+import type { FrameIndex } from '#core/ids';
+import { scoreboardOf } from '#core/scoreboard-of';
+import { brokerOf } from '#core/view';
+import type { Violation } from '#engine/record-frame';
+import type { TrackHandle } from '#engine/track-handle';
+import { textOf } from '#i18n/phrases';
+import { paragraph } from '#i18n/words';
 import { violations as t } from '../messages/violations';
 import type { ViolationAccount } from '../protocol';
 

@@ -1,24 +1,20 @@
 /** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
-import { stuckMsAt } from '../../core/harms';
-import { experienceOf } from '../../core/client-experience';
-import type { Situation } from '../../core/invariant';
-import { isReplicaOffline } from '../../core/log-dir-view';
-import { healthOf, isUnderReplicated } from '../../core/partition-health';
-import { scoreboardOf } from '../../core/scoreboard-of';
-import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '../../core/view';
-import { mostImportant } from '../../engine/importance';
-import type { Frame } from '../../engine/frame';
-import { groupAround, type FrameGroup } from '../../engine/partitions/frame-group';
-import { situationsOf, totalScoreboard } from '../../engine/partitions/totals';
-import { changeMs, movementMs, shareFor } from '../../engine/playback/durations';
-import {
-  transitionWith,
-  type PlaybackPlan,
-  type Transition,
-} from '../../engine/playback/transition';
-import { transitionTo } from '../../engine/playback/transition-to';
-import type { TrackHandle } from '../../engine/track-handle';
-import { cutLog, produceWindow } from '../../engine/window';
+import { stuckMsAt } from '#core/harms';
+import { experienceOf } from '#core/client-experience';
+import type { Situation } from '#core/invariant';
+import { isReplicaOffline } from '#core/log-dir-view';
+import { healthOf, isUnderReplicated } from '#core/partition-health';
+import { scoreboardOf } from '#core/scoreboard-of';
+import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '#core/view';
+import { mostImportant } from '#engine/importance';
+import type { Frame } from '#engine/frame';
+import { groupAround, type FrameGroup } from '#engine/partitions/frame-group';
+import { situationsOf, totalScoreboard } from '#engine/partitions/totals';
+import { changeMs, movementMs, shareFor } from '#engine/playback/durations';
+import { transitionWith, type PlaybackPlan, type Transition } from '#engine/playback/transition';
+import { transitionTo } from '#engine/playback/transition-to';
+import type { TrackHandle } from '#engine/track-handle';
+import { cutLog, produceWindow } from '#engine/window';
 import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol';
 import { columnPlanOf, partitionsChanged } from './column-plan';
 import { recordKeysAt } from './record-keys';

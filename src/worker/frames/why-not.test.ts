@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import type { Command } from '../../core/command';
-import type { Selection } from '../../core/model';
-import type { ClusterView } from '../../core/view';
-import { kafkaCluster } from '../../models/kafka/scenario-config';
-import { openTrack } from '../../models/load';
-import { sampled } from '../../testing/sweep';
-import { explainerOf } from '../../models/explainers';
+import { scenarios } from '#content/catalogue';
+import type { Command } from '#core/command';
+import type { Selection } from '#core/model';
+import type { ClusterView } from '#core/view';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { openTrack } from '#models/load';
+import { sampled } from '#testing/sweep';
+import { explainerOf } from '#models/explainers';
 import { explainSelection } from './explain-selection';
 
 const wait = (ms: number): Command => ({ type: 'advanceClock', ms });

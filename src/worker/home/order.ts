@@ -1,8 +1,8 @@
-import { BEFORE_CRASH, FROM_CRASH, ORDER, orderCluster } from '../../content/lost-order';
-import { brokerOf } from '../../core/view';
-import { CLUSTER_COLUMNS, windowOf } from '../../engine/window';
-import type { Frame } from '../../engine/frame';
-import { openTrack } from '../../models/load';
+import { BEFORE_CRASH, FROM_CRASH, ORDER, orderCluster } from '#content/lost-order';
+import { brokerOf } from '#core/view';
+import { CLUSTER_COLUMNS, windowOf } from '#engine/window';
+import type { Frame } from '#engine/frame';
+import { openTrack } from '#models/load';
 import { frameData } from '../frames/frame-data';
 import type { FrameData } from '../protocol';
 import type { Order, OrderAcks, OrderStill } from '../protocol/home';

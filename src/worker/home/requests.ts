@@ -1,6 +1,6 @@
 /** The home page's pictures. Their runs are replayed for one response, and never opened or stored. */
-import { symptomFrame } from '../../content/course/guides';
-import { CLUSTER_COLUMNS } from '../../engine/window';
+import { symptomFrame } from '#content/course/guides';
+import { CLUSTER_COLUMNS } from '#engine/window';
 import { frameData } from '../frames/frame-data';
 import { scriptOf } from '../frames/subject/script';
 import type { OrderAcks } from '../protocol/home';

@@ -1,8 +1,8 @@
-import type { TrackHandle } from '../../engine/track-handle';
-import { lessonStepsOf } from '../../lessons/check';
-import { localizeConclusion, localizeScenario } from '../../lessons/localize';
-import type { Scenario } from '../../lessons/scenario';
-import { localizeTryIt } from '../../lessons/try-it/words';
+import type { TrackHandle } from '#engine/track-handle';
+import { lessonStepsOf } from '#lessons/check';
+import { localizeConclusion, localizeScenario } from '#lessons/localize';
+import type { Scenario } from '#lessons/scenario';
+import { localizeTryIt } from '#lessons/try-it/words';
 import { sharedSteps } from '../scenarios/lesson';
 import { ownLessons as t } from '../messages/own-lessons';
 

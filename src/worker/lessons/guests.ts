@@ -1,4 +1,4 @@
-import { GUEST_PREFIX } from '../../lessons/user-lesson';
+import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { scenarioIdOf } from '../storage/run';
 import { GUEST_VISITS_KEY } from '../storage/stored-format';
 import type { RunContext } from '../runs/run-context';

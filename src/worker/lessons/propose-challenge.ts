@@ -5,18 +5,18 @@
  * step is tried as the start, and the lesson's commands since then are replayed as a learner's moves. The first start wins
  * from which they reach the goal and waiting alone does not. Moves that the goal does not need are then left out.
  */
-import { isLive, type Command } from '../../core/command';
-import type { Ms, StepNumber } from '../../core/ids';
-import { forkAt } from '../../engine/fork';
-import type { TrackHandle } from '../../engine/track-handle';
-import { paragraph } from '../../i18n/words';
-import { lessonStepsOf } from '../../lessons/check';
-import { isWait } from '../../lessons/edit';
-import { withChallenge } from '../../lessons/ending';
-import { goalsBetween } from '../../lessons/goals-between';
-import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '../../lessons/lesson-limits';
-import type { Challenge, Scenario } from '../../lessons/scenario';
-import { commandSentence, offeredTypes } from '../../models';
+import { isLive, type Command } from '#core/command';
+import type { Ms, StepNumber } from '#core/ids';
+import { forkAt } from '#engine/fork';
+import type { TrackHandle } from '#engine/track-handle';
+import { paragraph } from '#i18n/words';
+import { lessonStepsOf } from '#lessons/check';
+import { isWait } from '#lessons/edit';
+import { withChallenge } from '#lessons/ending';
+import { goalsBetween } from '#lessons/goals-between';
+import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '#lessons/lesson-limits';
+import type { Challenge, Scenario } from '#lessons/scenario';
+import { commandSentence, offeredTypes } from '#models/index';
 import { ownLessons as t } from '../messages/own-lessons';
 import type { GoalChoice, ProposedChallenge } from '../protocol/lessons';
 import { SETTLE_MS } from '../scenarios/attempt';

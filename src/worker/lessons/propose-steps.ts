@@ -1,13 +1,13 @@
 /** Proposes the steps of a lesson for the part of its run that has none. */
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import type { Stretch } from '../../engine/stretch';
-import type { TrackHandle } from '../../engine/track-handle';
-import { lessonStepsOf } from '../../lessons/check';
-import { freeLabel, splitAt, withBeat } from '../../lessons/edit';
-import { endAtLastStep } from '../../lessons/ending';
-import { LESSON_COMMANDS_MAX, PROPOSED_STEPS_MAX } from '../../lessons/lesson-limits';
-import { breaksOf } from '../../lessons/problems';
-import type { Scenario } from '../../lessons/scenario';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
+import { lessonStepsOf } from '#lessons/check';
+import { freeLabel, splitAt, withBeat } from '#lessons/edit';
+import { endAtLastStep } from '#lessons/ending';
+import { LESSON_COMMANDS_MAX, PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
+import { breaksOf } from '#lessons/problems';
+import type { Scenario } from '#lessons/scenario';
 import { ownLessons as t } from '../messages/own-lessons';
 import { momentsOf, wordsFor } from '../runs/captioned-steps';
 import { withProgress } from '../tasks/long-task';

@@ -1,6 +1,6 @@
-import { InputError } from '../../core/model';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Scenario } from '../../lessons/scenario';
+import { InputError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
 import { replayInput, type ReplayOptions } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 

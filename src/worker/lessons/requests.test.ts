@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { writeLesson } from '../../files/lesson-format';
-import { linkCode } from '../../files/link-code';
-import { withCommand, withSubject } from '../../lessons/edit';
-import { endAtLastStep, withChallenge, withRestOfRun, withTakeaway } from '../../lessons/ending';
-import type { Scenario } from '../../lessons/scenario';
-import { scenario as template } from '../../content/scenario-template';
+import { writeLesson } from '#files/lesson-format';
+import { linkCode } from '#files/link-code';
+import { withCommand, withSubject } from '#lessons/edit';
+import { endAtLastStep, withChallenge, withRestOfRun, withTakeaway } from '#lessons/ending';
+import type { Scenario } from '#lessons/scenario';
+import { scenario as template } from '#content/scenario-template';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab, type Tab } from '../testing/worlds';
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { TrackHandle } from '../../engine/track-handle';
-import { defined } from '../../core/testing/defined';
-import { scenarios } from '../../content/catalogue';
-import { moveToTime, place, removeCommand, splitAt, withCommand } from '../../lessons/edit';
-import { sameValue } from '../../lessons/probe';
-import type { Scenario } from '../../lessons/scenario';
-import { scenario as template } from '../../content/scenario-template';
-import { kafkaDefinition } from '../../models/kafka/definition';
-import { sampled } from '../../testing/sweep';
+import type { TrackHandle } from '#engine/track-handle';
+import { defined } from '#core/testing/defined';
+import { scenarios } from '#content/catalogue';
+import { moveToTime, place, removeCommand, splitAt, withCommand } from '#lessons/edit';
+import { sameValue } from '#lessons/probe';
+import type { Scenario } from '#lessons/scenario';
+import { scenario as template } from '#content/scenario-template';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { sampled } from '#testing/sweep';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, reviewOf } from './review';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { COURSE } from '../../content/course/order';
+import { scenarios } from '#content/catalogue';
+import { COURSE } from '#content/course/order';
 import { libraryEntryOf } from './library';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { breaking, lesson } from '../testing/lesson';

@@ -1,9 +1,9 @@
-import { chosen } from '../../i18n/messages';
-import { minutesOf } from '../../lessons/duration';
-import { labelOf } from '../../lessons/grading';
-import { kafkaVersionOf } from '../../lessons/kafka-version';
-import { localizeChapter, localizeConclusion, localizeScenario } from '../../lessons/localize';
-import type { Chapter, Scenario, Source } from '../../lessons/scenario';
+import { chosen } from '#i18n/messages';
+import { minutesOf } from '#lessons/duration';
+import { labelOf } from '#lessons/grading';
+import { kafkaVersionOf } from '#lessons/kafka-version';
+import { localizeChapter, localizeConclusion, localizeScenario } from '#lessons/localize';
+import type { Chapter, Scenario, Source } from '#lessons/scenario';
 import type { LessonRecap, LibraryEntry, LibraryGroup } from '../protocol/library';
 
 const GROUP_OF_CHAPTER: Partial<Record<Chapter, LibraryGroup>> = {

@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { writeLesson } from '../../files/lesson-format';
-import { linkCode } from '../../files/link-code';
-import { linkRouteOf } from '../../files/link-route';
-import { readShareCode, writeShareCode, type Shared } from '../../files/share-code';
-import { EXPORTED_RUN } from '../../files/testing/samples';
-import { defined } from '../../core/testing/defined';
-import { scenario as template } from '../../content/scenario-template';
+import { writeLesson } from '#files/lesson-format';
+import { linkCode } from '#files/link-code';
+import { linkRouteOf } from '#files/link-route';
+import { readShareCode, writeShareCode, type Shared } from '#files/share-code';
+import { EXPORTED_RUN } from '#files/testing/samples';
+import { defined } from '#core/testing/defined';
+import { scenario as template } from '#content/scenario-template';
 import { GUEST_DAYS } from '../lessons/guests';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';

@@ -1,9 +1,9 @@
-import { InputError, LimitError } from '../../core/model';
-import type { TrackHandle } from '../../engine/track-handle';
-import { FileError, FormatVersionError } from '../../files/file-error';
-import { links as t } from '../../files/messages/links';
-import { kindOf, readAs } from '../../files/read-file';
-import { LinkError, readShareCode, type Shared } from '../../files/share-code';
+import { InputError, LimitError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
+import { FileError, FormatVersionError } from '#files/file-error';
+import { links as t } from '#files/messages/links';
+import { kindOf, readAs } from '#files/read-file';
+import { LinkError, readShareCode, type Shared } from '#files/share-code';
 import { replayInput } from '../runs/replay';
 import { failureOf, Rejection } from '../validation/rejection';
 import { scenarioRun, type Run } from '../storage/run';

@@ -1,8 +1,8 @@
-import type { FrameIndex } from '../../core/ids';
-import { links as t } from '../../files/messages/links';
-import type { RunFile } from '../../files/run-format';
-import { isShareCode } from '../../input/share-code';
-import { isUserLessonId } from '../../lessons/user-lesson';
+import type { FrameIndex } from '#core/ids';
+import { links as t } from '#files/messages/links';
+import type { RunFile } from '#files/run-format';
+import { isShareCode } from '#input/share-code';
+import { isUserLessonId } from '#lessons/user-lesson';
 import { findRun } from '../runs/find-run';
 import { addLesson } from '../lessons/requests';
 import type { ActiveRun } from '../runs/open-run';

@@ -1,10 +1,10 @@
-import type { FrameIndex } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
-import { writeLesson } from '../../files/lesson-format';
-import type { RunFile } from '../../files/run-format';
-import { writeShareCode } from '../../files/share-code';
-import type { Scenario } from '../../lessons/scenario';
-import { asUserLesson } from '../../lessons/user-lesson';
+import type { FrameIndex } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
+import { writeLesson } from '#files/lesson-format';
+import type { RunFile } from '#files/run-format';
+import { writeShareCode } from '#files/share-code';
+import type { Scenario } from '#lessons/scenario';
+import { asUserLesson } from '#lessons/user-lesson';
 import type { RunSource } from '../storage/run';
 import { writeRunFile } from '../runs/run-file';
 import { checksumOf } from './checksum';

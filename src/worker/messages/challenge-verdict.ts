@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Clauses about a challenge’s goal, where the model has nothing more specific to say. */
 export const challengeVerdict = messages('challenge-verdict', {

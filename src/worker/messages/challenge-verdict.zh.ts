@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { challengeVerdict as english } from './challenge-verdict';
 
 export const challengeVerdict: Translation<typeof english> = {

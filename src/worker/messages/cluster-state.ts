@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The caption of a cluster in which nothing happens. `who` names `count` brokers. */
 export const clusterState = messages('cluster-state', {

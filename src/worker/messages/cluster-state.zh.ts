@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { clusterState as english } from './cluster-state';
 
 export const clusterState: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The titles of comparisons, and why one cannot be opened. */
 export const comparisons = messages('comparisons', {

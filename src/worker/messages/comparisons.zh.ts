@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { comparisons as english } from './comparisons';
 
 export const comparisons: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { debriefOutcomes as english } from './debrief-outcomes';
 
 function withOthers(record: string | number, others: number): string {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What another setting does for an outcome, and what it costs. */
 export const debriefRemedies = messages('debrief-remedies', {

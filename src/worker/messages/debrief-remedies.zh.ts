@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { debriefRemedies as english } from './debrief-remedies';
 
 export const debriefRemedies: Translation<typeof english> = {

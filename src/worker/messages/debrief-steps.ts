@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The steps of a debrief that are not a caption of the model, and how to recover. */
 export const debriefSteps = messages('debrief-steps', {

@@ -1,5 +1,5 @@
-import { joined } from '../../i18n/characters';
-import type { Translation } from '../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { debriefSteps as english } from './debrief-steps';
 
 export const debriefSteps: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The sandbox and the talk that are made from a design in the essay. */
 export const designTalk = messages('design-talk', {

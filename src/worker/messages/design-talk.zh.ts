@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { designTalk as english } from './design-talk';
 
 export const designTalk: Translation<typeof english> = {

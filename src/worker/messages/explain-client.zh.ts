@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { explainClient as english } from './explain-client';
 
 export const explainClient: Translation<typeof english> = {

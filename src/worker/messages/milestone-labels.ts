@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Clauses that say what a part of a goal asks for. */
 export const milestoneLabels = messages('milestone-labels', {

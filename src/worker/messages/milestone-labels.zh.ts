@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { milestoneLabels as english } from './milestone-labels';
 
 export const milestoneLabels: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 export const ownLessons = messages('own-lessons', {
   theLesson: 'the lesson',

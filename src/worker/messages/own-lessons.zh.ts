@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { ownLessons as english } from './own-lessons';
 
 export const ownLessons: Translation<typeof english> = {

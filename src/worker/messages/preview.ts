@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The sentence that previews a command. A clause has no full stop, because a time and an effect may follow it. */
 export const preview = messages('preview', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { preview as english } from './preview';
 
 export const preview: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 const KEPT = 'Its saved data is unchanged, and you can save it as a file.';
 

@@ -1,5 +1,5 @@
 import type { rejections as english } from './rejections';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 const KEPT = '已保存的内容没有任何改变；要保留它，请存为文件。';
 

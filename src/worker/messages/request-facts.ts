@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The fields of a completed request, and notes on lost records and failed writes. */
 export const requestFacts = messages('request-facts', {

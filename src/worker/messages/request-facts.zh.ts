@@ -1,5 +1,5 @@
 import type { requestFacts as english } from './request-facts';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of request-facts.ts. */
 export const requestFacts: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What the essay's figures say while they play, in the shop's words. */
 export const story = messages('story', {

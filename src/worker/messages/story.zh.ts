@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { story as english } from './story';
 
 export const story: Translation<typeof english> = {

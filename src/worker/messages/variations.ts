@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a run cannot be varied in some way. */
 export const variations = messages('variations', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { variations as english } from './variations';
 
 export const variations: Translation<typeof english> = {

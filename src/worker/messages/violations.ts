@@ -1,4 +1,4 @@
-import { messages } from '../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What a violated invariant means for the run. */
 export const violations = messages('violations', {

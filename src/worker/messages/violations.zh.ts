@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { violations as english } from './violations';
 
 export const violations: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import type { Translation } from '../../i18n/messages';
-import { joined } from '../../i18n/characters';
+import type { Translation } from '#i18n/messages';
+import { joined } from '#i18n/characters';
 import type { whatIf as english } from './what-if';
 
 export const whatIf: Translation<typeof english> = {

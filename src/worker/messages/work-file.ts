@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Saving and opening the file with all of a person's work. */
 export const workFile = messages('work-file', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { workFile as english } from './work-file';
 
 export const workFile: Translation<typeof english> = {

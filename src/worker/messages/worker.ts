@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The worker’s progress messages and size limits. */
 export const worker = messages('worker', {

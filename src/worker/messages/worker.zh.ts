@@ -1,5 +1,5 @@
 import type { worker as english } from './worker';
-import type { Translation } from '../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of worker.ts. */
 export const worker: Translation<typeof english> = {

@@ -1,6 +1,6 @@
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { WhyNot } from '../../core/why-not';
-import type { ConclusionTexts } from '../../i18n/lesson-texts';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { WhyNot } from '#core/why-not';
+import type { ConclusionTexts } from '#i18n/lesson-texts';
 
 /** The takeaway and the challenge of a lesson. */
 export interface ConclusionInfo extends ConclusionTexts {

@@ -1,12 +1,12 @@
-import type { ClientExperience } from '../../core/client-experience';
-import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
-import type { SlowIoView } from '../../core/log-dir-view';
-import type { PartitionHealth } from '../../core/partition-health';
-import type { Scoreboard } from '../../core/scoreboard';
-import type { ThrottleView } from '../../core/throttle-view';
-import type { WindowRecord } from '../../core/view';
-import type { ProduceWindow } from '../../engine/window';
+import type { ClientExperience } from '#core/client-experience';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '#core/ids';
+import type { RecordValue } from '#core/log';
+import type { SlowIoView } from '#core/log-dir-view';
+import type { PartitionHealth } from '#core/partition-health';
+import type { Scoreboard } from '#core/scoreboard';
+import type { ThrottleView } from '#core/throttle-view';
+import type { WindowRecord } from '#core/view';
+import type { ProduceWindow } from '#engine/window';
 
 /** Every partition of a run at one frame, as the cluster view draws it. */
 export interface WholeCluster {

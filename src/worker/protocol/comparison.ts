@@ -1,9 +1,9 @@
-import type { BrokerId, Ms, Offset } from '../../core/ids';
-import type { Internal } from '../../core/internals';
-import type { Scoreboard } from '../../core/scoreboard';
-import type { Pair } from '../../engine/comparison/axis';
-import type { DifferencesAt } from '../../engine/comparison/differences';
-import type { ComparisonSummary } from '../../lessons/comparison';
+import type { BrokerId, Ms, Offset } from '#core/ids';
+import type { Internal } from '#core/internals';
+import type { Scoreboard } from '#core/scoreboard';
+import type { Pair } from '#engine/comparison/axis';
+import type { DifferencesAt } from '#engine/comparison/differences';
+import type { ComparisonSummary } from '#lessons/comparison';
 
 /** The data of two runs side by side. This file holds only types. */
 

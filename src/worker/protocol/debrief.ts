@@ -1,5 +1,5 @@
-import type { Harm } from '../../core/harms';
-import type { BrokerId, FrameIndex, Ms, Offset } from '../../core/ids';
+import type { Harm } from '#core/harms';
+import type { BrokerId, FrameIndex, Ms, Offset } from '#core/ids';
 import type { SettingChanges } from './comparison';
 
 /** Names one debrief. */

@@ -1,7 +1,7 @@
-import type { Shown } from '../../content/essay/figures';
-import type { Outcome } from '../../content/essay/outcome';
-import type { Ms } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
+import type { Shown } from '#content/essay/figures';
+import type { Outcome } from '#content/essay/outcome';
+import type { Ms } from '#core/ids';
+import type { RecordValue } from '#core/log';
 import type { FrameData } from './runs';
 
 /** One design on one bad day, as a figure of the essay plays it. Positions count in `frames`. */

@@ -1,5 +1,5 @@
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { FrameTimes } from '../../engine/frame-times';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { FrameTimes } from '#engine/frame-times';
 
 /** On the timeline's clock, which starts at 0. */
 export interface FaultSpan {

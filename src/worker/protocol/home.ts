@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { FrameData } from './runs';
 
 export type OrderAcks = '1' | 'all';

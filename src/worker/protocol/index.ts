@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../core/ids';
-import type { Call } from '../../rpc/call';
+import type { FrameIndex } from '#core/ids';
+import type { Call } from '#rpc/call';
 import type { Failure } from './failure';
 import type { Requests } from './requests';
 import type { Opened, RunSnapshot } from './runs';

@@ -1,6 +1,6 @@
-import type { FrameIndex, Ms } from '../../core/ids';
-import type { LessonProblem } from '../../lessons/problems';
-import type { Challenge, Scenario } from '../../lessons/scenario';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { LessonProblem } from '#lessons/problems';
+import type { Challenge, Scenario } from '#lessons/scenario';
 import type { LibraryEntry } from './library';
 
 /** What the model says about a user's lesson. */

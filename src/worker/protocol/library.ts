@@ -1,7 +1,7 @@
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import type { Language } from '../../i18n/messages';
-import type { KafkaVersion } from '../../lessons/kafka-version';
-import type { Level, Probe, ProbeValue } from '../../lessons/scenario';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { Language } from '#i18n/messages';
+import type { KafkaVersion } from '#lessons/kafka-version';
+import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 
 /** The parts of the library. */
 export type LibraryGroup = 'course' | 'kafka' | 'minikafka' | 'history';

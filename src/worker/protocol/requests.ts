@@ -1,19 +1,19 @@
-import type { Trial } from '../../content/essay/bad-days';
-import type { Design } from '../../content/essay/design';
-import type { LinkedDesign } from '../../content/essay/design-link';
-import type { Shown } from '../../content/essay/figures';
-import type { Outcome as DayOutcome } from '../../content/essay/outcome';
-import type { Command } from '../../core/command';
-import type { Experiment } from '../../core/experiment';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import type { Selection } from '../../core/model';
-import type { Pair } from '../../engine/comparison/axis';
-import type { FrameTimes, TimeRange } from '../../engine/frame-times';
-import type { Language } from '../../i18n/messages';
-import type { AwaitedRecord } from '../../lessons/awaited-record';
-import type { Cut } from '../../lessons/edit';
-import type { Probe, ProbeValue, Scenario } from '../../lessons/scenario';
-import type { Call } from '../../rpc/call';
+import type { Trial } from '#content/essay/bad-days';
+import type { Design } from '#content/essay/design';
+import type { LinkedDesign } from '#content/essay/design-link';
+import type { Shown } from '#content/essay/figures';
+import type { Outcome as DayOutcome } from '#content/essay/outcome';
+import type { Command } from '#core/command';
+import type { Experiment } from '#core/experiment';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { Selection } from '#core/model';
+import type { Pair } from '#engine/comparison/axis';
+import type { FrameTimes, TimeRange } from '#engine/frame-times';
+import type { Language } from '#i18n/messages';
+import type { AwaitedRecord } from '#lessons/awaited-record';
+import type { Cut } from '#lessons/edit';
+import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
+import type { Call } from '#rpc/call';
 import type { Verdict } from './challenge';
 import type {
   ComparedFramesParams,

@@ -1,33 +1,33 @@
-import type { Capabilities } from '../../core/capabilities';
-import type { Internal } from '../../core/internals';
-import type { CommandType } from '../../core/command';
-import type { SimulationEvent } from '../../core/event';
-import type { History } from '../../core/history';
-import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '../../core/ids';
-import type { ClusterConfig, Explanation } from '../../core/model';
-import type { ClusterView, LogWindow } from '../../core/view';
-import type { GradedQuestion } from '../../lessons/grading';
-import type { Source } from '../../lessons/scenario';
-import type { Language } from '../../i18n/messages';
-import type { Transition } from '../../engine/playback/transition';
-import type { ProduceWindow } from '../../engine/window';
-import type { MetricTotals } from '../../core/metric';
-import type { FrameGroup } from '../../engine/partitions/frame-group';
-import type { Probe } from '../../lessons/scenario';
+import type { Capabilities } from '#core/capabilities';
+import type { Internal } from '#core/internals';
+import type { CommandType } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { History } from '#core/history';
+import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '#core/ids';
+import type { ClusterConfig, Explanation } from '#core/model';
+import type { ClusterView, LogWindow } from '#core/view';
+import type { GradedQuestion } from '#lessons/grading';
+import type { Source } from '#lessons/scenario';
+import type { Language } from '#i18n/messages';
+import type { Transition } from '#engine/playback/transition';
+import type { ProduceWindow } from '#engine/window';
+import type { MetricTotals } from '#core/metric';
+import type { FrameGroup } from '#engine/partitions/frame-group';
+import type { Probe } from '#lessons/scenario';
 import type { ConclusionInfo } from './challenge';
 import type { LiveTopic, WholeCluster } from './cluster';
 import type { Failure } from './failure';
 import type { RunFaults } from './faults';
 import type { MetricTile, Staging, Subject } from './subject';
 import type { TryItInfo } from './try-it';
-import type { Importance } from '../../engine/importance';
+import type { Importance } from '#engine/importance';
 
-export type { ComparisonSummary } from '../../lessons/comparison';
-export type { Source } from '../../lessons/scenario';
-export type { LiveMoment } from '../../engine/live';
-export type { Mark } from '../../engine/mark';
-export type { Gap, Overview } from '../../engine/overview';
-export type { SpaceTime } from '../../engine/space-time';
+export type { ComparisonSummary } from '#lessons/comparison';
+export type { Source } from '#lessons/scenario';
+export type { LiveMoment } from '#engine/live';
+export type { Mark } from '#engine/mark';
+export type { Gap, Overview } from '#engine/overview';
+export type { SpaceTime } from '#engine/space-time';
 
 /** The data that responses carry. This file holds only types. */
 

@@ -1,7 +1,7 @@
-import type { SimulationEvent } from '../../core/event';
-import type { BrokerId } from '../../core/ids';
-import type { MetricKind, MetricValue } from '../../core/metric';
-import type { Topic } from '../../core/subject';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { MetricKind, MetricValue } from '#core/metric';
+import type { Topic } from '#core/subject';
 
 /** What the still of a frame is about. */
 export interface Subject {

@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../core/ids';
-import type { Region, Unit } from '../../lessons/try-it/try-it';
+import type { FrameIndex } from '#core/ids';
+import type { Region, Unit } from '#lessons/try-it/try-it';
 
 /** A lesson's Try it in the chosen language, at the position whose run is open. */
 export interface TryItInfo {

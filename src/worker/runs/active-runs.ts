@@ -1,7 +1,7 @@
-import { isLive, type Command } from '../../core/command';
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Exercise } from '../../lessons/exercise';
+import { isLive, type Command } from '#core/command';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Exercise } from '#lessons/exercise';
 import { runCommand } from './run-commands';
 import { retryWriting, showUpTo, undoneCount, type ActiveRun, type OpenRun } from './open-run';
 import { Rejection } from '../validation/rejection';

@@ -7,17 +7,17 @@
  *    rejoins the ISRs of several partitions.
  * 3. If there are too many, the last stays, then the user's faults and repairs with the first event of each kind.
  */
-import type { Command } from '../../core/command';
-import type { Frame } from '../../engine/frame';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import { IMPORTANCE, mostImportant } from '../../engine/importance';
-import { nameOfMark, type Mark } from '../../engine/mark';
-import type { Stretch } from '../../engine/stretch';
-import type { TrackHandle } from '../../engine/track-handle';
-import { capitalized, roundedDuration } from '../../i18n/words';
-import { isWait } from '../../lessons/edit';
-import { LESSON_TEXT_MAX } from '../../lessons/lesson-limits';
-import { commandLabel, commandName } from '../../models';
+import type { Command } from '#core/command';
+import type { Frame } from '#engine/frame';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { IMPORTANCE, mostImportant } from '#engine/importance';
+import { nameOfMark, type Mark } from '#engine/mark';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
+import { capitalized, roundedDuration } from '#i18n/words';
+import { isWait } from '#lessons/edit';
+import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
+import { commandLabel, commandName } from '#models/index';
 import { DebriefCase } from '../debrief/debrief-case';
 import { startMsOf } from '../frames/frame-answer';
 import { headlineOf } from '../frames/headline';

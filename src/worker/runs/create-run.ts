@@ -1,9 +1,9 @@
-import type { Command } from '../../core/command';
-import type { FrameIndex } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Command } from '#core/command';
+import type { FrameIndex } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
 import { sharedSteps } from '../scenarios/lesson';
-import { followTopic } from '../../models';
+import { followTopic } from '#models/index';
 import { replayInput } from './replay';
 import type { NewRunOptions } from '../protocol';
 import type { OpenRun } from './open-run';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { busyKafka } from '../../models/kafka/testing/busy';
-import { sampleSize } from '../../testing/sweep';
+import type { Command } from '#core/command';
+import { busyKafka } from '#models/kafka/testing/busy';
+import { sampleSize } from '#testing/sweep';
 import type { FaultSpan, RunInfo } from '../protocol';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab } from '../testing/worlds';

@@ -1,4 +1,4 @@
-import type { StepNumber } from '../../core/ids';
+import type { StepNumber } from '#core/ids';
 import { undoTarget, type OpenRun } from './open-run';
 
 /** Leads to another run from a run that has this many steps. */

@@ -1,12 +1,12 @@
-import type { ProducedRecordState } from '../../core/clients-view';
-import type { Command } from '../../core/command';
-import { experimentsOf, obstacleTo, type Experiment } from '../../core/experiment';
-import type { BrokerId, Ms } from '../../core/ids';
-import type { PossibleFault } from '../../core/fault';
-import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '../../core/view';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../../models';
+import type { ProducedRecordState } from '#core/clients-view';
+import type { Command } from '#core/command';
+import { experimentsOf, obstacleTo, type Experiment } from '#core/experiment';
+import type { BrokerId, Ms } from '#core/ids';
+import type { PossibleFault } from '#core/fault';
+import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '#models/index';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
 

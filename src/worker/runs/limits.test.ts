@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import type { Command } from '../../core/command';
-import * as limits from '../../core/limits';
-import { IS_FULL } from '../../testing/sweep';
+import type { Command } from '#core/command';
+import * as limits from '#core/limits';
+import { IS_FULL } from '#testing/sweep';
 import { busyRunFile, enlarged } from '../testing/long-runs';
 
 /** Reaching the real limits takes a minute, so only `npm run test:full` does. Otherwise limits and runs are this much smaller. */
@@ -14,10 +14,10 @@ const PRODUCE: Command = { type: 'produce', acks: 'all', values: ['a'] };
 
 // Test files share their modules, so the worker is loaded anew with these limits, and again for the next file.
 vi.resetModules();
-vi.doMock('../../core/limits', () => ({ ...limits, RUN_FRAMES_MAX, RUN_WORK_MAX }));
+vi.doMock('#core/limits', () => ({ ...limits, RUN_FRAMES_MAX, RUN_WORK_MAX }));
 const { profile } = await import('../testing/profile');
 afterAll(() => {
-  vi.doUnmock('../../core/limits');
+  vi.doUnmock('#core/limits');
   vi.resetModules();
 });
 

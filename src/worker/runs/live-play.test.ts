@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { ClusterConfig } from '../../core/model';
-import { LIVE_MS_MAX } from '../../core/limits';
-import { modelOf } from '../../models';
-import { busyKafka } from '../../models/kafka/testing/busy';
+import type { ClusterConfig } from '#core/model';
+import { LIVE_MS_MAX } from '#core/limits';
+import { modelOf } from '#models/index';
+import { busyKafka } from '#models/kafka/testing/busy';
 import type { RunInfo } from '../protocol';
 import type { KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FakeBrowser, openTab, type Tab } from '../testing/worlds';
-import type { Command } from '../../core/command';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
 import { replay } from './replay';
 import { scheduleOf } from '../vary/schedule';
 

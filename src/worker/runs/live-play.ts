@@ -1,15 +1,8 @@
-import { isLive } from '../../core/command';
-import type { FrameIndex, Ms } from '../../core/ids';
-import { LIVE_FRAMES_MAX } from '../../core/limits';
-import {
-  endLiveAt,
-  isFull,
-  latestMs,
-  playLive,
-  skipTarget,
-  type LiveMoment,
-} from '../../engine/live';
-import type { TrackHandle } from '../../engine/track-handle';
+import { isLive } from '#core/command';
+import type { FrameIndex, Ms } from '#core/ids';
+import { LIVE_FRAMES_MAX } from '#core/limits';
+import { endLiveAt, isFull, latestMs, playLive, skipTarget, type LiveMoment } from '#engine/live';
+import type { TrackHandle } from '#engine/track-handle';
 import { undoneCount, type ActiveRun } from './open-run';
 import type { LiveInfo, RunSnapshot } from '../protocol';
 import { checkFrame } from '../validation/check-frame';

@@ -1,5 +1,5 @@
-import { InputError, LimitError } from '../../core/model';
-import type { TrackHandle } from '../../engine/track-handle';
+import { InputError, LimitError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
 import { Cancelled } from '../tasks/long-task';
 import { replay } from './replay';
 import type { RunRepository } from './run-repository';
@@ -12,9 +12,9 @@ import type { StoredRun } from '../storage/stored-run';
 import { RunWriter } from '../storage/run-writer';
 import { anyTrouble, damageOf, UnusableRun } from '../storage/store-problem';
 import { headKey, type Head } from '../storage/stored-format';
-import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '../../core/limits';
-import { number } from '../../i18n/format';
-import { isolate } from '../../i18n/user-text';
+import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '#core/limits';
+import { number } from '#i18n/format';
+import { isolate } from '#i18n/user-text';
 
 /** A run that was just made or is not stored yet; it gets a writer where there is a store. */
 export function newRun(repository: RunRepository, run: Run, track: TrackHandle): OpenRun {

@@ -1,7 +1,7 @@
-import { isLive } from '../../core/command';
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { WhatIfAbout } from '../../lessons/what-if-question';
+import { isLive } from '#core/command';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
+import type { WhatIfAbout } from '#lessons/what-if-question';
 import type { Script } from '../frames/subject/script';
 import type { RunInfo, StorageTrouble } from '../protocol';
 import type { Run } from '../storage/run';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/model';
-import { sampleSize } from '../../testing/sweep';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { sampleSize } from '#testing/sweep';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { allFrames, openTab } from '../testing/worlds';
 

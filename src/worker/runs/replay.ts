@@ -1,9 +1,9 @@
-import { InputError } from '../../core/model';
-import { finish } from '../../engine/finish';
-import type { TimelineModel } from '../../engine/timeline-model';
-import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
-import { isolate } from '../../i18n/user-text';
-import { openTrack } from '../../models/load';
+import { InputError } from '#core/model';
+import { finish } from '#engine/finish';
+import type { TimelineModel } from '#engine/timeline-model';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { isolate } from '#i18n/user-text';
+import { openTrack } from '#models/load';
 import { worker as t } from '../messages/worker';
 import type { RunSource } from '../storage/run';
 import { runCommands, runningCommands, type RunOptions } from './run-commands';

@@ -1,12 +1,12 @@
-import type { Command } from '../../core/command';
-import type { Ms } from '../../core/ids';
-import type { Frame } from '../../engine/frame';
+import type { Command } from '#core/command';
+import type { Ms } from '#core/ids';
+import type { Frame } from '#engine/frame';
 import type { Progress } from '../protocol';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { TrackHandle } from '#engine/track-handle';
 import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
-import { CLUSTER_STEP_MS_MAX, RUN_FRAMES_MAX } from '../../core/limits';
+import { CLUSTER_STEP_MS_MAX, RUN_FRAMES_MAX } from '#core/limits';
 
 /** For the estimate of progress, a command costs as much as this much cluster time. */
 const COMMAND_COST_MS = 100;

@@ -1,6 +1,6 @@
-import { runVersionOf } from '../../files/format-version';
-import { validate } from '../../input/validate';
-import { commandList } from '../../models/command-schema';
+import { runVersionOf } from '#files/format-version';
+import { validate } from '#input/validate';
+import { commandList } from '#models/command-schema';
 import { configSchemaFor } from '../validation/check-input';
 import type { RunSource } from '../storage/run';
 

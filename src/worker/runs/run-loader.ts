@@ -1,15 +1,15 @@
-import type { Scenario } from '../../lessons/scenario';
-import { readTryPosition, type TryPosition } from '../../input/try-position';
-import { readWhatIfId, whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
-import { isLive, type Command } from '../../core/command';
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import { forkAt } from '../../engine/fork';
-import { endsFrom } from '../../engine/runs-clock';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
+import { readTryPosition, type TryPosition } from '#input/try-position';
+import { readWhatIfId, whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
+import { isLive, type Command } from '#core/command';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import { forkAt } from '#engine/fork';
+import { endsFrom } from '#engine/runs-clock';
+import type { TrackHandle } from '#engine/track-handle';
 import { scenarioCommandCount } from '../scenarios/lesson';
 import { newRun } from './load-run';
 import { ATTEMPT_PREFIX, type RunRepository } from './run-repository';
-import type { Source } from '../../files/read-file';
+import type { Source } from '#files/read-file';
 import { checkCommand } from '../validation/check-input';
 import { createdRun, type CreatedRun, type NewRun } from './create-run';
 import { replay } from './replay';
@@ -38,7 +38,7 @@ import { scenarioIdOf, scenarioRun, scenarioRunId, type Run } from '../storage/r
 import type { Scenarios } from '../scenarios/scenarios';
 import { UnusableRun } from '../storage/store-problem';
 import type { ActiveRuns } from './active-runs';
-import { offeredTypes } from '../../models';
+import { offeredTypes } from '#models/index';
 
 interface Dependencies {
   readonly scenarios: Scenarios;

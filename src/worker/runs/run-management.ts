@@ -7,7 +7,7 @@ import {
   storageFailed,
   wrongInput,
 } from '../validation/rejection';
-import { fileNameOf } from '../../i18n/file-name';
+import { fileNameOf } from '#i18n/file-name';
 import { writeRunFile } from './run-file';
 import type { RunSource } from '../storage/run';
 import { StoreProblem } from '../storage/store-problem';

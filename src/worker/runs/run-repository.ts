@@ -1,6 +1,6 @@
-import { localizeScenario } from '../../lessons/localize';
-import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
-import { freeTitle } from '../../files/title';
+import { localizeScenario } from '#lessons/localize';
+import { RUN_FRAMES_MAX, TITLE_LENGTH_MAX } from '#core/limits';
+import { freeTitle } from '#files/title';
 import type { KeyValue } from '../storage/key-value';
 import { EditHistory } from './edit-history';
 import type { OpenRun } from './open-run';
@@ -12,7 +12,7 @@ import type { ListedRun, Solution } from '../storage/stored-run';
 import type { Scenarios } from '../scenarios/scenarios';
 import { browserTrouble } from '../storage/store-problem';
 import { headOf, type Head } from '../storage/stored-format';
-import { number } from '../../i18n/format';
+import { number } from '#i18n/format';
 
 /** An attempt at a challenge is stored like any run, and its id tells it apart. */
 export const ATTEMPT_PREFIX = 'run-attempt-';

@@ -1,13 +1,13 @@
 import { experimentCommands } from './experiments';
-import { forkAt } from '../../engine/fork';
+import { forkAt } from '#engine/fork';
 import type { ActiveRun } from './open-run';
 import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
 import type { RunContext } from './run-context';
 import { Cancelled } from '../tasks/long-task';
-import { partitionNamed } from '../../engine/partitions/each-partition';
+import { partitionNamed } from '#engine/partitions/each-partition';
 import type { Requests } from '../protocol';
-import { LimitError } from '../../core/model';
+import { LimitError } from '#core/model';
 
 /** Gives the commands of an experiment after frame `after`, and leaves the playhead there. */
 export async function runExperiment(

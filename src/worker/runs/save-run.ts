@@ -1,5 +1,5 @@
-import type { Exercise } from '../../lessons/exercise';
-import type { FrameIndex, StepNumber } from '../../core/ids';
+import type { Exercise } from '#lessons/exercise';
+import type { FrameIndex, StepNumber } from '#core/ids';
 import { solvedFrames } from '../scenarios/exercises';
 import type { RunRepository } from './run-repository';
 import type { OpenRun, ActiveRun } from './open-run';

@@ -1,7 +1,7 @@
 /** Where an attempt at a challenge stands, and how long the clock runs after an action. */
-import type { Command } from '../../core/command';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Scenario } from '../../lessons/scenario';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
 import type { Obstacle } from '../protocol';
 import { progressOf } from './conclusion';
 import { whyFailed, whyNotReached } from './why-not-reached';

@@ -1,6 +1,6 @@
-import type { Exercise } from '../../lessons/exercise';
-import type { FrameIndex } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Exercise } from '#lessons/exercise';
+import type { FrameIndex } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
 
 /** Frames looked at in one go; more are only in runs that were imported, and nobody solved them here. */
 const FRAMES_MAX = 20_000;

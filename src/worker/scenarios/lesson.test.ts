@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { gradeQuestions } from '../../lessons/grading';
-import { openTrack } from '../../models/load';
-import { loadLanguageAndLessons } from '../../content/load-language';
-import { choose, ENGLISH } from '../../i18n/messages';
+import { scenarios } from '#content/catalogue';
+import { gradeQuestions } from '#lessons/grading';
+import { openTrack } from '#models/load';
+import { loadLanguageAndLessons } from '#content/load-language';
+import { choose, ENGLISH } from '#i18n/messages';
 import { lessonOf } from './lesson';
 
 const played = await Promise.all(

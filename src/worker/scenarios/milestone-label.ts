@@ -1,7 +1,7 @@
-import type { SimulationEvent } from '../../core/event';
-import { capitalized, listed, series } from '../../i18n/words';
-import { partitionNamedBy } from '../../lessons/partitions';
-import { PARTITION_COUNTS, type Expectation, type Milestone } from '../../lessons/scenario';
+import type { SimulationEvent } from '#core/event';
+import { capitalized, listed, series } from '#i18n/words';
+import { partitionNamedBy } from '#lessons/partitions';
+import { PARTITION_COUNTS, type Expectation, type Milestone } from '#lessons/scenario';
 import { challengeVerdict } from '../messages/challenge-verdict';
 import { milestoneLabels as t } from '../messages/milestone-labels';
 

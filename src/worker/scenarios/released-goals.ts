@@ -1,5 +1,5 @@
-import type { Command } from '../../core/command';
-import type { Milestone } from '../../lessons/scenario';
+import type { Command } from '#core/command';
+import type { Milestone } from '#lessons/scenario';
 import { sameData } from '../storage/same-data';
 
 const SETTLE_IN_0_3: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };

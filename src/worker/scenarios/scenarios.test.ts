@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { Scenario } from '../../lessons/scenario';
+import type { Scenario } from '#lessons/scenario';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { breaking, lesson } from '../testing/lesson';
 import { openTab } from '../testing/worlds';

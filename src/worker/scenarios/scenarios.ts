@@ -1,7 +1,7 @@
-import type { Scenario } from '../../lessons/scenario';
-import { chosen } from '../../i18n/messages';
-import { localizeScenario } from '../../lessons/localize';
-import { isUserLessonId } from '../../lessons/user-lesson';
+import type { Scenario } from '#lessons/scenario';
+import { chosen } from '#i18n/messages';
+import { localizeScenario } from '#lessons/localize';
+import { isUserLessonId } from '#lessons/user-lesson';
 import { LessonStore } from '../storage/lesson-store';
 import { Rejection } from '../validation/rejection';
 import type { KeyValue } from '../storage/key-value';

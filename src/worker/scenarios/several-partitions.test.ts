@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { scenario as keys } from '../../content/course/11-topic-across-brokers/lesson';
-import { scenario as lessonSix } from '../../content/course/06-leader-failover/lesson';
-import { without } from '../../lessons/edit';
-import type { Command } from '../../core/command';
-import { defined } from '../../core/testing/defined';
-import { lessonVersionOf } from '../../files/format-version';
-import { probeStep } from '../../lessons/probe';
-import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '../../lessons/scenario';
-import { settingsOf } from '../../models/kafka/defaults';
-import { openTrack } from '../../models/load';
+import { scenario as keys } from '#content/course/11-topic-across-brokers/lesson';
+import { scenario as lessonSix } from '#content/course/06-leader-failover/lesson';
+import { without } from '#lessons/edit';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { lessonVersionOf } from '#files/format-version';
+import { probeStep } from '#lessons/probe';
+import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '#lessons/scenario';
+import { settingsOf } from '#models/kafka/defaults';
+import { openTrack } from '#models/load';
 import { awaitedAt, replayOf, reviewOf } from '../lessons/review';
 import { verdictOf } from './verdict';
 

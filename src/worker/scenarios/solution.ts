@@ -1,7 +1,7 @@
 /** Replays the solution that a challenge comes with, as a learner would give it. */
-import type { Command } from '../../core/command';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Scenario } from '../../lessons/scenario';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
 import { afterActions, SETTLE_MS, settle } from './attempt';
 import { progressOf, startStepOf } from './conclusion';
 

@@ -9,12 +9,12 @@
  * any of them left out. So a pause that does the work of a crash is right too. A first step that none of these can
  * follow is not recognized.
  */
-import { WRITE } from '../../content/course/guide';
-import { guidesOf } from '../../content/course/guides';
-import type { Command } from '../../core/command';
-import type { TrackHandle } from '../../engine/track-handle';
-import { isWait } from '../../lessons/edit';
-import type { Scenario } from '../../lessons/scenario';
+import { WRITE } from '#content/course/guide';
+import { guidesOf } from '#content/course/guides';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import { isWait } from '#lessons/edit';
+import type { Scenario } from '#lessons/scenario';
 import type { Verdict } from '../protocol';
 import { sameData } from '../storage/same-data';
 import { faultsOf } from '../vary/faults';

@@ -1,8 +1,8 @@
 /** Advice on the facts that a person arranges: where replicas are, whether they are throttled, and who serves a consumer. */
-import type { EndPoint } from '../../core/ids';
-import type { ClusterView } from '../../core/view';
-import type { WhyNot } from '../../core/why-not';
-import type { Expectation } from '../../lessons/scenario';
+import type { EndPoint } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import type { WhyNot } from '#core/why-not';
+import type { Expectation } from '#lessons/scenario';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 
 /** `unmet` has the fields of the facts that are not so. Null if there is no advice on any of them. */

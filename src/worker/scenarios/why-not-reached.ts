@@ -1,11 +1,11 @@
 /** Finds the partition that keeps a milestone from being reached, and asks the model about it. */
-import { healthOf } from '../../core/partition-health';
-import type { Aim } from '../../core/why-not';
-import { partitionNamed, partitionNameOf } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { quoted } from '../../i18n/words';
-import { aimOf, aimOfCount } from '../../lessons/aim';
-import { holdsAfter, risenCount, unmetFacts } from '../../lessons/goal';
+import { healthOf } from '#core/partition-health';
+import type { Aim } from '#core/why-not';
+import { partitionNamed, partitionNameOf } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { quoted } from '#i18n/words';
+import { aimOf, aimOfCount } from '#lessons/aim';
+import { holdsAfter, risenCount, unmetFacts } from '#lessons/goal';
 import {
   isCounted,
   leaderCountOf,
@@ -14,15 +14,15 @@ import {
   knownNamesOf,
   partitionNamesOf,
   partitionViewsOf,
-} from '../../lessons/partitions';
-import type { LessonFrame } from '../../lessons/lesson-frame';
+} from '#lessons/partitions';
+import type { LessonFrame } from '#lessons/lesson-frame';
 import {
   PARTITION_COUNTS,
   type Expectation,
   type Milestone,
   type PartitionCount,
-} from '../../lessons/scenario';
-import { explainerOf } from '../../models/explainers';
+} from '#lessons/scenario';
+import { explainerOf } from '#models/explainers';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';

@@ -1,5 +1,5 @@
-import { InputError } from '../../core/model';
-import type { Scenario } from '../../lessons/scenario';
+import { InputError } from '#core/model';
+import type { Scenario } from '#lessons/scenario';
 import { loaded } from '../validation/rejection';
 import type { KeyValue } from './key-value';
 import { LESSON_KEY_PREFIX as PREFIX } from './stored-format';
@@ -85,7 +85,7 @@ export class LessonStore {
 }
 
 async function parse(id: string, text: string): Promise<StoredLesson> {
-  const { readAs } = await loaded(import('../../files/read-file'));
+  const { readAs } = await loaded(import('#files/read-file'));
   try {
     return { id, text, lesson: { ...readAs('lesson', { text, name: null }), id }, problem: null };
   } catch (error) {

@@ -1,8 +1,8 @@
-import type { Command } from '../../core/command';
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import type { ClusterConfig } from '../../core/model';
-import { shortHash } from '../../core/short-hash';
-import type { Scenario } from '../../lessons/scenario';
+import type { Command } from '#core/command';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { ClusterConfig } from '#core/model';
+import { shortHash } from '#core/short-hash';
+import type { Scenario } from '#lessons/scenario';
 
 /** What names a run; with its commands it is the whole run, since everything else is replayed. */
 export interface Run {

@@ -1,4 +1,4 @@
-import { InputError } from '../../core/model';
+import { InputError } from '#core/model';
 import { Superseded } from './key-value';
 import { rejections } from '../messages/rejections';
 import type { StorageTrouble } from '../protocol';

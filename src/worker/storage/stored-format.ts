@@ -1,8 +1,8 @@
-import type { BrokerId, StepNumber } from '../../core/ids';
-import { eachPartition, partitionNameOf } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Log } from '../../core/log';
-import { runVersionOf } from '../../files/format-version';
+import type { BrokerId, StepNumber } from '#core/ids';
+import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Log } from '#core/log';
+import { runVersionOf } from '#files/format-version';
 import type { Run } from './run';
 
 /**

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { Batch } from '../../core/log';
-import { NUMBER_MAX, RUN_STEPS_MAX, TITLE_LENGTH_MAX } from '../../core/limits';
-import type { Schema } from '../../input/validate';
+import type { Batch } from '#core/log';
+import { NUMBER_MAX, RUN_STEPS_MAX, TITLE_LENGTH_MAX } from '#core/limits';
+import type { Schema } from '#input/validate';
 import { configSchemaFor, runTitle } from '../validation/check-input';
-import { recordValue, text, whole } from '../../input/schemas';
+import { recordValue, text, whole } from '#input/schemas';
 import { STORE_VERSION, type BrokerMetadata, type Head } from './stored-format';
 
 /** Shapes of what stored-format.ts describes. Loaded with the first stored value that is read. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { FrameIndex, StepNumber } from '../../core/ids';
-import { whole } from '../../input/schemas';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import { whole } from '#input/schemas';
 
 /** What the writer of a run broadcasts to its readers. */
 export interface TabMessage {

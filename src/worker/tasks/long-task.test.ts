@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import type { LongTask } from '../../app/run/simulator';
-import { defined } from '../../core/testing/defined';
+import type { Command } from '#core/command';
+import type { LongTask } from '#app/run/simulator';
+import { defined } from '#core/testing/defined';
 import { busyRunFile } from '../testing/long-runs';
 import { profile } from '../testing/profile';
 

@@ -1,4 +1,4 @@
-import type { CallContext } from '../../rpc/serve';
+import type { CallContext } from '#rpc/serve';
 import type { Progress } from '../protocol';
 import { Rejection } from '../validation/rejection';
 

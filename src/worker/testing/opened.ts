@@ -1,4 +1,4 @@
-import { scenarios } from '../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { openTab, type Tab } from './worlds';
 
 /** Ids of the scenarios of a model, in order. */

@@ -1,4 +1,4 @@
-import type { LongTask } from '../../app/run/simulator';
+import type { LongTask } from '#app/run/simulator';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab } from './worlds';
 

@@ -1,11 +1,11 @@
-import type { LongTask, SimulatorNotice } from '../../app/run/simulator';
-import { SimulatorClient } from '../../app/run/worker-client';
-import { serve } from '../../rpc/serve';
-import { LocalWorker } from '../../rpc/testing/local-worker';
+import type { LongTask, SimulatorNotice } from '#app/run/simulator';
+import { SimulatorClient } from '#app/run/worker-client';
+import { serve } from '#rpc/serve';
+import { LocalWorker } from '#rpc/testing/local-worker';
 import { simulatorHandlers } from '../receive';
-import { gradeQuestions } from '../../lessons/grading';
-import type { FrameIndex } from '../../core/ids';
-import type { Scenario } from '../../lessons/scenario';
+import { gradeQuestions } from '#lessons/grading';
+import type { FrameIndex } from '#core/ids';
+import type { Scenario } from '#lessons/scenario';
 import type { Change, KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import type {

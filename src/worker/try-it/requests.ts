@@ -1,12 +1,12 @@
 /** The requests about a lesson's Try it. Its runs are never stored, because their ids say how to make them again. */
-import { shortHash } from '../../core/short-hash';
-import { series } from '../../i18n/words';
-import type { Scenario } from '../../lessons/scenario';
-import { MEASURE_NAMES } from '../../lessons/try-it/measure-names';
-import { MEASURES } from '../../lessons/try-it/measures';
-import { tryItWords as t } from '../../lessons/try-it/messages/try-it-words';
-import { tryLabel, type TryPosition } from '../../input/try-position';
-import { optionsOf, valuesOf } from '../../lessons/try-it/try-it';
+import { shortHash } from '#core/short-hash';
+import { series } from '#i18n/words';
+import type { Scenario } from '#lessons/scenario';
+import { MEASURE_NAMES } from '#lessons/try-it/measure-names';
+import { MEASURES } from '#lessons/try-it/measures';
+import { tryItWords as t } from '#lessons/try-it/messages/try-it-words';
+import { tryLabel, type TryPosition } from '#input/try-position';
+import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
 import { framesResponse } from '../frames/queries';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';

@@ -1,19 +1,13 @@
 /** The runs of one Try it: the one that its author wrote, and a variation of it for each position. */
-import type { FrameIndex } from '../../core/ids';
-import { InputError } from '../../core/model';
-import type { Frame } from '../../engine/frame';
-import type { TrackHandle } from '../../engine/track-handle';
-import type { Scenario } from '../../lessons/scenario';
-import { checkLength } from '../../lessons/try-it/check-try-it';
-import { MEASURES, type Measured } from '../../lessons/try-it/measures';
-import { tryLabel } from '../../input/try-position';
-import {
-  optionsOf,
-  valuesOf,
-  type Cause,
-  type Shown,
-  type TryIt,
-} from '../../lessons/try-it/try-it';
+import type { FrameIndex } from '#core/ids';
+import { InputError } from '#core/model';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
+import { checkLength } from '#lessons/try-it/check-try-it';
+import { MEASURES, type Measured } from '#lessons/try-it/measures';
+import { tryLabel } from '#input/try-position';
+import { optionsOf, valuesOf, type Cause, type Shown, type TryIt } from '#lessons/try-it/try-it';
 import type { TryChart } from '../protocol';
 import { replayInput } from '../runs/replay';
 import { scenarioRun } from '../storage/run';

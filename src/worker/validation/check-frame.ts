@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { FrameIndex } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
 import { wrongInput } from './rejection';
 
 /** Returns `value` if it is a frame of the run; otherwise throws a Rejection that names `field`. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { KafkaSettings } from '../../models/kafka/config-schema';
-import type { Command } from '../../core/command';
-import { KAFKA_4_4 } from '../../models/kafka/defaults';
-import { scriptedTrack } from '../../engine/testing/scripted';
+import type { KafkaSettings } from '#models/kafka/config-schema';
+import type { Command } from '#core/command';
+import { KAFKA_4_4 } from '#models/kafka/defaults';
+import { scriptedTrack } from '#engine/testing/scripted';
 import { checkCommand, checkConfig } from './check-input';
 import { checkGrowth } from './growth-limits';
 

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/config';
-import { TITLE_LENGTH_MAX } from '../../core/limits';
-import { isBlank } from '../../input/is-blank';
-import { text } from '../../input/schemas';
-import { validate, type Schema } from '../../input/validate';
-import { modelOf, MODELS } from '../../models';
-import { anyCommand } from '../../models/command-schema';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import { TITLE_LENGTH_MAX } from '#core/limits';
+import { isBlank } from '#input/is-blank';
+import { text } from '#input/schemas';
+import { validate, type Schema } from '#input/validate';
+import { modelOf, MODELS } from '#models/index';
+import { anyCommand } from '#models/command-schema';
 
 /** Validates what enters from the page, a file or the store against the models' schemas. */
 

@@ -1,5 +1,5 @@
-import { milliseconds } from '../../i18n/words';
-import { isLive, type Command } from '../../core/command';
+import { milliseconds } from '#i18n/words';
+import { isLive, type Command } from '#core/command';
 import {
   CLUSTER_STEP_MS_MAX,
   LIVE_MS_MAX,
@@ -7,12 +7,12 @@ import {
   RUN_FRAMES_MAX,
   RUN_STEPS_MAX,
   RUN_WORK_MAX,
-} from '../../core/limits';
-import { InputError, LimitError } from '../../core/model';
+} from '#core/limits';
+import { InputError, LimitError } from '#core/model';
 import { worker as t } from '../messages/worker';
-import { latestMs } from '../../engine/live';
-import type { TrackHandle } from '../../engine/track-handle';
-import { number } from '../../i18n/format';
+import { latestMs } from '#engine/live';
+import type { TrackHandle } from '#engine/track-handle';
+import { number } from '#i18n/format';
 
 /**
  * Refuses what no single command shows: a run or a clock that would grow past its limit, or a stop that the model's

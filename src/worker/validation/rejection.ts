@@ -1,5 +1,5 @@
-import { InputError, LimitError } from '../../core/model';
-import { ModelNotLoaded } from '../../models/load';
+import { InputError, LimitError } from '#core/model';
+import { ModelNotLoaded } from '#models/load';
 import { rejections } from '../messages/rejections';
 import type { Failure } from '../protocol';
 

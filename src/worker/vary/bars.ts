@@ -1,6 +1,6 @@
-import { withTimeSamples } from '../../engine/time-samples';
-import type { TrackHandle } from '../../engine/track-handle';
-import { commandLabel } from '../../models';
+import { withTimeSamples } from '#engine/time-samples';
+import type { TrackHandle } from '#engine/track-handle';
+import { commandLabel } from '#models/index';
 import type { FaultBar, RunFaults } from '../protocol';
 import { faultsOf } from './faults';
 

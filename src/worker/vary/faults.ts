@@ -1,8 +1,8 @@
-import type { Command } from '../../core/command';
-import type { FaultKind } from '../../core/fault';
-import type { Ms } from '../../core/ids';
-import type { TrackHandle } from '../../engine/track-handle';
-import { modelOf } from '../../models';
+import type { Command } from '#core/command';
+import type { FaultKind } from '#core/fault';
+import type { Ms } from '#core/ids';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
 import { sameData } from '../storage/same-data';
 
 /** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */

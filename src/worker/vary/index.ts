@@ -1,10 +1,10 @@
 /** Answers “What if this run were different?” with another run. Comparisons, remedies and debriefs all ask here. */
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/config';
-import type { Ms } from '../../core/ids';
-import { InputError } from '../../core/model';
-import type { TrackHandle } from '../../engine/track-handle';
-import { modelOf } from '../../models';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import type { Ms } from '#core/ids';
+import { InputError } from '#core/model';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
 import { variations as t } from '../messages/variations';
 import type { SettingChanges } from '../protocol';
 import { checkCommand } from '../validation/check-input';

@@ -1,7 +1,7 @@
 /** The settings that a what-if can change. Each is written as in Kafka, such as `acks=1`. */
-import type { ClusterView } from '../../core/view';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
 import { namesMessage } from '.';
 
 export const MIN_ISR = 'min.insync.replicas';

@@ -1,6 +1,6 @@
-import { InputError, LimitError } from '../../core/model';
-import type { TimelineModel } from '../../engine/timeline-model';
-import { openTrackOf, type TrackHandle } from '../../engine/track-handle';
+import { InputError, LimitError } from '#core/model';
+import type { TimelineModel } from '#engine/timeline-model';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { checkConfig } from '../validation/check-input';
 import type { VariedRun } from '.';
 import { invalidSetting } from './settings';

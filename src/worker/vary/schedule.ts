@@ -1,8 +1,8 @@
 /** A run's commands at fixed times, so that some can be taken out or put in while the others keep their moments. */
-import type { Command } from '../../core/command';
-import type { Ms } from '../../core/ids';
-import { CLUSTER_STEP_MS_MAX } from '../../core/limits';
-import type { TrackHandle } from '../../engine/track-handle';
+import type { Command } from '#core/command';
+import type { Ms } from '#core/ids';
+import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import type { TrackHandle } from '#engine/track-handle';
 import { startMsOf } from './faults';
 
 export interface Scheduled {

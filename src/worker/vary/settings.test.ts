@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { settingsOf } from '../../models/kafka/defaults';
-import { kafkaDefinition } from '../../models/kafka/definition';
-import type { TopicSetup } from '../../models/kafka/topics/topic-setup';
+import type { Command } from '#core/command';
+import { settingsOf } from '#models/kafka/defaults';
+import { kafkaDefinition } from '#models/kafka/definition';
+import type { TopicSetup } from '#models/kafka/topics/topic-setup';
 import { withSettings } from './settings';
 
 const ONE = kafkaDefinition.defaultConfig;

@@ -1,9 +1,9 @@
-import type { ClientConfig } from '../../core/clients-view';
-import type { Command } from '../../core/command';
-import type { ClusterConfig } from '../../core/model';
-import { series } from '../../i18n/words';
-import { configFormOf } from '../../models/config-forms';
-import { followTopic } from '../../models';
+import type { ClientConfig } from '#core/clients-view';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import { series } from '#i18n/words';
+import { configFormOf } from '#models/config-forms';
+import { followTopic } from '#models/index';
 import { comparisons as t } from '../messages/comparisons';
 import type { SettingChanges } from '../protocol';
 import { Rejection } from '../validation/rejection';

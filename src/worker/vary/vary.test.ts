@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Command } from '../../core/command';
-import { defined } from '../../core/testing/defined';
-import type { TrackHandle } from '../../engine/track-handle';
-import { modelOf } from '../../models';
-import { newRunSettings } from '../../models/kafka/defaults';
-import { loadModel, openTrack } from '../../models/load';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
+import { newRunSettings } from '#models/kafka/defaults';
+import { loadModel, openTrack } from '#models/load';
 import { CannotVary, vary, type Variation } from '.';
 import { faultsOf } from './faults';
 import { startVaried } from './replay-varied';

@@ -1,14 +1,14 @@
 /** A what-if's outcome in the partition that fared worst, compared with the same run without the fault. */
-import { isOfRecords } from '../../core/harms';
-import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import { last } from '../../core/vector';
-import { brokerOf, type ClusterView } from '../../core/view';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { firstSentence, paragraph, quoted, roundedDuration } from '../../i18n/words';
-import { KAFKA_FAULTS } from '../../models';
-import { targets } from '../../models/common/messages/targets';
-import { namedPartitions } from '../../models/common/partition-sentences';
+import { isOfRecords } from '#core/harms';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { last } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { firstSentence, paragraph, quoted, roundedDuration } from '#i18n/words';
+import { KAFKA_FAULTS } from '#models/index';
+import { targets } from '#models/common/messages/targets';
+import { namedPartitions } from '#models/common/partition-sentences';
 import { choose, isBlocked } from '../debrief/choose';
 import { headlineOfOutcome, placeOf } from '../debrief/headline';
 import { outcomesOf, type Outcome } from '../debrief/outcomes';

@@ -1,13 +1,13 @@
 /** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
-import type { NamedSubject } from '../../core/subject';
-import type { FrameIndex } from '../../core/ids';
-import { IMPORTANCE } from '../../engine/importance';
-import type { Stretch } from '../../engine/stretch';
-import type { TrackHandle } from '../../engine/track-handle';
-import { DEFAULT_PLAN } from '../../engine/playback/transition';
-import { chosen } from '../../i18n/messages';
-import { firstSentence, paragraph } from '../../i18n/words';
-import { questionOf, type WhatIfAbout } from '../../lessons/what-if-question';
+import type { NamedSubject } from '#core/subject';
+import type { FrameIndex } from '#core/ids';
+import { IMPORTANCE } from '#engine/importance';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
+import { DEFAULT_PLAN } from '#engine/playback/transition';
+import { chosen } from '#i18n/messages';
+import { firstSentence, paragraph } from '#i18n/words';
+import { questionOf, type WhatIfAbout } from '#lessons/what-if-question';
 import { frameAt, timeOf } from '../debrief/step';
 import { clusterStateAt } from '../frames/cluster-state';
 import type { Script } from '../frames/subject/script';

@@ -5,18 +5,18 @@
  * difference, if possible of a write that the audience has seen, and the replay ends at the first step that shows it.
  * A loss shows once the remaining copies are truncated.
  */
-import type { Command } from '../../core/command';
-import { isOfRecords } from '../../core/harms';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import type { RecordValue } from '../../core/log';
-import { OUTAGE_AFTER_MS } from '../../core/scoreboard';
-import { slice } from '../../core/vector';
-import { IMPORTANCE } from '../../engine/importance';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { Stretch } from '../../engine/stretch';
-import type { TrackHandle } from '../../engine/track-handle';
-import { quoted, roundedDuration } from '../../i18n/words';
-import { readSetting } from '../../lessons/what-if';
+import type { Command } from '#core/command';
+import { isOfRecords } from '#core/harms';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { RecordValue } from '#core/log';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { slice } from '#core/vector';
+import { IMPORTANCE } from '#engine/importance';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
+import { quoted, roundedDuration } from '#i18n/words';
+import { readSetting } from '#lessons/what-if';
 import type { Work } from '../debrief/replays';
 import { timeOf } from '../debrief/step';
 import { clusterStateAt } from '../frames/cluster-state';

@@ -5,14 +5,14 @@
  * after the last thing that happened. Unless a producer writes by itself, each round sends one record to every
  * partition where none is waiting, so that a stall shows as one record and not as a queue.
  */
-import type { Command } from '../../core/command';
-import type { FrameIndex, Ms, StepNumber } from '../../core/ids';
-import { last, slice } from '../../core/vector';
-import { IMPORTANCE } from '../../engine/importance';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { modelOf } from '../../models';
-import { letterValue } from '../../models/common/letter-value';
+import type { Command } from '#core/command';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { last, slice } from '#core/vector';
+import { IMPORTANCE } from '#engine/importance';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
+import { letterValue } from '#models/common/letter-value';
 import { outcomesOf } from '../debrief/outcomes';
 import type { Work } from '../debrief/replays';
 import { timeOf } from '../debrief/step';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { shortHash } from '../../core/short-hash';
-import { defined } from '../../core/testing/defined';
-import { faultsFor, targetsIn, WHAT_IF_FAULTS } from '../../lessons/what-if';
+import { scenarios } from '#content/catalogue';
+import { shortHash } from '#core/short-hash';
+import { defined } from '#core/testing/defined';
+import { faultsFor, targetsIn, WHAT_IF_FAULTS } from '#lessons/what-if';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 

@@ -1,5 +1,5 @@
 /** Chooses the whole sentences that fit on a slide. The speaker's notes have the others. */
-import { capitalized, firstSentence } from '../../i18n/words';
+import { capitalized, firstSentence } from '#i18n/words';
 
 const SLIDE_WORDS_MAX = 25;
 const HAN = /\p{Script=Han}/gu;

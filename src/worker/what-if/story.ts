@@ -1,7 +1,7 @@
 /** What happened from a what-if's fault on, in order. Unlike a debrief, it tells the fault even if that did no harm. */
-import { isOfRecords } from '../../core/harms';
-import type { TrackHandle } from '../../engine/track-handle';
-import { capitalized, ended, paragraph, roundedDuration } from '../../i18n/words';
+import { isOfRecords } from '#core/harms';
+import type { TrackHandle } from '#engine/track-handle';
+import { capitalized, ended, paragraph, roundedDuration } from '#i18n/words';
 import { changesIn } from '../debrief/changes';
 import type { Outcome } from '../debrief/outcomes';
 import { recordSteps } from '../debrief/record-steps';

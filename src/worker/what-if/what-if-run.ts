@@ -1,7 +1,7 @@
-import { faultsFor, readSetting, WHAT_IF_FAULTS, type AskedFault } from '../../lessons/what-if';
-import { forkAt } from '../../engine/fork';
-import { whatIfId, type AskedWhatIf } from '../../lessons/what-if-id';
-import type { TrackHandle } from '../../engine/track-handle';
+import { faultsFor, readSetting, WHAT_IF_FAULTS, type AskedFault } from '#lessons/what-if';
+import { forkAt } from '#engine/fork';
+import { whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
+import type { TrackHandle } from '#engine/track-handle';
 import { scriptOf } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';
 import { momentsOf } from '../runs/captioned-steps';

@@ -1,20 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../../content/catalogue';
-import { openWaits } from '../../core/harms';
-import { defined } from '../../core/testing/defined';
-import { slice } from '../../core/vector';
-import {
-  faultsFor,
-  offeredFaults,
-  targetsIn,
-  WHAT_IF_FAULTS,
-  type WhatIf,
-} from '../../lessons/what-if';
-import { finish } from '../../engine/finish';
-import { eachPartition } from '../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../engine/track-handle';
-import { readWhatIfId, whatIfId } from '../../lessons/what-if-id';
-import { sampled } from '../../testing/sweep';
+import { scenarios } from '#content/catalogue';
+import { openWaits } from '#core/harms';
+import { defined } from '#core/testing/defined';
+import { slice } from '#core/vector';
+import { faultsFor, offeredFaults, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '#lessons/what-if';
+import { finish } from '#engine/finish';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { readWhatIfId, whatIfId } from '#lessons/what-if-id';
+import { sampled } from '#testing/sweep';
 import { frameAt, headlineOf } from '../debrief/step';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';

@@ -1,14 +1,14 @@
 /** The worker's entries in a work file: runs, lessons and solved exercises. Each reader throws InputError. */
 import * as v from 'valibot';
-import type { Command } from '../../core/command';
-import { InputError } from '../../core/model';
-import { files } from '../../files/messages/files';
-import { readAs } from '../../files/read-file';
-import type { WorkEntry } from '../../files/work-format';
-import { validateText } from '../../input/validate';
-import type { Scenario } from '../../lessons/scenario';
-import { isUserLessonId } from '../../lessons/user-lesson';
-import { commandList } from '../../models/command-schema';
+import type { Command } from '#core/command';
+import { InputError } from '#core/model';
+import { files } from '#files/messages/files';
+import { readAs } from '#files/read-file';
+import type { WorkEntry } from '#files/work-format';
+import { validateText } from '#input/validate';
+import type { Scenario } from '#lessons/scenario';
+import { isUserLessonId } from '#lessons/user-lesson';
+import { commandList } from '#models/command-schema';
 import { exerciseKey, headKey, LESSON_KEY_PREFIX, type Head } from '../storage/stored-format';
 import type { Solution } from '../storage/stored-run';
 import { count, head, solution } from '../storage/stored-schemas';

@@ -1,6 +1,6 @@
-import { isLive, type Command } from '../../core/command';
-import { freeTitle } from '../../files/title';
-import { originalId, placeOf, renaming, type Merged } from '../../files/work-merge';
+import { isLive, type Command } from '#core/command';
+import { freeTitle } from '#files/title';
+import { originalId, placeOf, renaming, type Merged } from '#files/work-merge';
 import type { RunRepository } from '../runs/run-repository';
 import { sameData } from '../storage/same-data';
 import type { CarriedRun } from './entries';

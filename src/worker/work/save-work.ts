@@ -1,9 +1,9 @@
-import { WORK_FILE_BYTES_MAX } from '../../core/limits';
-import { InputError } from '../../core/model';
-import { writeWork, type WorkEntry } from '../../files/work-format';
-import { entryOf, historyKey, historyOf } from '../../files/work-merge';
-import { number } from '../../i18n/format';
-import { isOwnLessonId } from '../../lessons/user-lesson';
+import { WORK_FILE_BYTES_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { writeWork, type WorkEntry } from '#files/work-format';
+import { entryOf, historyKey, historyOf } from '#files/work-merge';
+import { number } from '#i18n/format';
+import { isOwnLessonId } from '#lessons/user-lesson';
 import { workFile as t } from '../messages/work-file';
 import type { WorkEntries, WorkFile } from '../protocol/work';
 import { replay } from '../runs/replay';

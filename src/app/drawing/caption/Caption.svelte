@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import { keepFocus } from '../../ui/keep-focus';

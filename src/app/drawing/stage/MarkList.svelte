@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { modelOf } from '../../../models';
+  import { modelOf } from '#models/index';
   import Terms from '../../ui/glossary/Terms.svelte';
   import type { FetchMark } from './layout/fetches';
   import { epochText, type Label as LabelMark } from './layout/labels';

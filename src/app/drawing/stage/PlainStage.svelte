@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { FrameData } from '../../../worker/protocol';
+  import type { FrameData } from '#worker/protocol/index';
   import { plainScene, type PlainScene } from './layout/plain';
   import { pictureBetween } from './layout/scene';
   import StageDrawing from './StageDrawing.svelte';

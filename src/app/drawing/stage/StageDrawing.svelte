@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Selection } from '../../../core/model';
+  import type { Selection } from '#core/model';
   import { grow, type Point } from '../../ui/layout/geometry';
   import { reusedKeys } from '../../ui/layout/reused-keys';
   import { centerOf } from './layout/labels';

@@ -1,8 +1,8 @@
 // Renders every step of the course with and without its subject. Colour and fill show state, and nothing else.
 import { render } from 'svelte/server';
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../content/catalogue';
-import type { FrameData } from '../../../worker/protocol';
+import { scenarios } from '#content/catalogue';
+import type { FrameData } from '#worker/protocol/index';
 import { DESKTOP, framesOf, momentAt } from './layout/testing/pictures';
 import Stage from './Stage.svelte';
 

@@ -1,6 +1,6 @@
 import type { Snippet } from 'svelte';
-import type { Internal } from '../../../core/internals';
-import type { Selection } from '../../../core/model';
+import type { Internal } from '#core/internals';
+import type { Selection } from '#core/model';
 import type { Moment } from '../../run/moment';
 import type { Box, Point } from '../../ui/layout/geometry';
 import type { Card } from './layout/cards';

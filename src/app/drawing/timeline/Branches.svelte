@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RunInfo } from '../../../worker/protocol';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { branchButtons, branchName, branchPoints } from './layout/branches';
   import type { FrameScale } from './layout/scale';

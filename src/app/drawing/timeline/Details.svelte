@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Overview } from '../../../worker/protocol';
+  import type { Overview } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import type { Layout } from './layout/layout';
   import { offsetLines } from './layout/offset-lines';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
-  import type { FaultBar, RunFaults } from '../../../worker/protocol';
+  import type { FaultBar, RunFaults } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { FaultEditor } from './fault-editor.svelte';
   import FaultDialog from './FaultDialog.svelte';

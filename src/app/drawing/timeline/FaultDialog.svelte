@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FaultBar, FaultSpan } from '../../../worker/protocol';
+  import type { FaultBar, FaultSpan } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
   import { faultBars as t } from './messages/fault-bars';
 

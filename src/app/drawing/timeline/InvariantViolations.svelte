@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { paragraph, series } from '../../../i18n/words';
+  import { paragraph, series } from '#i18n/words';
   import type { ViolationMark } from './layout/marks';
   import { timeline as t } from './messages/timeline';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Overview, RunInfo } from '../../../worker/protocol';
+  import type { Overview, RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { preloading } from '../../run/preloading';
   import RunTracks from './RunTracks.svelte';

@@ -5,8 +5,8 @@
 </script>
 
 <script lang="ts">
-  import { reachedStep } from '../../../engine/reached-step';
-  import type { Overview, RunInfo } from '../../../worker/protocol';
+  import { reachedStep } from '#engine/reached-step';
+  import type { Overview, RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import Branches from './Branches.svelte';
   import Details from './Details.svelte';
@@ -18,12 +18,12 @@
   import { timeline as t } from './messages/timeline';
   import Tracks from './Tracks.svelte';
   import UnderReplicated from './UnderReplicated.svelte';
-  import { timeAt } from '../../../engine/frame-times';
+  import { timeAt } from '#engine/frame-times';
   import { TimeZoom } from './time-zoom.svelte';
   import Zoom from './Zoom.svelte';
   import { motionOf } from '../../run/motion';
   import { drawnRun } from './layout/drawn-run';
-  import { isUserLessonId } from '../../../lessons/user-lesson';
+  import { isUserLessonId } from '#lessons/user-lesson';
 
   /** The tracks of the run in context. */
   interface Props {

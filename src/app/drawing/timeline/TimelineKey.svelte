@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { IMPORTANCE } from '../../../engine/importance';
+  import { IMPORTANCE } from '#engine/importance';
   import EventGlyphs from './EventGlyphs.svelte';
   import { timeline as t } from './messages/timeline';
 

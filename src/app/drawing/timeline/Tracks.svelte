@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { reachedStep } from '../../../engine/reached-step';
+  import { reachedStep } from '#engine/reached-step';
   import Bands from './Bands.svelte';
   import EventGlyphs from './EventGlyphs.svelte';
   import FastForwards from './FastForwards.svelte';

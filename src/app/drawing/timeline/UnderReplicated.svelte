@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Overview } from '../../../worker/protocol';
+  import type { Overview } from '#worker/protocol/index';
   import type { Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
   import { underReplicatedMarks, underReplicatedName } from './layout/under-replicated';

@@ -1,4 +1,4 @@
-import type { FaultBar, FaultSpan, RunFaults } from '../../../worker/protocol';
+import type { FaultBar, FaultSpan, RunFaults } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { FaultGesture } from '../../run/fault-gesture';
 import { draggedBar, shiftedBar, type Grip } from './layout/fault-bars';

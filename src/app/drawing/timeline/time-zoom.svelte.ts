@@ -1,6 +1,6 @@
-import type { Ms } from '../../../core/ids';
-import { timeAt, type FrameTimes, type TimeRange } from '../../../engine/frame-times';
-import type { Overview, RunInfo } from '../../../worker/protocol';
+import type { Ms } from '#core/ids';
+import { timeAt, type FrameTimes, type TimeRange } from '#engine/frame-times';
+import type { Overview, RunInfo } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { motionOf } from '../../run/motion';
 import { OVERVIEW_COLUMNS } from '../../run/shown-run.svelte';

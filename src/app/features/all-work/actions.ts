@@ -1,5 +1,5 @@
 /** Saving all of a person's work as one file, and opening such a file. The code for both is loaded on first use. */
-import type { Source } from '../../../files/read-file';
+import type { Source } from '#files/read-file';
 import type { RunContext } from '../../run/context';
 import { saveFile } from '../../run/run-files';
 import { RejectedRequest } from '../../run/simulator';

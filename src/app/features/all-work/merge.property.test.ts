@@ -4,12 +4,12 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readAs } from '../../../files/read-file';
-import { writePlaylist } from '../../../files/write-playlist';
-import { readPlaylist } from '../../../present/playlists/playlist-file';
-import { sampleSize } from '../../../testing/sweep';
-import { lesson, PAIR } from '../../../worker/testing/lesson';
-import { produce } from '../../../worker/testing/stored';
+import { readAs } from '#files/read-file';
+import { writePlaylist } from '#files/write-playlist';
+import { readPlaylist } from '#present/playlists/playlist-file';
+import { sampleSize } from '#testing/sweep';
+import { lesson, PAIR } from '#worker/testing/lesson';
+import { produce } from '#worker/testing/stored';
 import { PLAYLIST_START, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { joinWords } from '../../ui/saved-work/parse';
 import { profileWith } from '../../ui/saved-work/testing/tabs';

@@ -1,9 +1,9 @@
-import { FileError } from '../../../files/file-error';
-import { files } from '../../../files/messages/files';
-import type { Source } from '../../../files/read-file';
-import type { WorkEntry } from '../../../files/work-format';
-import { mergeDocuments, mergeRecord, renaming, type Merged } from '../../../files/work-merge';
-import type { MergedWork } from '../../../worker/protocol/work';
+import { FileError } from '#files/file-error';
+import { files } from '#files/messages/files';
+import type { Source } from '#files/read-file';
+import type { WorkEntry } from '#files/work-format';
+import { mergeDocuments, mergeRecord, renaming, type Merged } from '#files/work-merge';
+import type { MergedWork } from '#worker/protocol/work';
 import type { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';
 import type { WorkKind } from '../../run/work-kind';

@@ -1,5 +1,5 @@
-import type { Merged, Outcome } from '../../../files/work-merge';
-import { isOwnLessonId } from '../../../lessons/user-lesson';
+import type { Merged, Outcome } from '#files/work-merge';
+import { isOwnLessonId } from '#lessons/user-lesson';
 import type { Report } from '../../ui/dialogs.svelte';
 import { allWork as t } from './messages/all-work';
 import type { OpenedWork } from './open-work';

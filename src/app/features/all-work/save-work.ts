@@ -1,5 +1,5 @@
-import type { WorkEntry } from '../../../files/work-format';
-import { entryOf, historyKey, historyOf } from '../../../files/work-merge';
+import type { WorkEntry } from '#files/work-format';
+import { entryOf, historyKey, historyOf } from '#files/work-merge';
 import type { Session } from '../../run/session.svelte';
 import type { WorkKind } from '../../run/work-kind';
 import { PLAYLIST_START } from '../../ui/saved-work/keys';

@@ -1,8 +1,8 @@
-import { InputError } from '../../../core/model';
-import type { Documents } from '../../../files/work-merge';
-import { writePlaylist } from '../../../files/write-playlist';
-import { isSlide, type Playlist } from '../../../lessons/playlist';
-import { readPlaylist } from '../../../present/playlists/playlist-file';
+import { InputError } from '#core/model';
+import type { Documents } from '#files/work-merge';
+import { writePlaylist } from '#files/write-playlist';
+import { isSlide, type Playlist } from '#lessons/playlist';
+import { readPlaylist } from '#present/playlists/playlist-file';
 import { PLAYLIST_START } from '../../ui/saved-work/keys';
 
 /** Reads each talk only once, because checking its pictures takes a while. */

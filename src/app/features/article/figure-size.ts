@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import { phoneStageHeight, stageColumns } from '../../drawing/layout';
 
 /** A figure is laid out for one of two sizes and then scaled, so the build and the browser draw the same picture. */

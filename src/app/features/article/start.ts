@@ -1,5 +1,5 @@
 import { mount, unmount } from 'svelte';
-import { TRY_LABEL } from '../../../input/try-position';
+import { TRY_LABEL } from '#input/try-position';
 import { createRunContext, type RunContext } from '../../run/context';
 import { startSimulator } from '../../run/worker-client';
 import { createUiContext } from '../../ui/context';

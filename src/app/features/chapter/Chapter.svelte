@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CHAPTER_LESSONS, EXPERIMENT, OBJECTIVES } from '../../../content/chapter';
+  import { CHAPTER_LESSONS, EXPERIMENT, OBJECTIVES } from '#content/chapter';
   import { StepCode } from '../../drawing';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { firstSentence } from '../../../i18n/words';
+  import { firstSentence } from '#i18n/words';
   import { Stage } from '../../drawing';
   import { getRunContext } from '../../run/context';
   import { requestLocalized, startHash } from '../library/entries.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { counterpartOf } from '../../../content/comparisons/scenario-pairs';
-  import { configFormOf } from '../../../models/config-forms';
-  import type { RunInfo, SettingChanges } from '../../../worker/protocol';
+  import { counterpartOf } from '#content/comparisons/scenario-pairs';
+  import { configFormOf } from '#models/config-forms';
+  import type { RunInfo, SettingChanges } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { scenarioOf } from '../../run/scenario-of';
   import { RejectedRequest } from '../../run/simulator';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Internal } from '../../../core/internals';
-  import type { Difference } from '../../../engine/comparison/difference';
+  import type { Internal } from '#core/internals';
+  import type { Difference } from '#engine/comparison/difference';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
   import type { Box } from '../../ui/layout/geometry';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import { links } from '../../../files/messages/links';
-  import { foreign } from '../../../i18n/format';
-  import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
+  import { links } from '#files/messages/links';
+  import { foreign } from '#i18n/format';
+  import type { ComparisonInfo, ComparisonSource } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { performPlayerKey } from '../../run/player-keys';
   import { getUiContext } from '../../ui/context';
@@ -17,7 +17,7 @@
   import ComparisonView from './ComparisonView.svelte';
   import { compare as t } from './messages/compare';
   import { PlayableComparison } from './playable-comparison.svelte';
-  import { tabTitle } from '../../../i18n/user-text';
+  import { tabTitle } from '#i18n/user-text';
 
   /** The page of a comparison. The parent creates it anew for another source. */
   interface Props {

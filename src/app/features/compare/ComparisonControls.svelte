@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparisonInfo } from '../../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import { timelineMessages as timeline } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';

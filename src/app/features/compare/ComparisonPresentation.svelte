@@ -1,10 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ComparisonInfo } from '../../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import { pressOf } from '../../ui/keys';
   import { observeSize } from '../../ui/observe-size';
-  import { presentActionOf } from '../../../present/keys';
-  import { enterFullscreen, keepAwake, toggleFullscreen } from '../../../present/screen';
+  import { presentActionOf } from '#present/keys';
+  import { enterFullscreen, keepAwake, toggleFullscreen } from '#present/screen';
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
   import { columnsFor, slideLayout } from './layout/slide';

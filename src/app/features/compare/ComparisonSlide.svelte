@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparisonInfo } from '../../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import { captionText } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import ComparedStage from './ComparedStage.svelte';

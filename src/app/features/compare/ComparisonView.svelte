@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import type { ComparisonInfo } from '../../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import { observeSize } from '../../ui/observe-size';
   import { describeFrame, phoneStageHeight } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { SideIndex } from '../../../engine/comparison/axis';
-  import { capitalized } from '../../../i18n/words';
+  import type { SideIndex } from '#engine/comparison/axis';
+  import { capitalized } from '#i18n/words';
   import { SIDE_LETTERS } from './layout/sentence';
 
   const { side, name }: { side: SideIndex; name: string } = $props();

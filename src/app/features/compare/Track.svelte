@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ComparisonInfo } from '../../../worker/protocol';
+  import type { ComparisonInfo } from '#worker/protocol/index';
   import { instantScale } from './layout/track';
 
   /** The shared timeline as a picture: a diamond for each difference, a dot for each step, and the playhead. */

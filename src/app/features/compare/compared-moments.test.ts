@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { Session } from '../../run/session.svelte';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { newSandbox } from '../sandbox/new-sandbox';

@@ -1,11 +1,11 @@
-import type { BrokerId, Offset } from '../../../core/ids';
-import { mapPair, type Pair, type SideIndex } from '../../../engine/comparison/axis';
+import type { BrokerId, Offset } from '#core/ids';
+import { mapPair, type Pair, type SideIndex } from '#engine/comparison/axis';
 import type {
   ComparedInstant,
   ComparisonInfo,
   ComparisonSource,
   FrameData,
-} from '../../../worker/protocol';
+} from '#worker/protocol/index';
 import type { Moment } from '../../run/moment';
 import type { Session } from '../../run/session.svelte';
 import { differenceAt } from './layout/caption';

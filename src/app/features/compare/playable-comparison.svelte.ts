@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
-import { mapPair, type Pair } from '../../../engine/comparison/axis';
-import type { ComparisonInfo, ComparisonSource } from '../../../worker/protocol';
+import { mapPair, type Pair } from '#engine/comparison/axis';
+import type { ComparisonInfo, ComparisonSource } from '#worker/protocol/index';
 import { PacedCaption } from '../../run/paced-caption.svelte';
 import { nearestFrame, type Playable } from '../../run/playable';
 import { Player } from '../../run/player.svelte';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { scenarios } from '../../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { CAPTION_MS } from '../../run/pacing';
 import { Session } from '../../run/session.svelte';
 import { RejectedRequest } from '../../run/simulator';

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { series } from '../../../i18n/words';
+  import { series } from '#i18n/words';
   import { configuration as t } from './messages/configuration';
-  import type { ClusterConfig } from '../../../core/model';
+  import type { ClusterConfig } from '#core/model';
   import BreakableName from '../../ui/BreakableName.svelte';
-  import { configFormOf } from '../../../models/config-forms';
-  import type { FieldValues } from '../../../models/common/command-definition';
+  import { configFormOf } from '#models/config-forms';
+  import type { FieldValues } from '#models/common/command-definition';
 
   const {
     modelId,

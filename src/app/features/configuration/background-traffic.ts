@@ -1,7 +1,7 @@
 import type { Session } from '../../run/session.svelte';
 import { configuration as t } from './messages/configuration';
-import { modelOf } from '../../../models';
-import type { ClusterConfig } from '../../../core/config';
+import { modelOf } from '#models/index';
+import type { ClusterConfig } from '#core/config';
 
 /** Stored runs may end in one of these instead of the current suffix. */
 const STORED_SUFFIX = /(?:, routine shown|，显示例行事件)$/;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaDefinition } from '../../../models/kafka/definition';
+import { kafkaDefinition } from '#models/kafka/definition';
 import { comparableSettings } from './comparable-settings';
 
 function choicesOf(newestAcks: string | null, producer?: Record<string, string | boolean>) {

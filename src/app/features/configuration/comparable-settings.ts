@@ -1,6 +1,6 @@
-import type { ClientConfig } from '../../../core/clients-view';
-import { configFormOf } from '../../../models/config-forms';
-import type { RunInfo } from '../../../worker/protocol';
+import type { ClientConfig } from '#core/clients-view';
+import { configFormOf } from '#models/config-forms';
+import type { RunInfo } from '#worker/protocol/index';
 import { configuration as t } from './messages/configuration';
 
 /** A setting that a comparison can change. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DebriefLine } from '../../../worker/protocol';
+  import type { DebriefLine } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { debrief as t } from './messages/debrief';
 

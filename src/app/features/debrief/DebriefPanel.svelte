@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { firstSentence, paragraph } from '../../../i18n/words';
-  import type { DebriefReport } from '../../../worker/protocol';
+  import { firstSentence, paragraph } from '#i18n/words';
+  import type { DebriefReport } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
   import { dependOn } from '../../ui/depend-on';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { labelOf } from '../../../lessons/grading';
-  import { sameValue } from '../../../lessons/probe';
-  import type { ProbeValue, Question } from '../../../lessons/scenario';
+  import { labelOf } from '#lessons/grading';
+  import { sameValue } from '#lessons/probe';
+  import type { ProbeValue, Question } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import type { LessonEditor } from './editor.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { Command } from '../../../core/command';
-  import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
-  import { isWait, moveCommand, moveToTime, removeCommand } from '../../../lessons/edit';
-  import { offeredCommand, offeredTypes } from '../../../models';
+  import type { Command } from '#core/command';
+  import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+  import { isWait, moveCommand, moveToTime, removeCommand } from '#lessons/edit';
+  import { offeredCommand, offeredTypes } from '#models/index';
   import type { Edit, LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import { revealItem } from './reveal';

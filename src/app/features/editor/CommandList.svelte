@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import { tick } from 'svelte';
-  import type { Command } from '../../../core/command';
-  import { roundedDuration } from '../../../i18n/words';
-  import { withCommand } from '../../../lessons/edit';
-  import { commandSentence } from '../../../models';
-  import type { FieldValues } from '../../../models/common/command-definition';
+  import type { Command } from '#core/command';
+  import { roundedDuration } from '#i18n/words';
+  import { withCommand } from '#lessons/edit';
+  import { commandSentence } from '#models/index';
+  import type { FieldValues } from '#models/common/command-definition';
   import { getRunContext } from '../../run/context';
   import CommandDialog from '../sandbox/CommandDialog.svelte';
   import { formValuesOf, mergeCommands } from './command-values';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Command } from '../../../core/command';
+  import type { Command } from '#core/command';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { keepFocus } from '../../ui/keep-focus';

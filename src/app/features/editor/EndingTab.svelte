@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { roundedDuration } from '../../../i18n/words';
-  import { lessonStepsOf } from '../../../lessons/check';
-  import { withChallenge, withTakeaway } from '../../../lessons/ending';
-  import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
+  import { roundedDuration } from '#i18n/words';
+  import { lessonStepsOf } from '#lessons/check';
+  import { withChallenge, withTakeaway } from '#lessons/ending';
+  import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import { endingForm as t } from './messages/ending-form';

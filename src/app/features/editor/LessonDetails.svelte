@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { INTERNALS, type Internal } from '../../../core/internals';
-  import { TITLE_LENGTH_MAX } from '../../../core/limits';
-  import type { WithheldTopic } from '../../../core/subject';
-  import { without } from '../../../lessons/edit';
-  import { LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
-  import { WITHHOLDABLE } from '../../../lessons/scenario';
-  import { modelOf } from '../../../models';
+  import { INTERNALS, type Internal } from '#core/internals';
+  import { TITLE_LENGTH_MAX } from '#core/limits';
+  import type { WithheldTopic } from '#core/subject';
+  import { without } from '#lessons/edit';
+  import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
+  import { WITHHOLDABLE } from '#lessons/scenario';
+  import { modelOf } from '#models/index';
   import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { discardUnplaced, place, splitAt, withQuestion, without } from '../../../lessons/edit';
-  import type { LessonProblem } from '../../../lessons/problems';
-  import { stepOfLabel } from '../../../lessons/check';
-  import type { Scenario } from '../../../lessons/scenario';
+  import { discardUnplaced, place, splitAt, withQuestion, without } from '#lessons/edit';
+  import type { LessonProblem } from '#lessons/problems';
+  import { stepOfLabel } from '#lessons/check';
+  import type { Scenario } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
   import type { Edit, LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { withQuestion } from '../../../lessons/edit';
-  import { CHOICES_MAX, LESSON_TEXT_MAX } from '../../../lessons/lesson-limits';
-  import type { ProbeValue, Question } from '../../../lessons/scenario';
+  import { withQuestion } from '#lessons/edit';
+  import { CHOICES_MAX, LESSON_TEXT_MAX } from '#lessons/lesson-limits';
+  import type { ProbeValue, Question } from '#lessons/scenario';
   import ChoicePicker from './ChoicePicker.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';

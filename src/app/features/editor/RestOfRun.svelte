@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { endAtLastStep, playsPastLastStep, withRestOfRun } from '../../../lessons/ending';
+  import { endAtLastStep, playsPastLastStep, withRestOfRun } from '#lessons/ending';
   import type { LessonEditor } from './editor.svelte';
   import { endingForm as t } from './messages/ending-form';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { withTryIt } from '../../../lessons/edit';
-  import { causeKey, type Slider, type TryIt } from '../../../lessons/try-it/try-it';
-  import { valueText } from '../../../lessons/try-it/words';
+  import { withTryIt } from '#lessons/edit';
+  import { causeKey, type Slider, type TryIt } from '#lessons/try-it/try-it';
+  import { valueText } from '#lessons/try-it/words';
   import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { unmark, withBeat, without } from '../../../lessons/edit';
-  import { LESSON_TEXT_MAX, STEP_NAME_MAX } from '../../../lessons/lesson-limits';
-  import type { LessonProblem } from '../../../lessons/problems';
-  import type { LessonStep, Question, Scenario } from '../../../lessons/scenario';
+  import { unmark, withBeat, without } from '#lessons/edit';
+  import { LESSON_TEXT_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
+  import type { LessonProblem } from '#lessons/problems';
+  import type { LessonStep, Question, Scenario } from '#lessons/scenario';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import Problem from './Problem.svelte';

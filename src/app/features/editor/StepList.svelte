@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { roundedDuration } from '../../../i18n/words';
-  import { stepOfLabel } from '../../../lessons/check';
-  import { beatAt, freeLabel, splitAt, withBeat } from '../../../lessons/edit';
-  import type { LessonProblem } from '../../../lessons/problems';
+  import { roundedDuration } from '#i18n/words';
+  import { stepOfLabel } from '#lessons/check';
+  import { beatAt, freeLabel, splitAt, withBeat } from '#lessons/edit';
+  import type { LessonProblem } from '#lessons/problems';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
   import PlayheadFooter from './PlayheadFooter.svelte';

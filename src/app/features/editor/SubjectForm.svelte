@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { jmxNamesOf, metricTitle } from '../../../core/metric-name';
-  import { METRIC_TILES_MAX, TOPICS, type NamedSubject, type Topic } from '../../../core/subject';
-  import { brokersNamed, series } from '../../../i18n/words';
-  import { withSubject } from '../../../lessons/edit';
-  import { modelOf } from '../../../models';
+  import { jmxNamesOf, metricTitle } from '#core/metric-name';
+  import { METRIC_TILES_MAX, TOPICS, type NamedSubject, type Topic } from '#core/subject';
+  import { brokersNamed, series } from '#i18n/words';
+  import { withSubject } from '#lessons/edit';
+  import { modelOf } from '#models/index';
   import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
   import { subjectForm as t } from './messages/subject-form';

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { OPTION_VALUE } from '../../../input/try-position';
-  import { without, withTryIt } from '../../../lessons/edit';
-  import { TRY_OPTIONS_MAX } from '../../../lessons/lesson-limits';
-  import { causeKey, optionsOf, type Switch, type TryIt } from '../../../lessons/try-it/try-it';
+  import { OPTION_VALUE } from '#input/try-position';
+  import { without, withTryIt } from '#lessons/edit';
+  import { TRY_OPTIONS_MAX } from '#lessons/lesson-limits';
+  import { causeKey, optionsOf, type Switch, type TryIt } from '#lessons/try-it/try-it';
   import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';

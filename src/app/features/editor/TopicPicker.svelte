@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import type { AwaitedRecord } from '../../../lessons/awaited-record';
-  import { withQuestion } from '../../../lessons/edit';
+  import type { AwaitedRecord } from '#lessons/awaited-record';
+  import { withQuestion } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
   import { common } from '../../ui/messages/common';
   import type { LessonEditor } from './editor.svelte';

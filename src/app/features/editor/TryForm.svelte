@@ -1,18 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
-  import { TITLE_LENGTH_MAX } from '../../../core/limits';
-  import { without, withTryIt } from '../../../lessons/edit';
-  import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '../../../lessons/lesson-limits';
-  import { MEASURE_NAMES, type MeasureName } from '../../../lessons/try-it/measure-names';
-  import { tryItWords } from '../../../lessons/try-it/messages/try-it-words';
-  import {
-    causeKey,
-    optionsOf,
-    valuesOf,
-    type Region,
-    type TryIt,
-  } from '../../../lessons/try-it/try-it';
+  import { TITLE_LENGTH_MAX } from '#core/limits';
+  import { without, withTryIt } from '#lessons/edit';
+  import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '#lessons/lesson-limits';
+  import { MEASURE_NAMES, type MeasureName } from '#lessons/try-it/measure-names';
+  import { tryItWords } from '#lessons/try-it/messages/try-it-words';
+  import { causeKey, optionsOf, valuesOf, type Region, type TryIt } from '#lessons/try-it/try-it';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { without } from '../../../lessons/edit';
+  import { without } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import { tryForm as t } from './messages/try-form';

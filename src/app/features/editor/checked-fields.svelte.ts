@@ -1,4 +1,4 @@
-import { capitalized, ended } from '../../../i18n/words';
+import { capitalized, ended } from '#i18n/words';
 
 interface Source<Fields> {
   readonly saved: () => Fields;

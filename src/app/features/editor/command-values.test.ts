@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../content/catalogue';
-import { offeredCommand, offeredTypes } from '../../../models';
+import { scenarios } from '#content/catalogue';
+import { offeredCommand, offeredTypes } from '#models/index';
 import { commandFrom } from '../sandbox/command-form';
 import { formValuesOf, mergeCommands } from './command-values';
 

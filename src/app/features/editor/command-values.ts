@@ -1,7 +1,7 @@
-import type { Command } from '../../../core/command';
-import { offeredCommand } from '../../../models';
-import type { FieldValues, FormContext } from '../../../models/common/command-definition';
-import { BYTES_PER_MB } from '../../../models/kafka/commands/admin';
+import type { Command } from '#core/command';
+import { offeredCommand } from '#models/index';
+import type { FieldValues, FormContext } from '#models/common/command-definition';
+import { BYTES_PER_MB } from '#models/kafka/commands/admin';
 
 /** What a command's form must hold in order to produce that command. */
 export function formValuesOf(modelId: string, command: Command, context: FormContext): FieldValues {

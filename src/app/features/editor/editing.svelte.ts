@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import { readSaved, removeSaved, writeSaved } from '../../ui/local-storage';
 
 const STORAGE_KEY = 'isrscope.editor';

@@ -1,5 +1,5 @@
-import { isOwnLessonId } from '../../../lessons/user-lesson';
-import type { RunInfo } from '../../../worker/protocol';
+import { isOwnLessonId } from '#lessons/user-lesson';
+import type { RunInfo } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
 import { editorMenu as t } from './messages/editor-menu';

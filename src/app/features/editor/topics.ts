@@ -1,17 +1,17 @@
-import type { BrokerId } from '../../../core/ids';
-import { inQuotes } from '../../../i18n/words';
-import type { AwaitedRecord } from '../../../lessons/awaited-record';
-import { CHOICES_MAX } from '../../../lessons/lesson-limits';
-import { sameValue } from '../../../lessons/probe';
+import type { BrokerId } from '#core/ids';
+import { inQuotes } from '#i18n/words';
+import type { AwaitedRecord } from '#lessons/awaited-record';
+import { CHOICES_MAX } from '#lessons/lesson-limits';
+import { sameValue } from '#lessons/probe';
 import {
   PARTITION_COUNTS,
   type Probe,
   type ProbeValue,
   type Question,
   type Scenario,
-} from '../../../lessons/scenario';
-import { modelOf } from '../../../models';
-import { targets } from '../../../models/common/messages/targets';
+} from '#lessons/scenario';
+import { modelOf } from '#models/index';
+import { targets } from '#models/common/messages/targets';
 import { editor as t } from './messages/editor';
 
 const VALUE_SHOWN = 40;

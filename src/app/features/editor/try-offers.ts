@@ -1,14 +1,9 @@
 /** What a lesson's Try it can vary, each with values to begin with. */
-import type { ClientConfig } from '../../../core/clients-view';
-import type { Command } from '../../../core/command';
-import type { Scenario } from '../../../lessons/scenario';
-import {
-  longestDurationOf,
-  type Slider,
-  type Switch,
-  type TryIt,
-} from '../../../lessons/try-it/try-it';
-import { commandLabel, modelOf } from '../../../models';
+import type { ClientConfig } from '#core/clients-view';
+import type { Command } from '#core/command';
+import type { Scenario } from '#lessons/scenario';
+import { longestDurationOf, type Slider, type Switch, type TryIt } from '#lessons/try-it/try-it';
+import { commandLabel, modelOf } from '#models/index';
 import { comparableSettings } from '../configuration/comparable-settings';
 import { tryForm as t } from './messages/try-form';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { embedDialog as t } from './messages/embed-dialog';
-  import { tryLabelAt } from '../../../input/try-position';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { tryLabelAt } from '#input/try-position';
+  import type { RunInfo } from '#worker/protocol/index';
   import { phoneStageHeight } from '../../drawing/layout';
   import Dialog from '../../ui/Dialog.svelte';
   import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, VIEWS } from './url';
@@ -11,7 +11,7 @@
   import { getRunContext } from '../../run/context';
   import type { View } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
-  import { tabTitle } from '../../../i18n/user-text';
+  import { tabTitle } from '#i18n/user-text';
 
   /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();

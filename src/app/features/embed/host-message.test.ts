@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { loadLanguage } from '../../../i18n/load';
-import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
+import { loadLanguage } from '#i18n/load';
+import { ENGLISH, readChosenFrom } from '#i18n/messages';
 import { readHostMessage } from './host-message';
 
 describe('messages of the host', () => {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { InputError } from '../../../core/model';
-import { validate } from '../../../input/validate';
+import { InputError } from '#core/model';
+import { validate } from '#input/validate';
 import { EMBED_VERSION, LABEL_MAX } from './limits';
 import { messageReason } from './error-reasons';
 

@@ -1,5 +1,5 @@
-import { escapeHtml } from '../../../i18n/user-text';
-import { parseWholeNumber } from '../../../input/whole-number';
+import { escapeHtml } from '#i18n/user-text';
+import { parseWholeNumber } from '#input/whole-number';
 import { EMBED_VERSION } from './limits';
 import type { EmbedChoice } from './url';
 

@@ -1,7 +1,7 @@
 import type { Problem } from './host-message';
 import { embed as t } from './messages/embed';
-import type { Language } from '../../../i18n/messages';
-import { plainQuery } from '../../../input/link';
+import type { Language } from '#i18n/messages';
+import { plainQuery } from '#input/link';
 import {
   readRoute,
   scenarioHash,

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { isRejected, KAFKA_DESIGN } from '../../../content/essay/design';
-  import { designFragment, type LinkedDesign } from '../../../content/essay/design-link';
-  import { chosen as chosenLanguage } from '../../../i18n/messages';
-  import { essayPath } from '../../../input/article-path';
+  import { isRejected, KAFKA_DESIGN } from '#content/essay/design';
+  import { designFragment, type LinkedDesign } from '#content/essay/design-link';
+  import { chosen as chosenLanguage } from '#i18n/messages';
+  import { essayPath } from '#input/article-path';
   import { sendRequest } from '../../run/simulator';
   import { copyToClipboard } from '../../ui/clipboard';
   import type { DesignTrial } from './design-trial.svelte';

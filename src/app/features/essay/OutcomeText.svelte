@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { outcomeText, type Outcome } from '../../../content/essay/outcome';
+  import { outcomeText, type Outcome } from '#content/essay/outcome';
 
   /** It keeps its line while the outcome is unknown. */
   const { outcome }: { outcome: Outcome | undefined } = $props();

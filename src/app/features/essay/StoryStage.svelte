@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Story } from '../../../worker/protocol/essay';
+  import type { Story } from '#worker/protocol/essay';
   import { Stage } from '../../drawing';
   import { cellBox, laneOf, type Scene } from '../../drawing/layout';
   import type { Moment } from '../../run/moment';

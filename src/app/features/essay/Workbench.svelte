@@ -1,15 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { NINE_DAYS, type BadDay } from '../../../content/essay/bad-days';
-  import {
-    CHOICES,
-    choiceText,
-    DECISIONS,
-    isRejected,
-    type Decision,
-  } from '../../../content/essay/design';
-  import { designFragment, readDesignFragment } from '../../../content/essay/design-link';
-  import { designs } from '../../../content/essay/messages/designs';
+  import { NINE_DAYS, type BadDay } from '#content/essay/bad-days';
+  import { CHOICES, choiceText, DECISIONS, isRejected, type Decision } from '#content/essay/design';
+  import { designFragment, readDesignFragment } from '#content/essay/design-link';
+  import { designs } from '#content/essay/messages/designs';
   import Segmented from '../../ui/Segmented.svelte';
   import { DESIGN_PREFIX } from './essay-markup';
   import { FIRST, type DesignTrial } from './design-trial.svelte';

@@ -1,9 +1,9 @@
 /** In each broker's row, the part of its state that a figure is about. */
-import type { BrokerNote } from '../../../content/essay/figures';
-import { ORDER } from '../../../content/lost-order';
-import { quoted, series } from '../../../i18n/words';
-import type { FrameData } from '../../../worker/protocol';
-import type { Story } from '../../../worker/protocol/essay';
+import type { BrokerNote } from '#content/essay/figures';
+import { ORDER } from '#content/lost-order';
+import { quoted, series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
+import type { Story } from '#worker/protocol/essay';
 import type { Wording } from '../../drawing/parts';
 import { essay as t } from './messages/essay';
 

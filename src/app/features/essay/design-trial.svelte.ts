@@ -1,8 +1,8 @@
-import { NINE_DAYS, type BadDay } from '../../../content/essay/bad-days';
-import { isRejected, KAFKA_DESIGN } from '../../../content/essay/design';
-import type { LinkedDesign } from '../../../content/essay/design-link';
-import { SHOWN_IN_WORKBENCH } from '../../../content/essay/figures';
-import type { Outcome } from '../../../content/essay/outcome';
+import { NINE_DAYS, type BadDay } from '#content/essay/bad-days';
+import { isRejected, KAFKA_DESIGN } from '#content/essay/design';
+import type { LinkedDesign } from '#content/essay/design-link';
+import { SHOWN_IN_WORKBENCH } from '#content/essay/figures';
+import type { Outcome } from '#content/essay/outcome';
 import { sendRequest, type Simulator } from '../../run/simulator';
 import { StoryPlayer } from './story-player.svelte';
 

@@ -1,4 +1,4 @@
-import { FIGURES } from '../../../content/essay/figures';
+import { FIGURES } from '#content/essay/figures';
 
 export interface FigureWords {
   readonly name: string;

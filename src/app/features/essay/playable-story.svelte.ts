@@ -1,5 +1,5 @@
-import { positionAt, timeAt, type FrameTimes } from '../../../engine/frame-times';
-import type { Story } from '../../../worker/protocol/essay';
+import { positionAt, timeAt, type FrameTimes } from '#engine/frame-times';
+import type { Story } from '#worker/protocol/essay';
 import type { Moment } from '../../run/moment';
 import { shownFrame } from '../../run/motion';
 import { CAPTION_MS } from '../../run/pacing';

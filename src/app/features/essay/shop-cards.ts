@@ -1,7 +1,7 @@
-import { ORDER } from '../../../content/lost-order';
-import type { Ms } from '../../../core/ids';
-import { series } from '../../../i18n/words';
-import type { FrameData } from '../../../worker/protocol';
+import { ORDER } from '#content/lost-order';
+import type { Ms } from '#core/ids';
+import { series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
 import { plainRow, type Row, type Wording } from '../../drawing/parts';
 import { essay as t } from './messages/essay';
 

@@ -1,5 +1,5 @@
-import { storyRequest } from '../../../content/essay/figures';
-import type { Story } from '../../../worker/protocol/essay';
+import { storyRequest } from '#content/essay/figures';
+import type { Story } from '#worker/protocol/essay';
 import { sendRequest, type Simulator } from '../../run/simulator';
 import type { FigureWords } from './figure-words';
 

@@ -1,5 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { Story } from '../../../worker/protocol/essay';
+import type { Story } from '#worker/protocol/essay';
 import { Player } from '../../run/player.svelte';
 import { PlayableStory } from './playable-story.svelte';
 

@@ -2,8 +2,8 @@
   import { events as t } from './messages/events';
   import { common } from '../../ui/messages/common';
   import { untrack } from 'svelte';
-  import { milliseconds } from '../../../i18n/words';
-  import type { FrameSentence } from '../../../worker/protocol';
+  import { milliseconds } from '#i18n/words';
+  import type { FrameSentence } from '#worker/protocol/index';
   import { durationText } from '../../ui/layout/duration';
   import { revealLine } from '../../ui/reveal-line';
   import { getRunContext } from '../../run/context';

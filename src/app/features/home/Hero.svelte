@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OrderAcks } from '../../../worker/protocol/home';
+  import type { OrderAcks } from '#worker/protocol/home';
   import Segmented from '../../ui/Segmented.svelte';
   import EssayLink from '../library/EssayLink.svelte';
   import { home as t } from './messages/home';

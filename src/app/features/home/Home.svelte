@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { COURSE } from '../../../content/course/order';
+  import { COURSE } from '#content/course/order';
   import { getRunContext } from '../../run/context';
   import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
   import { Chunk } from '../../ui/chunk.svelte';

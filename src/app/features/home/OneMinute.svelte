@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { ONE_MINUTE } from '../../../content/one-minute';
-  import { chosen } from '../../../i18n/messages';
-  import { articlePath } from '../../../input/article-path';
+  import { ONE_MINUTE } from '#content/one-minute';
+  import { chosen } from '#i18n/messages';
+  import { articlePath } from '#input/article-path';
   import { home as t } from './messages/home';
 
   /** The place of the home page's player. It has its size from the start, so that nothing moves when that arrives. */

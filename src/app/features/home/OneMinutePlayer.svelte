@@ -3,7 +3,7 @@
   import { on } from 'svelte/events';
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
-  import { ONE_MINUTE } from '../../../content/one-minute';
+  import { ONE_MINUTE } from '#content/one-minute';
   import { RunTimeline, Stage } from '../../drawing';
   import { TimelineKey } from '../../drawing/legend';
   import { captionText, withUnitsJoined } from '../../drawing/layout';

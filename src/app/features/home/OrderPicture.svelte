@@ -1,7 +1,7 @@
 <script lang="ts">
   import { cubicInOut } from 'svelte/easing';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
-  import type { OrderStill } from '../../../worker/protocol/home';
+  import type { OrderStill } from '#worker/protocol/home';
   import { PlainStage } from '../../drawing';
   import { cellBox, laneOf, type PlainScene } from '../../drawing/layout';
   import { grow } from '../../ui/layout/geometry';

@@ -1,4 +1,4 @@
-import type { OrderAcks, OrderStill } from '../../../worker/protocol/home';
+import type { OrderAcks, OrderStill } from '#worker/protocol/home';
 
 /** Long enough to read a still's sentence. */
 const STILL_MS = 2_200;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { capitalized } from '../../../i18n/words';
-  import type { RunInfo, Verdict } from '../../../worker/protocol';
+  import { capitalized } from '#i18n/words';
+  import type { RunInfo, Verdict } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
   import ChallengeHint from './ChallengeHint.svelte';

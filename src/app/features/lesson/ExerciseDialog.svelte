@@ -1,7 +1,7 @@
 <script lang="ts">
   import { lesson as t } from './messages/lesson';
   import { common } from '../../ui/messages/common';
-  import type { ExerciseSummary } from '../../../worker/protocol';
+  import type { ExerciseSummary } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
 
   const {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { ExerciseSummary } from '../../../worker/protocol';
+  import type { ExerciseSummary } from '#worker/protocol/index';
   import { getUiContext } from '../../ui/context';
   import { lesson as t } from './messages/lesson';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GoalPart } from '../../../worker/protocol';
+  import type { GoalPart } from '#worker/protocol/index';
   import { lessonEnding as t } from '../../ui/messages/lesson-ending';
 
   /** The parts of a goal, of which the first `done` are ticked. */

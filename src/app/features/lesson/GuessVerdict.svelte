@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
-  import type { ProbeValue } from '../../../lessons/scenario';
-  import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+  import { foreign } from '#i18n/format';
+  import type { ProbeValue } from '#lessons/scenario';
+  import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
   import { verdictText } from './verdict-text';
 
   interface Props {

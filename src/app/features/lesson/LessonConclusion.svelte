@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { paragraph } from '../../../i18n/words';
+  import { paragraph } from '#i18n/words';
   import { getRunContext } from '../../run/context';
   import ChallengeVerdict from './ChallengeVerdict.svelte';
   import GoalChecklist from './GoalChecklist.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { labelOf } from '../../../lessons/grading';
-  import type { ProbeValue } from '../../../lessons/scenario';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { labelOf } from '#lessons/grading';
+  import type { ProbeValue } from '#lessons/scenario';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import GuessVerdict from './GuessVerdict.svelte';
   import { lesson as t } from './messages/lesson';

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
-  import { labelOf } from '../../../lessons/grading';
-  import type { ProbeValue } from '../../../lessons/scenario';
-  import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+  import { foreign } from '#i18n/format';
+  import { labelOf } from '#lessons/grading';
+  import type { ProbeValue } from '#lessons/scenario';
+  import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
   import BreakableName from '../../ui/BreakableName.svelte';
   import { gestureOf } from './layout/guess';
   import { lesson as t } from './messages/lesson';

@@ -3,8 +3,8 @@
 <script lang="ts">
   import type { StagePlaces } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
-  import type { ProbeValue } from '../../../lessons/scenario';
-  import type { QuestionInfo } from '../../../worker/protocol';
+  import type { ProbeValue } from '#lessons/scenario';
+  import type { QuestionInfo } from '#worker/protocol/index';
   import type { Box } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import { gestureOf, offsetScale, replicasOf } from './layout/guess';

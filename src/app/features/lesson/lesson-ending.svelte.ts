@@ -1,8 +1,8 @@
-import { CHAPTER_LESSONS } from '../../../content/chapter';
-import { COURSE_PARTS, partOf, type CoursePart } from '../../../content/course/order';
-import { TRY_LABEL } from '../../../input/try-position';
-import { isOwnLessonId, isUserLessonId } from '../../../lessons/user-lesson';
-import type { ConclusionInfo, ExerciseSummary } from '../../../worker/protocol';
+import { CHAPTER_LESSONS } from '#content/chapter';
+import { COURSE_PARTS, partOf, type CoursePart } from '#content/course/order';
+import { TRY_LABEL } from '#input/try-position';
+import { isOwnLessonId, isUserLessonId } from '#lessons/user-lesson';
+import type { ConclusionInfo, ExerciseSummary } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import glossary from 'virtual:glossary';
-import { scenarios } from '../../../content/catalogue';
-import { COURSE } from '../../../content/course/order';
-import { misconceptionOf } from '../../../content/misconceptions';
-import { defined } from '../../../core/testing/defined';
+import { scenarios } from '#content/catalogue';
+import { COURSE } from '#content/course/order';
+import { misconceptionOf } from '#content/misconceptions';
+import { defined } from '#core/testing/defined';
 import { glossaryParts, termFinder } from '../../ui/glossary/glossary';
 
 const findTerms = termFinder(glossaryParts(glossary));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../content/catalogue';
+import { scenarios } from '#content/catalogue';
 import { verdictText } from './verdict-text';
 
 test('no guess at a built-in question gets more than 30 words', () => {

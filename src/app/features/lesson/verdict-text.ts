@@ -1,8 +1,8 @@
-import { firstSentence } from '../../../i18n/words';
-import { labelOf } from '../../../lessons/grading';
-import { sameValue } from '../../../lessons/probe';
-import type { ProbeValue } from '../../../lessons/scenario';
-import type { QuestionInfo } from '../../../worker/protocol';
+import { firstSentence } from '#i18n/words';
+import { labelOf } from '#lessons/grading';
+import { sameValue } from '#lessons/probe';
+import type { ProbeValue } from '#lessons/scenario';
+import type { QuestionInfo } from '#worker/protocol/index';
 import { lesson as t } from './messages/lesson';
 
 /** What is said once an answer has been played: the guess, the answer, and the assumption behind a wrong guess or else what has happened. */

@@ -1,20 +1,20 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { scenarios } from '../../../content/catalogue';
-import { guidesOf } from '../../../content/course/guides';
-import { COURSE } from '../../../content/course/order';
-import { attemptsOf } from '../../../content/course/testing/lesson-data';
-import { loadLanguageAndLessons } from '../../../content/load-language';
-import type { Command } from '../../../core/command';
-import { defined } from '../../../core/testing/defined';
-import { openTrackOf, type TrackHandle } from '../../../engine/track-handle';
-import { choose, ENGLISH } from '../../../i18n/messages';
-import { stepOfLabel } from '../../../lessons/check';
-import type { Scenario } from '../../../lessons/scenario';
-import { kafka } from '../../../models/kafka/model';
-import { sampled } from '../../../testing/sweep';
-import { afterActions, obstacleOf } from '../../../worker/scenarios/attempt';
-import { conclusionOf } from '../../../worker/scenarios/conclusion';
-import { verdictOf } from '../../../worker/scenarios/verdict';
+import { scenarios } from '#content/catalogue';
+import { guidesOf } from '#content/course/guides';
+import { COURSE } from '#content/course/order';
+import { attemptsOf } from '#content/course/testing/lesson-data';
+import { loadLanguageAndLessons } from '#content/load-language';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { choose, ENGLISH } from '#i18n/messages';
+import { stepOfLabel } from '#lessons/check';
+import type { Scenario } from '#lessons/scenario';
+import { kafka } from '#models/kafka/model';
+import { sampled } from '#testing/sweep';
+import { afterActions, obstacleOf } from '#worker/scenarios/attempt';
+import { conclusionOf } from '#worker/scenarios/conclusion';
+import { verdictOf } from '#worker/scenarios/verdict';
 
 /** The verbs of the stage's menus. */
 const MOVE =

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { COURSE_PARTS, partOf } from '../../../content/course/order';
-  import { foreign } from '../../../i18n/format';
-  import { chosen } from '../../../i18n/messages';
-  import { contentsPath } from '../../../input/article-path';
-  import type { LibraryEntry } from '../../../worker/protocol/library';
+  import { COURSE_PARTS, partOf } from '#content/course/order';
+  import { foreign } from '#i18n/format';
+  import { chosen } from '#i18n/messages';
+  import { contentsPath } from '#input/article-path';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from './entries.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { chosen } from '../../../i18n/messages';
-  import { essayPath } from '../../../input/article-path';
+  import { chosen } from '#i18n/messages';
+  import { essayPath } from '#input/article-path';
   import { library as t } from './messages/library';
 
   interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import fidelity from 'virtual:fidelity';
-  import { COURSE, lessonNumberOf } from '../../../content/course/order';
-  import { questionGroups } from '../../../content/questions';
+  import { COURSE, lessonNumberOf } from '#content/course/order';
+  import { questionGroups } from '#content/questions/index';
   import { getRunContext } from '../../run/context';
   import { pageTools } from '../../run/page-tool';
   import { Chunk } from '../../ui/chunk.svelte';

@@ -6,7 +6,7 @@
 </script>
 
 <script lang="ts">
-  import type { LibraryEntry, LibraryGroup } from '../../../worker/protocol/library';
+  import type { LibraryEntry, LibraryGroup } from '#worker/protocol/library';
   import { getRunContext } from '../../run/context';
   import { library as t } from './messages/library';
   import type { LessonProgress } from './progress.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { TITLE_LENGTH_MAX } from '../../../core/limits';
-  import { foreign } from '../../../i18n/format';
-  import { modelOf } from '../../../models';
+  import { TITLE_LENGTH_MAX } from '#core/limits';
+  import { foreign } from '#i18n/format';
+  import { modelOf } from '#models/index';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { common } from '../../ui/messages/common';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { library as t } from './messages/library';
-  import type { RunSummary } from '../../../worker/protocol';
+  import type { RunSummary } from '#worker/protocol/index';
   import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
 
   const {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LibraryEntry } from '../../../worker/protocol/library';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
 

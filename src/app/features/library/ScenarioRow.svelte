@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { counterpartOf } from '../../../content/comparisons/scenario-pairs';
-  import { reachedStep } from '../../../engine/reached-step';
-  import { foreign } from '../../../i18n/format';
-  import { modelOf } from '../../../models/index';
-  import type { LibraryEntry } from '../../../worker/protocol/library';
+  import { counterpartOf } from '#content/comparisons/scenario-pairs';
+  import { reachedStep } from '#engine/reached-step';
+  import { foreign } from '#i18n/format';
+  import { modelOf } from '#models/index';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { getRunContext } from '../../run/context';
   import { comparisonHash } from '../../ui/routes/comparison-route';
   import { startHash } from './entries.svelte';

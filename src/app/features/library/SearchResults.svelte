@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
-  import { chosen } from '../../../i18n/messages';
-  import { essayPath, questionPath } from '../../../input/article-path';
+  import { foreign } from '#i18n/format';
+  import { chosen } from '#i18n/messages';
+  import { essayPath, questionPath } from '#input/article-path';
   import type { ToolSearch } from '../../run/page-tool';
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { LibraryEntry } from '../../../worker/protocol/library';
+import type { LibraryEntry } from '#worker/protocol/library';
 import type { Session } from '../../run/session.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import { scenarioHash } from '../../ui/routes/route';

@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { OwnLessons } from '../../../worker/protocol/lessons';
+import type { OwnLessons } from '#worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { dependOn } from '../../ui/depend-on';
 import { myLessons as t } from './messages/my-lessons';

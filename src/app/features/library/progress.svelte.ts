@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import { PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { fieldsOf, joinWords } from '../../ui/saved-work/parse';
 import { savedWork } from '../../ui/saved-work/store.svelte';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RunInfo } from '../../../worker/protocol';
+import type { RunInfo } from '#worker/protocol/index';
 import { profileWith } from '../../ui/saved-work/testing/tabs';
 import { LessonProgress } from './progress.svelte';
 

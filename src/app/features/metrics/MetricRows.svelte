@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { metricTitle } from '../../../core/metric-name';
+  import { metricTitle } from '#core/metric-name';
   import { metrics as t } from './messages/metrics';
   import type { MetricGroup } from './layout/groups';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { metrics as t } from './messages/metrics';
   import { untrack } from 'svelte';
-  import { METRIC_TILES_MAX } from '../../../core/subject';
+  import { METRIC_TILES_MAX } from '#core/subject';
   import type { Moment } from '../../run/moment';
   import { changesOf, metricGroups, type MetricGroup } from './layout/groups';
   import { metricNotes } from './layout/notes';

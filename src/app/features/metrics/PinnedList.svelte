@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { metricTitle } from '../../../core/metric-name';
-  import { METRIC_TILES_MAX } from '../../../core/subject';
+  import { metricTitle } from '#core/metric-name';
+  import { METRIC_TILES_MAX } from '#core/subject';
   import { keepFocus } from '../../ui/keep-focus';
   import { metrics as t } from './messages/metrics';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { notes as t } from './messages/notes';
   import { common } from '../../ui/messages/common';
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../../ui/glossary/Terms.svelte';
   import Sources from './Sources.svelte';
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
-  import { reachedStep } from '../../../engine/reached-step';
+  import { reachedStep } from '#engine/reached-step';
 
   const { run }: Pick<PanelProps, 'run'> = $props();
   const { player, narrative, predictions } = getRunContext();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { notes as t } from './messages/notes';
-  import type { Source } from '../../../worker/protocol';
+  import type { Source } from '#worker/protocol/index';
   import { sourceLink } from './layout/source-link';
 
   /** What the open scenario is taken from. */

@@ -1,18 +1,18 @@
-import { decodeText } from '../../../files/decode';
-import { FileError } from '../../../files/file-error';
-import { isOwnKind, type Kind } from '../../../files/kinds';
-import { linkRouteOf, type LinkRoute } from '../../../files/link-route';
-import { files as t } from '../../../files/messages/files';
-import { checkSize, identify, looksLikeOurs, readAs, type Source } from '../../../files/read-file';
-import { chosen } from '../../../i18n/messages';
-import { ESSAY_NAME } from '../../../input/article-link';
-import { essayPath } from '../../../input/article-path';
+import { decodeText } from '#files/decode';
+import { FileError } from '#files/file-error';
+import { isOwnKind, type Kind } from '#files/kinds';
+import { linkRouteOf, type LinkRoute } from '#files/link-route';
+import { files as t } from '#files/messages/files';
+import { checkSize, identify, looksLikeOurs, readAs, type Source } from '#files/read-file';
+import { chosen } from '#i18n/messages';
+import { ESSAY_NAME } from '#input/article-link';
+import { essayPath } from '#input/article-path';
 import type { RunContext } from '../../run/context';
 import type { ToolOpener } from '../../run/page-tool';
 import { openAllWork } from '../all-work/actions';
 import { editing } from '../editor/editing.svelte';
-import { adoptPlaylist } from '../../../present/playlists/carried-lessons';
-import { playlistStore } from '../../../present/playlists/store.svelte';
+import { adoptPlaylist } from '#present/playlists/carried-lessons';
+import { playlistStore } from '#present/playlists/store.svelte.ts';
 import type { Input } from '../../ui/file-opener';
 
 /** How the page opens each kind of file. Each resolves with whether it did, and may reject with a FileError. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { foreign } from '../../../i18n/format';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { foreign } from '#i18n/format';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
   import Figure from './HandoutFigure.svelte';

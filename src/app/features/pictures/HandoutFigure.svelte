@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Internal } from '../../../core/internals';
-  import { foreign } from '../../../i18n/format';
-  import type { Language } from '../../../i18n/messages';
-  import { paragraph } from '../../../i18n/words';
+  import type { Internal } from '#core/internals';
+  import { foreign } from '#i18n/format';
+  import type { Language } from '#i18n/messages';
+  import { paragraph } from '#i18n/words';
   import { captionText, clockText } from '../../drawing/layout';
-  import { answerLine } from '../../../present/stops';
+  import { answerLine } from '#present/stops';
   import HandoutChoices from './HandoutChoices.svelte';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { isFigureLesson } from '../../../content/essay/figure-lessons';
-  import { essayPath } from '../../../input/article-path';
-  import { slideUrl } from '../../../files/slide-link';
-  import { linkNameOf } from '../../../input/scenario-aliases';
-  import { isUserLessonId } from '../../../lessons/user-lesson';
-  import SlideLink from '../../../present/SlideLink.svelte';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { isFigureLesson } from '#content/essay/figure-lessons';
+  import { essayPath } from '#input/article-path';
+  import { slideUrl } from '#files/slide-link';
+  import { linkNameOf } from '#input/scenario-aliases';
+  import { isUserLessonId } from '#lessons/user-lesson';
+  import SlideLink from '#present/SlideLink.svelte';
+  import type { RunInfo } from '#worker/protocol/index';
   import { pictures as t } from './messages/pictures';
 
   /** The way back from paper to the built-in lessons. A user's own lesson exists only in their browser. */

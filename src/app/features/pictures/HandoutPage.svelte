@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import { playlistToShow } from '../../../present/playlists/find-playlist';
+  import { playlistToShow } from '#present/playlists/find-playlist';
   import Handout from './Handout.svelte';
   import PlaylistHandout from './PlaylistHandout.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { tryLabelAt } from '../../../input/try-position';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { tryLabelAt } from '#input/try-position';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { fileStemOf } from '../../run/file-stem';
   import { saveFile } from '../../run/run-files';

@@ -8,13 +8,13 @@
     slideLines,
     type Playlist,
     type PlaylistSlide,
-  } from '../../../lessons/playlist';
-  import { readTryPosition } from '../../../input/try-position';
-  import type { RunInfo } from '../../../worker/protocol';
+  } from '#lessons/playlist';
+  import { readTryPosition } from '#input/try-position';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { Session } from '../../run/session.svelte';
-  import { slideUrl } from '../../../files/slide-link';
-  import SlideLink from '../../../present/SlideLink.svelte';
+  import { slideUrl } from '#files/slide-link';
+  import SlideLink from '#present/SlideLink.svelte';
   import HandoutChoices from './HandoutChoices.svelte';
   import HandoutFigure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';

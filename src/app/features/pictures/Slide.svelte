@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { figureWording } from '../../../present/figure-wording';
-  import type { Internal } from '../../../core/internals';
+  import { figureWording } from '#present/figure-wording';
+  import type { Internal } from '#core/internals';
   import type { Moment } from '../../run/moment';
   import { Stage } from '../../drawing';
   import type { ChartedTry } from '../try-it/figure-data';

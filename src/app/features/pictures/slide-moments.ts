@@ -1,9 +1,9 @@
-import { symptomFrame } from '../../../content/course/guides';
-import type { QuestionInfo, RunInfo } from '../../../worker/protocol';
+import { symptomFrame } from '#content/course/guides';
+import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
 import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
-import { presentationScale, PROJECTOR_STAGE } from '../../../present/layout/audience-view';
+import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
 import { stageColumns } from '../../drawing/layout';
 import { chartedTry, figureMoments, type ChartedTry } from '../try-it/figure-data';
 import type { HandoutFigure } from './layout/handout';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LibraryEntry } from '../../../worker/protocol/library';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { startHash } from '../library/entries.svelte';
   import type { LessonProgress } from '../library/progress.svelte';
   import { recap as t } from './messages/recap';

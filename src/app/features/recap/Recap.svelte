@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { COURSE_PARTS, lessonNumberOf } from '../../../content/course/order';
+  import { COURSE_PARTS, lessonNumberOf } from '#content/course/order';
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import Sections from '../home/Sections.svelte';

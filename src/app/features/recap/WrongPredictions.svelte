@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LibraryEntry } from '../../../worker/protocol/library';
+  import type { LibraryEntry } from '#worker/protocol/library';
   import { getRunContext } from '../../run/context';
   import { answeredPredictions } from './answered-predictions';
   import { recap as t } from './messages/recap';

@@ -1,6 +1,6 @@
-import { labelOf } from '../../../lessons/grading';
-import type { Probe } from '../../../lessons/scenario';
-import type { LibraryEntry } from '../../../worker/protocol/library';
+import { labelOf } from '#lessons/grading';
+import type { Probe } from '#lessons/scenario';
+import type { LibraryEntry } from '#worker/protocol/library';
 import type { FirstAnswers } from '../../run/first-answers';
 import { scenarioHash } from '../../ui/routes/route';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { proposalHref } from '../../../content/comparisons/kip-links';
+  import { proposalHref } from '#content/comparisons/kip-links';
 
   /** Proposals and issues by their ids, as links to their own pages. */
   const { ids }: { ids: readonly string[] } = $props();

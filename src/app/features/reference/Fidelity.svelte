@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { untrack } from 'svelte';
   import blocks from 'virtual:fidelity';
-  import type { ComparisonSummary } from '../../../worker/protocol';
+  import type { ComparisonSummary } from '#worker/protocol/index';
   import { plainText, type Inline } from '../../ui/documents/document';
   import { placeLink } from './scenario-link';
   import { getRunContext } from '../../run/context';

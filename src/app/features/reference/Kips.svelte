@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { reference as t } from './messages/reference';
   import { untrack } from 'svelte';
-  import type { ComparisonSummary } from '../../../worker/protocol';
+  import type { ComparisonSummary } from '#worker/protocol/index';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import Changes from './Changes.svelte';
   import { generationsOf } from './versions';

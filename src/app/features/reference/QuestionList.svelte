@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { reference as t } from './messages/reference';
-  import type { Verdict } from '../../../content/questions/entry';
-  import { questionGroups } from '../../../content/questions';
-  import { questionPath } from '../../../input/article-path';
+  import type { Verdict } from '#content/questions/entry';
+  import { questionGroups } from '#content/questions/index';
+  import { questionPath } from '#input/article-path';
   import { shownLink, type Known } from './scenario-link';
 
   /** Questions about the ISR: what one reads, what is exact for Kafka 4, and where one sees it. */

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { foreign } from '../../../i18n/format';
-  import type { RuleReference } from '../../../models/common/rule-reference';
-  import { RULE_REFERENCES } from '../../../models/rule-references';
+  import { foreign } from '#i18n/format';
+  import type { RuleReference } from '#models/common/rule-reference';
+  import { RULE_REFERENCES } from '#models/rule-references';
   import { ruleNames } from '../../run/messages/rule-names';
   import { rules as t } from './messages/rules';
 

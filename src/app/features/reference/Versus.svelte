@@ -1,10 +1,6 @@
 <script lang="ts">
-  import { modelPairs } from '../../../content/comparisons/model-pairs';
-  import {
-    MODEL_TOPICS,
-    topicId,
-    topicTexts,
-  } from '../../../content/comparisons/model-differences';
+  import { modelPairs } from '#content/comparisons/model-pairs';
+  import { MODEL_TOPICS, topicId, topicTexts } from '#content/comparisons/model-differences';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import { versus as t } from './messages/versus';
 

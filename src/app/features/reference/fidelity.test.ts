@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import blocks from 'virtual:fidelity';
-import { nonStandardWording } from '../../../i18n/testing/dialect';
-import { scenarioIdOf } from '../../../input/scenario-aliases';
-import { lessonStepsOf } from '../../../lessons/check';
-import { comparisons } from '../../../content/comparisons';
-import { scenarios } from '../../../content/catalogue';
+import { nonStandardWording } from '#i18n/testing/dialect';
+import { scenarioIdOf } from '#input/scenario-aliases';
+import { lessonStepsOf } from '#lessons/check';
+import { comparisons } from '#content/comparisons/index';
+import { scenarios } from '#content/catalogue';
 import { isContentPage } from '../../ui/routes/content-route';
 import { plainText, type Block, type Inline } from '../../ui/documents/document';
 

@@ -1,6 +1,6 @@
-import type { Shown } from '../../../content/questions/entry';
-import { scenarioIdOf } from '../../../input/scenario-aliases';
-import type { Catalogue, ComparisonSummary, ScenarioSummary } from '../../../worker/protocol';
+import type { Shown } from '#content/questions/entry';
+import { scenarioIdOf } from '#input/scenario-aliases';
+import type { Catalogue, ComparisonSummary, ScenarioSummary } from '#worker/protocol/index';
 import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
 import { scenarioHash } from '../../ui/routes/route';

@@ -1,4 +1,4 @@
-import type { ComparisonSummary } from '../../../worker/protocol';
+import type { ComparisonSummary } from '#worker/protocol/index';
 
 /** A generation and the changes that it brought. */
 export interface GenerationRows {

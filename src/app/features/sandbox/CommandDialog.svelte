@@ -1,12 +1,12 @@
 <script lang="ts">
   import { sandbox as t } from './messages/sandbox';
   import { common } from '../../ui/messages/common';
-  import type { Command, CommandType } from '../../../core/command';
+  import type { Command, CommandType } from '#core/command';
   import { commandFrom, fieldsOf } from './command-form';
   import { groupsOf } from './command-groups';
-  import type { FieldValues, FormContext } from '../../../models/common/command-definition';
-  import { commandName, offeredCommand } from '../../../models';
-  import type { Preview } from '../../../worker/protocol';
+  import type { FieldValues, FormContext } from '#models/common/command-definition';
+  import { commandName, offeredCommand } from '#models/index';
+  import type { Preview } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
   import PreviewText from './PreviewText.svelte';
   import { pickedBrokers, reassignmentValues } from './reassignment';

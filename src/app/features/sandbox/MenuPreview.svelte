@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getAbortSignal } from 'svelte';
-  import type { Command } from '../../../core/command';
+  import type { Command } from '#core/command';
   import { withUnitsJoined } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
   import type { MenuItem } from './menu-item';

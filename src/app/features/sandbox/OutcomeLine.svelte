@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { ended, paragraph } from '../../../i18n/words';
-  import type { Outcome } from '../../../worker/protocol';
+  import { ended, paragraph } from '#i18n/words';
+  import type { Outcome } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { sandboxBar as t } from './messages/sandbox-bar';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { BrokerId } from '../../../core/ids';
-  import { brokersNamed, capitalized, nodeNamed, paragraph } from '../../../i18n/words';
+  import type { BrokerId } from '#core/ids';
+  import { brokersNamed, capitalized, nodeNamed, paragraph } from '#i18n/words';
   import { actionMenu } from './messages/action-menu';
   import { sandbox as t } from './messages/sandbox';
   import { isReassigning, movesTo, type Assignment } from './reassignment';

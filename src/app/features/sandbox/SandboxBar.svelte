@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { capitalized } from '../../../i18n/words';
-  import { commandName, modelOf } from '../../../models';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { capitalized } from '#i18n/words';
+  import { commandName, modelOf } from '#models/index';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { quickCommands } from './command-groups';
@@ -9,7 +9,7 @@
   import MenuButton from './MenuButton.svelte';
   import { sandboxBar as t } from './messages/sandbox-bar';
   import OutcomeLine from './OutcomeLine.svelte';
-  import { RUN_LIMIT_MS } from '../../../core/limits';
+  import { RUN_LIMIT_MS } from '#core/limits';
 
   /** The controls of a run of one's own that does not play by itself, such as a branch of a lesson. */
   const { run }: { run: RunInfo } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RunInfo } from '../../../worker/protocol';
+  import type { RunInfo } from '#worker/protocol/index';
   import { isLiveSandbox } from './new-sandbox';
   import LiveBar from './live/LiveBar.svelte';
   import SandboxBar from './SandboxBar.svelte';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandType } from '../../../core/command';
-import { offeredCommand } from '../../../models';
+import type { CommandType } from '#core/command';
+import { offeredCommand } from '#models/index';
 import { commandFrom, fieldsOf } from './command-form';
 
 const view = {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Command } from '../../../core/command';
-import { parseWholeNumber } from '../../../input/whole-number';
+import type { Command } from '#core/command';
+import { parseWholeNumber } from '#input/whole-number';
 import type {
   Choice,
   CommandDefinition,
@@ -8,8 +8,8 @@ import type {
   FieldValues,
   FormContext,
   InputHints,
-} from '../../../models/common/command-definition';
-import { typeOf } from '../../../models/common/command-definition';
+} from '#models/common/command-definition';
+import { typeOf } from '#models/common/command-definition';
 import { commandForm as t } from './messages/command-form';
 import { schemaField, type SchemaField } from './schema-field';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { offeredTypes } from '../../../models';
+import { offeredTypes } from '#models/index';
 import { groupsOf, quickCommands } from './command-groups';
 
 test('MiniKafka has one list', () => {

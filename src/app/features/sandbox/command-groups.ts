@@ -1,6 +1,6 @@
-import type { CommandType } from '../../../core/command';
-import { commandName, modelOf, offeredCommand, offeredTypes } from '../../../models';
-import { typeOf } from '../../../models/common/command-definition';
+import type { CommandType } from '#core/command';
+import { commandName, modelOf, offeredCommand, offeredTypes } from '#models/index';
+import { typeOf } from '#models/common/command-definition';
 
 /** The offered commands whose name contains `filter`, in the model's groups. Empty groups are left out. */
 export function groupsOf(

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
-import type { TrackHandle } from '../../../engine/track-handle';
-import { frameData } from '../../../worker/frames/frame-data';
-import { previewResponse } from '../../../worker/frames/preview';
+import { defined } from '#core/testing/defined';
+import type { TrackHandle } from '#engine/track-handle';
+import { frameData } from '#worker/frames/frame-data';
+import { previewResponse } from '#worker/frames/preview';
 import { inClusterView, menuOf } from './menu';
 import type { MenuItem } from './menu-item';
 import { newClusterSandbox } from './new-sandbox';

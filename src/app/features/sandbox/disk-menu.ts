@@ -1,8 +1,8 @@
-import type { LogDirView } from '../../../core/log-dir-view';
-import { isUp, type BrokerView, type ClusterView } from '../../../core/view';
-import { listed, paragraph, roundedDuration } from '../../../i18n/words';
-import { KAFKA_FAULTS as faults, stallingDelayMs } from '../../../models';
-import type { WholeCluster } from '../../../worker/protocol';
+import type { LogDirView } from '#core/log-dir-view';
+import { isUp, type BrokerView, type ClusterView } from '#core/view';
+import { listed, paragraph, roundedDuration } from '#i18n/words';
+import { KAFKA_FAULTS as faults, stallingDelayMs } from '#models/index';
+import type { WholeCluster } from '#worker/protocol/index';
 import { faultItem, formItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandType } from '../../../core/command';
-import { MODELS, offeredCommand, offeredTypes } from '../../../models';
-import type { FormContext } from '../../../models/common/command-definition';
+import type { CommandType } from '#core/command';
+import { MODELS, offeredCommand, offeredTypes } from '#models/index';
+import type { FormContext } from '#models/common/command-definition';
 import { commandFrom, fieldsOf } from './command-form';
 
 const VIEW: FormContext['view'] = {

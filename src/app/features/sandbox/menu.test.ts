@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { Selection } from '../../../core/model';
-import { modelOf, offeredCommand } from '../../../models';
-import { openTrack } from '../../../models/load';
+import type { Command } from '#core/command';
+import type { Selection } from '#core/model';
+import { modelOf, offeredCommand } from '#models/index';
+import { openTrack } from '#models/load';
 import { commandFrom, fieldsOf } from './command-form';
 import { menuOf } from './menu';
 import { type MenuItem } from './menu-item';

@@ -1,6 +1,6 @@
-import type { CommandType } from '../../../core/command';
-import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
-import type { Selection } from '../../../core/model';
+import type { CommandType } from '#core/command';
+import type { BrokerId, EndPoint, NodeId } from '#core/ids';
+import type { Selection } from '#core/model';
 import {
   brokerOf,
   isUp,
@@ -9,12 +9,12 @@ import {
   type ClusterView,
   type LinkView,
   type MessageView,
-} from '../../../core/view';
-import { lacksQuorum } from '../../../core/zone-view';
-import { capitalized, messageNamed, nodeNamed } from '../../../i18n/words';
-import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '../../../models';
-import { nextRecordValue } from '../../../models/common/commands';
-import type { WholeCluster } from '../../../worker/protocol';
+} from '#core/view';
+import { lacksQuorum } from '#core/zone-view';
+import { capitalized, messageNamed, nodeNamed } from '#i18n/words';
+import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '#models/index';
+import { nextRecordValue } from '#models/common/commands';
+import type { WholeCluster } from '#worker/protocol/index';
 import { diskMenus } from './disk-menu';
 import {
   commandItem,

@@ -1,6 +1,6 @@
-import type { ClusterConfig } from '../../../core/model';
-import { basicsOf } from '../../../models/basics';
-import type { RunInfo } from '../../../worker/protocol';
+import type { ClusterConfig } from '#core/model';
+import { basicsOf } from '#models/basics';
+import type { RunInfo } from '#worker/protocol/index';
 import { sandboxBar as t } from './messages/sandbox-bar';
 
 /** Slow enough for each record to be followed on the stage. */

@@ -1,8 +1,8 @@
-import type { CommandType } from '../../../core/command';
-import type { BrokerId } from '../../../core/ids';
-import type { ClusterView, PartitionView } from '../../../core/view';
-import type { FieldValues } from '../../../models/common/command-definition';
-import { BYTES_PER_MB } from '../../../models/kafka/commands/admin';
+import type { CommandType } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import type { ClusterView, PartitionView } from '#core/view';
+import type { FieldValues } from '#models/common/command-definition';
+import { BYTES_PER_MB } from '#models/kafka/commands/admin';
 
 export type Assignment = Pick<PartitionView, 'replicas' | 'adding' | 'removing'>;
 

@@ -1,6 +1,6 @@
 import type * as v from 'valibot';
-import { brokerId, endPoint, nodeId } from '../../../input/schemas';
-import type { CommandSchema } from '../../../models/common/command-definition';
+import { brokerId, endPoint, nodeId } from '#input/schemas';
+import type { CommandSchema } from '#models/common/command-definition';
 
 /** What a command's schema says about one of its fields. */
 export interface SchemaField {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { TrackHandle } from '../../../engine/track-handle';
-import { offeredCommand } from '../../../models';
-import { previewResponse } from '../../../worker/frames/preview';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import { offeredCommand } from '#models/index';
+import { previewResponse } from '#worker/frames/preview';
 import { formValuesOf } from '../editor/command-values';
 import { commandFrom } from './command-form';
 import { menuOf } from './menu';

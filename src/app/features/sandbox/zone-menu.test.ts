@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { Selection } from '../../../core/model';
-import { defined } from '../../../core/testing/defined';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
-import { roundRobinPlacement } from '../../../models/kafka/zones/placement';
-import { openTrack } from '../../../models/load';
+import type { Command } from '#core/command';
+import type { Selection } from '#core/model';
+import { defined } from '#core/testing/defined';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { roundRobinPlacement } from '#models/kafka/zones/placement';
+import { openTrack } from '#models/load';
 import { menuOf } from './menu';
 import type { MenuItem } from './menu-item';
 

@@ -1,6 +1,6 @@
-import type { ClusterView } from '../../../core/view';
-import type { ZoneView } from '../../../core/zone-view';
-import { KAFKA_FAULTS as faults } from '../../../models';
+import type { ClusterView } from '#core/view';
+import type { ZoneView } from '#core/zone-view';
+import { KAFKA_FAULTS as faults } from '#models/index';
 import { faultItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 

@@ -1,9 +1,9 @@
-import { partOf } from '../../../content/course/order';
-import { ONE_MINUTE } from '../../../content/one-minute';
-import { chosen } from '../../../i18n/messages';
-import { stepSection, TRY_SECTION } from '../../../input/article-link';
-import { articlePath } from '../../../input/article-path';
-import { isUserLessonId } from '../../../lessons/user-lesson';
+import { partOf } from '#content/course/order';
+import { ONE_MINUTE } from '#content/one-minute';
+import { chosen } from '#i18n/messages';
+import { stepSection, TRY_SECTION } from '#input/article-link';
+import { articlePath } from '#input/article-path';
+import { isUserLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 
 export function isArticleTranslated(scenarioId: string): boolean {

@@ -1,8 +1,8 @@
-import { paragraph } from '../../../i18n/words';
-import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
-import { isShareCode, LONG_LINK } from '../../../input/share-code';
-import { tryLabelAt } from '../../../input/try-position';
-import { isOwnLessonId } from '../../../lessons/user-lesson';
+import { paragraph } from '#i18n/words';
+import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import { isShareCode, LONG_LINK } from '#input/share-code';
+import { tryLabelAt } from '#input/try-position';
+import { isOwnLessonId } from '#lessons/user-lesson';
 import type { RunContext } from '../../run/context';
 import { copyToClipboard } from '../../ui/clipboard';
 import type { UiContext } from '../../ui/context';

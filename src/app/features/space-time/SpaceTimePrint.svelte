@@ -1,7 +1,7 @@
 <script lang="ts">
   import { spaceTimeLayout, type SpaceTimeSize } from './layout/layout';
   import SpaceTime from './marks/SpaceTime.svelte';
-  import type { SpaceTime as Data } from '../../../worker/protocol';
+  import type { SpaceTime as Data } from '#worker/protocol/index';
 
   interface Props {
     readonly pages: readonly Data[];

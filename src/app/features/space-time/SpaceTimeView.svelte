@@ -8,7 +8,7 @@
   import SpaceTime from './marks/SpaceTime.svelte';
   import TextList from './marks/TextList.svelte';
   import { SpaceTimePages } from './space-time.svelte';
-  import type { RunInfo, SpaceTime as Data } from '../../../worker/protocol';
+  import type { RunInfo, SpaceTime as Data } from '#worker/protocol/index';
   import SpaceTimeBar from './SpaceTimeBar.svelte';
   import SpaceTimePrint from './SpaceTimePrint.svelte';
   import { getRunContext } from '../../run/context';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { COURSE } from '../../../content/course/order';
+  import { COURSE } from '#content/course/order';
   import { getRunContext } from '../../run/context';
   import { listingsIn } from '../../run/page-tool';
   import { getUiContext } from '../../ui/context';

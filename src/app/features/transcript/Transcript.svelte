@@ -1,9 +1,9 @@
 <script lang="ts">
   import { transcript as t } from './messages/transcript';
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import { untrack } from 'svelte';
-  import { milliseconds } from '../../../i18n/words';
-  import type { FrameSentence } from '../../../worker/protocol';
+  import { milliseconds } from '#i18n/words';
+  import type { FrameSentence } from '#worker/protocol/index';
   import { transcriptParts, transcriptText } from './layout/transcript';
   import { copyToClipboard } from '../../ui/clipboard';
   import { formatRoute } from '../../ui/routes/route';

@@ -1,8 +1,8 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Internal } from '../../../core/internals';
-  import { valueText } from '../../../lessons/try-it/words';
+  import type { Internal } from '#core/internals';
+  import { valueText } from '#lessons/try-it/words';
   import { Stage } from '../../drawing';
   import type { Moment } from '../../run/moment';
   import { optionsText, type ChartedTry } from './figure-data';

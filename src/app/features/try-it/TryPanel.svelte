@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { foreign } from '../../../i18n/format';
-  import { valueText } from '../../../lessons/try-it/words';
-  import type { TryItInfo } from '../../../worker/protocol';
+  import { foreign } from '#i18n/format';
+  import { valueText } from '#lessons/try-it/words';
+  import type { TryItInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { lessonEnding } from '../../ui/messages/lesson-ending';
@@ -13,7 +13,7 @@
   import { tryPanel as t } from './messages/try-panel';
   import OutcomeChart from './OutcomeChart.svelte';
   import { TryControls } from './try-controls.svelte';
-  import { isolate } from '../../../i18n/user-text';
+  import { isolate } from '#i18n/user-text';
 
   /** The question, the chart, the slider and the switch of the Try it that the nearest session shows. */
   interface Props {

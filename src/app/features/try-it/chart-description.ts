@@ -1,6 +1,6 @@
-import { paragraph } from '../../../i18n/words';
-import { valueText } from '../../../lessons/try-it/words';
-import type { TryItInfo } from '../../../worker/protocol';
+import { paragraph } from '#i18n/words';
+import { valueText } from '#lessons/try-it/words';
+import type { TryItInfo } from '#worker/protocol/index';
 import type { ChartLayout } from './layout/chart';
 import { tryPanel as t } from './messages/try-panel';
 

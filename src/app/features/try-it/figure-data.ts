@@ -1,5 +1,5 @@
-import { series } from '../../../i18n/words';
-import type { RunInfo, TryChart, TryItInfo } from '../../../worker/protocol';
+import { series } from '#i18n/words';
+import type { RunInfo, TryChart, TryItInfo } from '#worker/protocol/index';
 import { stageColumns } from '../../drawing/layout';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';

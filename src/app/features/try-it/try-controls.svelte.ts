@@ -1,7 +1,7 @@
 import { untrack } from 'svelte';
 import builtCharts from 'virtual:try-charts';
-import { tryLabel } from '../../../input/try-position';
-import type { TryChart } from '../../../worker/protocol';
+import { tryLabel } from '#input/try-position';
+import type { TryChart } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 
 /** A result that takes longer than this is noticeably behind the slider. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { scenario as lesson } from '../../../content/course/04-follower-leaves-the-isr/lesson';
-import { waitUntil } from '../../../testing/wait-until';
+import { scenario as lesson } from '#content/course/04-follower-leaves-the-isr/lesson';
+import { waitUntil } from '#testing/wait-until';
 import { Discovery } from '../../run/discovery.svelte';
 import { RunPlayer } from '../../run/run-player.svelte';
 import { Session } from '../../run/session.svelte';

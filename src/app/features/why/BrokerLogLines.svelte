@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { textOf, versionOfRun, type LogLine } from '../../../models/kafka/log-lines/line';
-  import { logLinesOf } from '../../../models/kafka/log-lines/log-lines';
+  import { textOf, versionOfRun, type LogLine } from '#models/kafka/log-lines/line';
+  import { logLinesOf } from '#models/kafka/log-lines/log-lines';
   import type { PanelProps } from '../../run/panel-props';
   import { brokerLog as t } from './messages/broker-log';
 

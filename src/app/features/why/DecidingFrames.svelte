@@ -1,7 +1,7 @@
 <script lang="ts">
   import { why as t } from './messages/why';
   import { untrack } from 'svelte';
-  import type { FrameData, FrameSentence } from '../../../worker/protocol';
+  import type { FrameData, FrameSentence } from '#worker/protocol/index';
   import { decidingFrames } from '../../run/clock-step';
   import { getRunContext } from '../../run/context';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Why } from '../../../core/why';
+  import type { Why } from '#core/why';
   import { ruleNames } from '../../run/messages/rule-names';
   import { why as t } from './messages/why';
   import WhyTable from './WhyTable.svelte';

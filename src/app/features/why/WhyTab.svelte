@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Answer, FrameData } from '../../../worker/protocol';
+  import type { Answer, FrameData } from '#worker/protocol/index';
   import { MediaQuery } from 'svelte/reactivity';
   import { clockText } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';

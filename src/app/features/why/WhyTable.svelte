@@ -1,7 +1,7 @@
 <script lang="ts">
   import { why as t } from './messages/why';
   import { whyTable, type WhyCell } from './layout/why-table';
-  import type { Comparison } from '../../../core/why';
+  import type { Comparison } from '#core/why';
 
   const { compared, caption }: { compared: readonly Comparison[]; caption: string } = $props();
   const table = $derived(whyTable(compared));

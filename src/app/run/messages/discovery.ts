@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What a Try it says until its rule is found. */
 export const discovery = messages('discovery', {

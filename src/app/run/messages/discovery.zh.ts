@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { discovery as english } from './discovery';
 
 export const discovery: Translation<typeof english> = {

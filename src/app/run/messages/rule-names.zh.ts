@@ -1,4 +1,4 @@
-import type { RuleId } from '../../../models/rule-references';
+import type { RuleId } from '#models/rule-references';
 
 /** Chinese of rule-names.ts. */
 export const ruleNames: Record<RuleId, string> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { run as english } from './run';
 
 export const run: Translation<typeof english> = {

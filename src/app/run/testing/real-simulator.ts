@@ -1,5 +1,5 @@
-import type { Crashed, Request, RunChanged } from '../../../worker/protocol';
-import { testClient } from '../../../worker/testing/worlds';
+import type { Crashed, Request, RunChanged } from '#worker/protocol/index';
+import { testClient } from '#worker/testing/worlds';
 import type { Simulator, SimulatorNotice } from '../simulator';
 
 /**

@@ -28,7 +28,7 @@
   import { spaceTimeView, tryPanel } from '../chunks';
   import ChunkOutlet, { loadFailure } from '../../ui/ChunkOutlet.svelte';
   import LegendDialog from '../LegendDialog.svelte';
-  import { tabTitle } from '../../../i18n/user-text';
+  import { tabTitle } from '#i18n/user-text';
 
   /** The root of an embed, which shows the chosen parts of one scenario in an iframe. */
   const { given }: { given: EmbedUrl } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RunInfo } from '../../../worker/protocol';
+  import type { RunInfo } from '#worker/protocol/index';
   import { timelineMessages as t } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
   import { JUST_STARTED } from '../../run/pacing';

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { embed as t } from '../../features/embed/messages/embed';
-  import { foreign } from '../../../i18n/format';
+  import { foreign } from '#i18n/format';
   import GuessVerdict from '../../features/lesson/GuessVerdict.svelte';
   import Question from '../../features/lesson/Question.svelte';
   import { common } from '../../ui/messages/common';
   import { captionText, type CaptionText } from '../../drawing/layout';
-  import type { RunInfo } from '../../../worker/protocol';
+  import type { RunInfo } from '#worker/protocol/index';
   import Prediction from '../../features/lesson/Prediction.svelte';
   import { longest } from './longest';
   import type { Embedding } from './embedding.svelte';

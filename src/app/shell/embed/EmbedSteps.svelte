@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { TRY_LABEL } from '../../../input/try-position';
-  import type { RunInfo } from '../../../worker/protocol';
+  import { TRY_LABEL } from '#input/try-position';
+  import type { RunInfo } from '#worker/protocol/index';
   import { embed as t } from '../../features/embed/messages/embed';
   import { getRunContext } from '../../run/context';
   import { lessonEnding } from '../../ui/messages/lesson-ending';

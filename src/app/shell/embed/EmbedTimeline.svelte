@@ -1,6 +1,6 @@
 <script lang="ts">
   import { shell as t } from '../messages/shell';
-  import type { Overview, RunInfo } from '../../../worker/protocol';
+  import type { Overview, RunInfo } from '#worker/protocol/index';
   import { RunTimeline } from '../../drawing';
 
   /** The timeline of an embedded page. */

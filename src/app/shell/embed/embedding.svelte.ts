@@ -1,9 +1,9 @@
 import { readHostMessage, type Problem } from '../../features/embed/host-message';
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
 import { embed as t } from '../../features/embed/messages/embed';
-import type { Language } from '../../../i18n/messages';
-import { readTryPosition, tryLabelAt } from '../../../input/try-position';
-import type { StepInfo, FrameSentence } from '../../../worker/protocol';
+import type { Language } from '#i18n/messages';
+import { readTryPosition, tryLabelAt } from '#input/try-position';
+import type { StepInfo, FrameSentence } from '#worker/protocol/index';
 import type { Guess } from '../../run/predictions.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { EmbedMessage } from '../../features/embed/host-message';
-import { scenarios } from '../../../content/catalogue';
-import { defined } from '../../../core/testing/defined';
-import { loadLanguage } from '../../../i18n/load';
-import { ENGLISH, readChosenFrom } from '../../../i18n/messages';
-import type { Request } from '../../../worker/protocol';
+import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
+import { loadLanguage } from '#i18n/load';
+import { ENGLISH, readChosenFrom } from '#i18n/messages';
+import type { Request } from '#worker/protocol/index';
 import { stubPaints } from '../../run/testing/paints';
 import { realSimulator } from '../../run/testing/real-simulator';
 import { parseEmbedUrl } from '../../features/embed/url';

@@ -1,4 +1,4 @@
-import type { QuestionInfo, StepInfo } from '../../../worker/protocol';
+import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
 
 /** The frames that Back and Next go to, in order: the start, the steps and the questions that are asked. */
 export function stopsOf(

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What is wrong with a link, and what is open instead. */
 export const linkErrors = messages('link-errors', {

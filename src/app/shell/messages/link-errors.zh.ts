@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { linkErrors as english } from './link-errors';
 
 export const linkErrors: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { progressPanel as english } from './progress-panel';
 
 export const progressPanel: Translation<typeof english> = {

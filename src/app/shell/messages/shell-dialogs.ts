@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The keyboard help and the dialogs that belong to no feature. */
 export const shellDialogs = messages('shell-dialogs', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { shellDialogs as english } from './shell-dialogs';
 
 export const shellDialogs: Translation<typeof english> = {

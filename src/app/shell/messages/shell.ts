@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The top bar, the banners, the layout and errors in a URL. */
 export const shell = messages('shell', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { shell as english } from './shell';
 
 export const shell: Translation<typeof english> = {

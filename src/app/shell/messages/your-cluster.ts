@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The page that lists the tools for a real cluster. */
 export const yourCluster = messages('your-cluster', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { yourCluster as english } from './your-cluster';
 
 export const yourCluster: Translation<typeof english> = {

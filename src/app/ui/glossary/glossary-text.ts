@@ -1,4 +1,4 @@
-import type { Language } from '../../../i18n/messages';
+import type { Language } from '#i18n/messages';
 import type { Document } from '../documents/document';
 
 /** docs/glossary.md in a language, fetched when it is wanted. Rejects without a network. */

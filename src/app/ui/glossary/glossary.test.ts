@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import document from 'virtual:glossary';
 import chinese from 'virtual:glossary.zh';
-import { nonStandardWording } from '../../../i18n/testing/dialect';
+import { nonStandardWording } from '#i18n/testing/dialect';
 import { plainText } from '../documents/document';
 import { glossaryParts, termFinder } from './glossary';
 

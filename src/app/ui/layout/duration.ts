@@ -1,4 +1,4 @@
-import type { Ms } from '../../../core/ids';
+import type { Ms } from '#core/ids';
 
 /** A rounded duration: `250 ms`, `4.3 s`, `45 s`. */
 export function durationText(ms: Ms): string {

@@ -1,4 +1,4 @@
-import type { LeaderEpoch } from '../../../core/ids';
+import type { LeaderEpoch } from '#core/ids';
 
 /** The names of the epochs' colours in theme.css: blue, violet and teal. */
 export const EPOCH_HUES = ['e0', 'e1', 'e2'] as const;

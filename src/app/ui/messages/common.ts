@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Texts that several features share, and the errors for chunks that could not be loaded. */
 export const common = messages('common', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { common as english } from './common';
 
 export const common: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The takeaway and the challenge at the end of a lesson. */
 export const lessonEnding = messages('lesson-ending', {

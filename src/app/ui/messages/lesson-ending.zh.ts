@@ -1,5 +1,5 @@
-import { joined } from '../../../i18n/characters';
-import type { Translation } from '../../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { lessonEnding as english } from './lesson-ending';
 
 export const lessonEnding: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The titles of the content pages, and errors in the syntax of a URL. */
 export const routes = messages('routes', {

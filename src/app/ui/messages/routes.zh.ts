@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { routes as english } from './routes';
 
 export const routes: Translation<typeof english> = {

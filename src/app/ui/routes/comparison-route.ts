@@ -1,5 +1,5 @@
-import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
-import type { ComparisonSource, RunInfo, SettingChanges } from '../../../worker/protocol';
+import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import type { ComparisonSource, RunInfo, SettingChanges } from '#worker/protocol/index';
 import { formatContentRoute, type ContentRoute } from './content-route';
 
 /** What a route compares; null for any other page. A custom id is `RUN~OTHER` or `RUN~SETTING=VALUE~…`. */

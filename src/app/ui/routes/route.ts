@@ -1,9 +1,9 @@
-import { displayQuery, PARTITION, readHash } from '../../../input/link';
-import { linkNameOf, scenarioIdOf } from '../../../input/scenario-aliases';
-import { isShareCode } from '../../../input/share-code';
-import { carriesSettings } from '../../../input/tool';
-import { tryLabelAt } from '../../../input/try-position';
-import type { OpeningRequest, RunInfo } from '../../../worker/protocol';
+import { displayQuery, PARTITION, readHash } from '#input/link';
+import { linkNameOf, scenarioIdOf } from '#input/scenario-aliases';
+import { isShareCode } from '#input/share-code';
+import { carriesSettings } from '#input/tool';
+import { tryLabelAt } from '#input/try-position';
+import type { OpeningRequest, RunInfo } from '#worker/protocol/index';
 import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
 

@@ -1,6 +1,6 @@
 /** A page that closes cannot wait for a transaction, so it leaves its last changes in localStorage for the next page. */
 import * as v from 'valibot';
-import { shortHash } from '../../../core/short-hash';
+import { shortHash } from '#core/short-hash';
 import { readSaved, removeSaved, savedNames, writeSaved } from '../local-storage';
 import type { Change } from './database';
 import { mergeOf } from './migration';

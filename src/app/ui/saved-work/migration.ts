@@ -5,7 +5,7 @@
  * of its original, and an original is copied again only when that hash differs. The migration can therefore be
  * interrupted and repeated at any time, and does not bring back what was changed or deleted since.
  */
-import { shortHash } from '../../../core/short-hash';
+import { shortHash } from '#core/short-hash';
 import { readSaved, savedNames, writeSaved } from '../local-storage';
 import type { Texts } from './database';
 import { ANSWERS_KEY, PLAYLIST_START, PROGRESS_KEY, SOLVED_KEY } from './keys';

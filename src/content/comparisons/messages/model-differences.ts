@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** How MiniKafka and Kafka differ, and the names of the steps that show it. */
 export const modelDifferences = messages('model-differences', {

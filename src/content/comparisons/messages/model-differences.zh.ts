@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { modelDifferences as english } from './model-differences';
 
 export const modelDifferences: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Lesson 1 introduces replicas, offsets and fetching. The ISR and the high watermark are left to lesson 2. */
 export const scenario = defineScenario({

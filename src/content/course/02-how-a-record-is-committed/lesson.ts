@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Lesson 2. The link to broker 3 is slow, so that each follower’s part in the commit can be seen on its own. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Lesson 5. The follower leaves by a crash, which shows the controller’s own way of shrinking the ISR. */
 export const scenario = defineScenario({

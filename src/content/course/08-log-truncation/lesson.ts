@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Lesson 8. An isolated leader accepts acks=1 writes, so its log diverges from the new leader’s. */
 export const scenario = defineScenario({

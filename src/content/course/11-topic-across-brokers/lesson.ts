@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWith, send } from '../cluster';
 
 /** Lesson 11. The replica lists are windows on a ring of brokers, as Kafka places them (MP-1). */

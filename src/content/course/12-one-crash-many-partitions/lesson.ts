@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWith, send } from '../cluster';
 
 /** Lesson 12. Broker 2 has a different role in each partition. Rules MP-8 and MP-14. */

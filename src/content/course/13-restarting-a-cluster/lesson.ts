@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWith, send } from '../cluster';
 
 /** Lesson 13. Broker 3 stops while broker 2 is still starting. Rules MP-8 and MP-10. */

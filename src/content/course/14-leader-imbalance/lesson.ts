@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWith, send } from '../cluster';
 
 /** Lesson 14. Rules MP-10 and MP-11. */

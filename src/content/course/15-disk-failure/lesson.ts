@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWith, send } from '../cluster';
 
 /** Lesson 15. Rules SF-1, SF-2, SF-4, SF-5 and SF-7. */

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { send } from '../cluster';
 import { CONSUMER, consumerInZone, clusterInZones } from '../zones';
 

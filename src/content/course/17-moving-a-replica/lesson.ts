@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { clusterWithOnePartition, send } from '../cluster';
 
 const MB = 1_000_000;

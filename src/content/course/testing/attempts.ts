@@ -1,5 +1,5 @@
 /** Attempts at a challenge, as commands. */
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 
 export const produce = (acks: string, more = {}): Command => ({
   type: 'produce',

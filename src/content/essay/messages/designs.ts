@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The names of the essay's decisions, days and outcomes. */
 export const designs = messages('designs', {

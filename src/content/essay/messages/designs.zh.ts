@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { designs as english } from './designs';
 
 export const designs: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The choices in the essay's figures, worded to stand without their question: on a slide, above a caption and as a video's title. */
 export const figureChoices = messages('figure-choices', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { figureChoices as english } from './figure-choices';
 
 export const figureChoices: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** It is watched like a video, so it asks nothing, and each caption is one sentence. The last link opens in one direction, or broker 1 would step down before its proposal arrives. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules HW-2, HW-3, FF-8, FF-9, FF-14: a commit in a healthy cluster, message by message. */
 export const scenario = defineScenario({

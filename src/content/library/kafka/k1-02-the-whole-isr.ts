@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules PR-7, PR-8, HW-2: what acks=all waits for. min.insync.replicas is 1, the default, on purpose. */
 export const scenario = defineScenario({

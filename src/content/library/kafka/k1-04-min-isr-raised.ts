@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules OP-5, HW-1, PR-2 row 5, PR-8: min.insync.replicas is raised above the size of the ISR. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules HW-1 (effective min ISR), PR-2 row 5. Follows the recording named/min-isr-above-rf. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules FN-2, FN-3, RG-5, UF-1, EX-3. The lag limit is shorter than the session timeout. This shows that the leader

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules HW-2, SH-1 to SH-3, ST-3, AP-1, LR-3, EX-3: an ISR shrink that the leader initiates. */
 export const scenario = defineScenario({

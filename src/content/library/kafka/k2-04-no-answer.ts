@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules ST-3, ST-4, AP-1, HW-6. Follows the recording named/controller-paused, including its timeouts. */
 export const scenario = defineScenario({

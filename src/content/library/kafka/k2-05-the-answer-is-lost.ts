@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules ST-3, AP-1, LR-1, LR-7: the controller has changed the ISR, but the leader has no way of knowing. */
 export const scenario = defineScenario({

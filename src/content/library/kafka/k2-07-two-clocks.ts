@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules FN-2, SH-1, SH-2, SH-4: the two timeouts that remove a follower from the ISR, at Kafka’s defaults. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules FF-6, SH-2, HW-2. Each fetch returns one batch (replica.fetch.max.bytes is tiny) and takes 1.5 s. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules FN-2, UF-1 to UF-3, EX-3, CT-2. Follows the recordings named/follower-pause-short and -long. */
 export const scenario = defineScenario({

@@ -1,6 +1,6 @@
-import type { Command } from '../../../core/command';
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import type { Command } from '#core/command';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 const REPLICAS = [1, 2, 3];
 

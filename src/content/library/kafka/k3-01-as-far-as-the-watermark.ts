@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules EX-2, EX-3, HW-2. Each fetch returns one batch, and responses to broker 3 take 1 s. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules ST-3, HW-2, HW-6; AsyncIsr in hachikuji/kafka-specification. min.insync.replicas is 1, so an ISR with a single

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules EX-1, FF-5, HW-5, AP-2 row 13, LR-4, CS-2, CS-6; KIP-841. The counterpart of K7.6. */
 export const scenario = defineScenario({

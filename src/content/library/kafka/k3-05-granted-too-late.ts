@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules AP-1, AP-2 row 13, LR-4, RG-2, RG-5; KIP-903. The counterpart of K7.7. */
 export const scenario = defineScenario({

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules EX-2, EX-4, HW-1, SH-2; KAFKA-19996, which is still open. Each fetch returns one batch, and responses to

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules CS-1 to CS-9, RG-2 to RG-6, EL-5, OP-1. Follows the recording named/rolling-restart. */
 export const scenario = defineScenario({

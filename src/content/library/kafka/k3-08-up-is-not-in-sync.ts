@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules CS-2, EX-3, PR-2 row 5: a rolling restart that does not wait for the restarted broker to rejoin the ISR. */
 export const scenario = defineScenario({

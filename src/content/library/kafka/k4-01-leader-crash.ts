@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules PR-6, FF-8, FN-3, EL-3, BL-3, HW-4, TR-4. “c” reaches the leader 1 ms after “b” completed the waiting fetches

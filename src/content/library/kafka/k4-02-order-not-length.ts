@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules EL-3, PR-8, TR-4. Broker 2 misses one record while it is in the ISR, so the next broker in the replica

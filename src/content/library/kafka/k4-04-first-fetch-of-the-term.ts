@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules HW-4, HW-7, FF-2 rows 3 and 4, BL-3. Metadata takes 40 ms to reach broker 2 and 9 ms to reach broker 3, so the

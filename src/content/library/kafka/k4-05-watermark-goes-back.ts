@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules BL-2 to BL-4, FF-9, HW-1, CT-2, EX-2. Broker 3 is frozen, so the new leader is alone in the ISR and below

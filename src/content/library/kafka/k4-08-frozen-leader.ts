@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Rules PR-1, PR-10, PR-11, UF-3, TR-4: queued produce requests outlive the leader epoch in which they were sent. */
 export const scenario = defineScenario({

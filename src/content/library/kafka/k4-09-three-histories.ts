@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Rules TR-2 to TR-5, TR-7, BL-2, HW-1. Each record reaches its leader in the 4 ms gap in which no fetch is waiting:

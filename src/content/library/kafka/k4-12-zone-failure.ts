@@ -1,6 +1,6 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
-import { roundRobinPlacement } from '../../../models/kafka/zones/placement';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { roundRobinPlacement } from '#models/kafka/zones/placement';
 
 /** One of three zones fails, with the leader and a voter in it. Rules ZN-1 and QU-1. */
 export const scenario = defineScenario({

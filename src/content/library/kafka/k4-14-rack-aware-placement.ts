@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { OUTAGE, WRITES, zonedCluster } from '../../comparisons/zone-outage';
 
 /** One side of the comparison of placements. Rules MP-2 and MP-8. */

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** Changing a topic configuration does not trigger an election. Rules OP-4, OP-6, UF-1, EL-3, EL-4. */
 export const scenario = defineScenario({

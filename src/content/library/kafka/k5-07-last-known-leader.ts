@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * The ELR empties, and the controller falls back to the last known leader. Rules ELR-1, ELR-4,

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** The leader rejects each retry as quickly as the first attempt. Rules PR-2 row 5, PR-7, HW-1. */
 export const scenario = defineScenario({

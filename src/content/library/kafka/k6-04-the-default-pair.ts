@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * Broker 1 loses power before “c” is flushed to disk. Rules PR-2 row 5, PR-7, PR-8, RG-4, ELR-5,

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** The failure of K6.6 with an idempotent producer. Rules ID-2, ID-5, ID-8, PR-7. */
 export const scenario = defineScenario({

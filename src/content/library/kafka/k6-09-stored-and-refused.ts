@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /**
  * The ISR size is checked before the sequence number (PR-2 rows 5 and 6). Follows the recorded run,

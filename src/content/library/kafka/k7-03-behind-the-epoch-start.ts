@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { olderKafka } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { olderKafka } from '#models/kafka/scenario-config';
 
 /**
  * The bug fixed by KAFKA-7128. Broker 3 receives metadata before broker 2, so it is already the

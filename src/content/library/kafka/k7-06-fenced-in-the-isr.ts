@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { olderKafka } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { olderKafka } from '#models/kafka/scenario-config';
 
 /**
  * The bug fixed by KIP-841. A slow startup (unfenceMs) lengthens the period in which broker 3 is

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { olderKafka } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { olderKafka } from '#models/kafka/scenario-config';
 
 /** The rule changed by KAFKA-15583, which is part of KIP-966. */
 export const scenario = defineScenario({

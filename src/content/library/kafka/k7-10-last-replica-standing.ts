@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { olderKafka } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { olderKafka } from '#models/kafka/scenario-config';
 
 /**
  * The problem solved by KIP-966. Broker 3 freezes instead of crashing, so it returns with an intact

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { olderKafka } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { olderKafka } from '#models/kafka/scenario-config';
 
 /**
  * The failure of K6.1 before KAFKA-15583, recorded on Kafka 3.6.2, 1.1.1 and 0.10.2.2. Rules PR-8,

@@ -1,5 +1,5 @@
-import { defineScenario } from '../../../lessons/scenario';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { defineScenario } from '#lessons/scenario';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 
 /** A slow link stands in for the time that a new replica needs to copy a large log. Rules RA-2, RA-4 and RA-8. */
 export const scenario = defineScenario({

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 import { send } from '../../course/cluster';
 import { clusterInZones, CONSUMER } from '../../course/zones';
 

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** The MiniKafka chapter's experiment. Based on the recorded run chapter-experiment-shrink-recover-fence. */
 export const scenario = defineScenario({

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded runs isr-offset-lag-boundary, isr-time-lag-boundary and chapter-exercise-1. */
 export const scenario = defineScenario({

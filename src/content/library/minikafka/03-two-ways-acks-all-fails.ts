@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * Based on the recorded runs acks-all-precheck-leaves-log-unchanged-and-retry-works,

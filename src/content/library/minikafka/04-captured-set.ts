@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * Based on the recorded runs acks-all-captured-set-outlives-removal and acks-all-younger-waiter-may-finish-first.

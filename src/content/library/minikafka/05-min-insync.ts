@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded runs isr-one-copy-looks-healthy and acks-leader-and-none-ignore-min-insync. */
 export const scenario = defineScenario({

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded runs previous-chapter-safe-prefix-and-lost-tail and lab-acked-leader-only-write-is-lost. */
 export const scenario = defineScenario({

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded runs fence-any-epoch-other-than-the-current and diverge-longer-follower-is-cut-by-fetch. */
 export const scenario = defineScenario({

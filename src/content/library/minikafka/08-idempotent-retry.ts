@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * Based on the recorded runs post-append-retry-with-sequence-is-answered-at-once, idempotent-sequence-rules and

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded run restart-moves-high-watermark-backwards. */
 export const scenario = defineScenario({

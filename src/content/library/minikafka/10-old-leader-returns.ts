@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded run diverge-longer-old-leader-joins-isr-and-answers-waiters. */
 export const scenario = defineScenario({

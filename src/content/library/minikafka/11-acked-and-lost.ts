@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * Based on the recorded run acks-all-answered-record-lost-by-clean-promotion. It uses only full fetch rounds and

@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /**
  * Based on the recorded runs restart-then-promote-loses-acknowledged-records and

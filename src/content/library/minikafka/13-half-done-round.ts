@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded run fetch-error-leaves-a-half-done-round, without the command that advances the clock. */
 export const scenario = defineScenario({

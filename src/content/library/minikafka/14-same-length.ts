@@ -1,4 +1,4 @@
-import { defineScenario } from '../../../lessons/scenario';
+import { defineScenario } from '#lessons/scenario';
 
 /** Based on the recorded run diverge-same-length-goes-unnoticed; here “new” is sent with acks=all. */
 export const scenario = defineScenario({

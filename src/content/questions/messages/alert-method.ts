@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The method that leads from an alert to its cause. */
 export const alertMethod = messages('alert-method', {

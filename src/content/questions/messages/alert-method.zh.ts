@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { alertMethod as english } from './alert-method';
 
 export const alertMethod: Translation<typeof english> = {

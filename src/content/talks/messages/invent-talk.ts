@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The slides and speaker notes of the talk in which the audience designs the protocol. */
 export const inventTalk = messages('invent-talk', {

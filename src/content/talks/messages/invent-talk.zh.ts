@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { inventTalk as english } from './invent-talk';
 
 export const inventTalk: Translation<typeof english> = {

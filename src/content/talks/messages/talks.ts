@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The slides and speaker notes of the ready-made talks. */
 export const talks = messages('talks', {

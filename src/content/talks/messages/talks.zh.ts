@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { talks as english } from './talks';
 
 export const talks: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What a chart calls each measure. */
 export const measureNames = messages('measure-names', {

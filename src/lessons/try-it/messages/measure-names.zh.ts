@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { measureNames as english } from './measure-names';
 
 export const measureNames: Translation<typeof english> = {

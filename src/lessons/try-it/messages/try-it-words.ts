@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The result of a Try it, and what can be wrong with one. */
 export const tryItWords = messages('try-it-words', {

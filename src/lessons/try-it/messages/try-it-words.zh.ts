@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { tryItWords as english } from './try-it-words';
 
 export const tryItWords: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Numbers and states that a command would change, or has changed, each before and after. */
 export const changes = messages('changes', {

@@ -1,5 +1,5 @@
 import type { changes as english } from './changes';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of changes.ts. */
 export const changes: Translation<typeof english> = {

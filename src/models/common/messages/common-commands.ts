@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Names, descriptions and form texts of the commands that every model has. */
 export const commonCommands = messages('common-commands', {

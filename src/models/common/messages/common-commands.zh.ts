@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { commonCommands as english } from './common-commands';
 
 export const commonCommands: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Texts that all configuration forms share. */
 export const commonConfig = messages('common-config', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { commonConfig as english } from './common-config';
 
 export const commonConfig: Translation<typeof english> = {

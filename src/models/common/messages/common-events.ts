@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Sentences for the events that read the same in every model. */
 export const commonEvents = messages('common-events', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { commonEvents as english } from './common-events';
 
 export const commonEvents: Translation<typeof english> = {

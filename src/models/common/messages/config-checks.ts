@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a model rejects a configuration. */
 export const configChecks = messages('config-checks', {

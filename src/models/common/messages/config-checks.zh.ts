@@ -1,5 +1,5 @@
 import type { configChecks as english } from './config-checks';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of config-checks.ts. */
 export const configChecks: Translation<typeof english> = {

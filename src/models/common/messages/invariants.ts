@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The invariants checked on every MiniKafka frame, some also in Kafka. Keys that start with “broken” describe a violation. */
 export const invariantMessages = messages('invariants', {

@@ -1,5 +1,5 @@
 import type { invariantMessages as english } from './invariants';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of invariants.ts. */
 export const invariantMessages: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What a link does with messages. */
 export const linkStates = messages('link-state', {

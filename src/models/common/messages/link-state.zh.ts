@@ -1,5 +1,5 @@
 import type { linkStates as english } from './link-state';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of link-state.ts. */
 export const linkStates: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 import type { partitionSentences as english } from './partition-sentences';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of partition-sentences.ts. */
 export const partitionSentences: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What a process is doing. */
 export const processStates = messages('process-state', {

@@ -1,5 +1,5 @@
 import type { processStates as english } from './process-state';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of process-state.ts. */
 export const processStates: Translation<typeof english> = {

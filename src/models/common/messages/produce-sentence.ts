@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about produce requests. `request` is “request” or “request for “b””. */
 export const produceSentence = messages('produce-sentence', {

@@ -1,5 +1,5 @@
 import type { produceSentence as english } from './produce-sentence';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of produce-sentence.ts. */
 export const produceSentence: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The topic, partition or key that a command names, and the inputs for them. */
 export const targets = messages('targets', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { targets as english } from './targets';
 
 export const targets: Translation<typeof english> = {

@@ -1,6 +1,6 @@
-import type { ClusterOpened, CommandRejected, EventOf, LogTruncated } from '../../../core/event';
-import { quoted, roundedDuration } from '../../../i18n/words';
-import { textOf } from '../../../i18n/phrases';
+import type { ClusterOpened, CommandRejected, EventOf, LogTruncated } from '#core/event';
+import { quoted, roundedDuration } from '#i18n/words';
+import { textOf } from '#i18n/phrases';
 import { commandName } from '../..';
 import { commonEvents as t } from '../messages/common-events';
 import { produceSentence } from '../messages/produce-sentence';

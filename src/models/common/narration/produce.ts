@@ -1,5 +1,5 @@
 import { produceSentence as t } from '../messages/produce-sentence';
-import { words } from '../../../i18n/messages/words';
+import { words } from '#i18n/messages/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,
@@ -7,12 +7,12 @@ import type {
   ProduceWaiting,
   RecordsAppended,
   SimulationEvent,
-} from '../../../core/event';
-import type { BrokerId, StepNumber } from '../../../core/ids';
-import { batchIndexAbove } from '../../../core/log';
-import { at } from '../../../core/vector';
-import { brokerOf, type ClusterView } from '../../../core/view';
-import { brokersNamed, offsetsNamed, quoted } from '../../../i18n/words';
+} from '#core/event';
+import type { BrokerId, StepNumber } from '#core/ids';
+import { batchIndexAbove } from '#core/log';
+import { at } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
+import { brokersNamed, offsetsNamed, quoted } from '#i18n/words';
 
 /** Broker 1 appends “one” at offset 0 in epoch 0. */
 export function appendedSentence({ broker, batch }: RecordsAppended): string {

@@ -1,4 +1,4 @@
-import type { Ms } from '../../../core/ids';
+import type { Ms } from '#core/ids';
 
 /** Checks deadlines and remembers the earliest one that is still ahead, so that no rule has to schedule a timer. */
 export class Alarm {

@@ -1,7 +1,7 @@
-import type { CommandHandlers } from '../../../core/command';
-import { CLIENTS_MAX } from '../../../core/limits';
-import { because } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandHandlers } from '#core/command';
+import { CLIENTS_MAX } from '#core/limits';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
 import type { Target } from '../../common/target';
 import type { ConsumerSetup } from '../client-schemas';

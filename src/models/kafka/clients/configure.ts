@@ -1,12 +1,12 @@
 // Kafka cannot reconfigure a producer, so new settings stand for replacing it. They apply once the batches already
 // sent have an outcome, with a new producer id.
 
-import type { ClientConfig } from '../../../core/clients-view';
-import { CLIENTS_MAX } from '../../../core/limits';
-import { InputError } from '../../../core/model';
-import { EMPTY_TALLY } from '../../../core/tally';
-import { emptyVector } from '../../../core/vector';
-import { because, compare } from '../../../core/why';
+import type { ClientConfig } from '#core/clients-view';
+import { CLIENTS_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { EMPTY_TALLY } from '#core/tally';
+import { emptyVector } from '#core/vector';
+import { because, compare } from '#core/why';
 import type { ConsumerSetup, InitialClients, ProducerSetup } from '../client-schemas';
 import {
   problemText,

@@ -1,8 +1,8 @@
-import type { ClientConfig } from '../../../core/clients-view';
-import type { ErrorCode } from '../../../core/error-codes';
-import type { Acks } from '../../../core/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
-import type { LogRecord, RecordValue } from '../../../core/log';
+import type { ClientConfig } from '#core/clients-view';
+import type { ErrorCode } from '#core/error-codes';
+import type { Acks } from '#core/event';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
+import type { LogRecord, RecordValue } from '#core/log';
 import type { SettingsProblem } from '../commands/client-settings';
 
 /** Why an attempt failed: the broker's error, a timeout in the client, or a broken connection. */

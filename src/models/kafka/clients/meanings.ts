@@ -1,7 +1,7 @@
-import type { FrameIndex } from '../../../core/ids';
-import { IMPORTANCE } from '../../../engine/importance';
-import type { Meanings } from '../../../engine/meaning';
-import type { ModelRows } from '../../../engine/rows';
+import type { FrameIndex } from '#core/ids';
+import { IMPORTANCE } from '#engine/importance';
+import type { Meanings } from '#engine/meaning';
+import type { ModelRows } from '#engine/rows';
 import {
   lastKind,
   lastAbout,
@@ -9,8 +9,8 @@ import {
   lastReached,
   newest,
   lastEnd,
-} from '../../../engine/search-back';
-import { quoted, paragraph, milliseconds } from '../../../i18n/words';
+} from '#engine/search-back';
+import { quoted, paragraph, milliseconds } from '#i18n/words';
 import { exceptionOf, problemText } from '../commands/client-settings';
 import { lastDiskFault } from '../disks/meanings';
 import { clientEvents as t } from '../messages/client-events';

@@ -1,7 +1,7 @@
 // Most messages and timers are idle fetches and heartbeats, which give the clients nothing to do. This file lists what
 // `runClients` reads, so a rule that makes it read more must add that here. shortcuts.test.ts finds an omission.
 
-import { allAlike } from '../../../core/all-alike';
+import { allAlike } from '#core/all-alike';
 import type { BrokerState, KafkaState, ReplicaState } from '../state';
 
 /** Whether clients that had nothing left to do in `before` can have anything to do in `after`. */

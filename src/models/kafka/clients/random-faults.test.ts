@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { recordsBetween } from '../../../core/log';
-import { slice } from '../../../core/vector';
+import type { Command } from '#core/command';
+import { recordsBetween } from '#core/log';
+import { slice } from '#core/vector';
 import { replicaState } from '../state';
 import { configOf } from '../testing/options';
 import { clock } from '../testing/play';

@@ -1,4 +1,4 @@
-import type { Ms } from '../../../core/ids';
+import type { Ms } from '#core/ids';
 import { partsOf, partsOfKind, type Message } from '../protocol';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';

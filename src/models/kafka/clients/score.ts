@@ -1,4 +1,4 @@
-import { MESSAGE_RECORDS_SHOWN } from '../../../core/limits';
+import { MESSAGE_RECORDS_SHOWN } from '#core/limits';
 import {
   countLog,
   endWait,
@@ -7,14 +7,14 @@ import {
   talliedRecord,
   withLoss,
   type Tally,
-} from '../../../core/tally';
-import { because, compare } from '../../../core/why';
+} from '#core/tally';
+import { because, compare } from '#core/why';
 import type { Sim } from '../sim';
 import { CLIENT_RULES } from './rule-catalogue';
 import { clientsOf, setTally, tallyOf, updateClients } from './store';
 import { messagesIn } from '../in-flight';
 import type { ReplicaState } from '../state';
-import type { PartitionIndex } from '../../../core/ids';
+import type { PartitionIndex } from '#core/ids';
 
 /** Brings each partition's scoreboard up to date with its newest leader's log. */
 export function keepScore(sim: Sim): void {

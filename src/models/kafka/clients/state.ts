@@ -1,15 +1,8 @@
-import type { ClientConfig, ProducedRecordView } from '../../../core/clients-view';
-import type {
-  BrokerId,
-  EndPoint,
-  LeaderEpoch,
-  Ms,
-  Offset,
-  PartitionIndex,
-} from '../../../core/ids';
-import type { LogRecord } from '../../../core/log';
-import type { Tally } from '../../../core/tally';
-import type { Vector } from '../../../core/vector';
+import type { ClientConfig, ProducedRecordView } from '#core/clients-view';
+import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, PartitionIndex } from '#core/ids';
+import type { LogRecord } from '#core/log';
+import type { Tally } from '#core/tally';
+import type { Vector } from '#core/vector';
 import type { ConsumerSettings, ProducerSettings } from '../commands/client-settings';
 import type {
   ClientRequestContent,

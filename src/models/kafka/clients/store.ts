@@ -1,5 +1,5 @@
-import type { Tally } from '../../../core/tally';
-import { at, replaceAt } from '../../../core/vector';
+import type { Tally } from '#core/tally';
+import { at, replaceAt } from '#core/vector';
 import { changedClients, changedConsumer, changedProducer, replaced } from '../copy-state';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';

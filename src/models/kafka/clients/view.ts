@@ -3,11 +3,11 @@ import type {
   ConsumerClientView,
   ProducedRecordView,
   ProducerClientView,
-} from '../../../core/clients-view';
-import type { Offset, PartitionIndex } from '../../../core/ids';
-import { CLIENT_RECORDS_SHOWN } from '../../../core/limits';
-import { isLost, producersScoreboard, talliedRecord, type Tally } from '../../../core/tally';
-import { at, slice } from '../../../core/vector';
+} from '#core/clients-view';
+import type { Offset, PartitionIndex } from '#core/ids';
+import { CLIENT_RECORDS_SHOWN } from '#core/limits';
+import { isLost, producersScoreboard, talliedRecord, type Tally } from '#core/tally';
+import { at, slice } from '#core/vector';
 import { blockedConnection } from './broker/blocked-connection';
 import { isPolling, phaseOf } from './consumer/position';
 import { pendingCount } from './producer/accumulator';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { openTrackOf } from '../../../engine/track-handle';
+import type { Command } from '#core/command';
+import { openTrackOf } from '#engine/track-handle';
 import { kafkaDefinition } from '../definition';
 import { kafka } from '../model';
 import { clock, link } from '../testing/play';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { BROKERS_MAX } from '../../../core/limits';
-import { byteRate } from '../../../i18n/words';
-import { parseWholeNumber } from '../../../input/whole-number';
+import { BROKERS_MAX } from '#core/limits';
+import { byteRate } from '#i18n/words';
+import { parseWholeNumber } from '#input/whole-number';
 import { brokerInput } from '../../common/commands';
-import { brokerId, brokerList, whole } from '../../../input/schemas';
+import { brokerId, brokerList, whole } from '#input/schemas';
 import { defineCommand, type FieldValues } from '../../common/command-definition';
 import { targets } from '../../common/messages/targets';
 import { partitionEntries, topicEntry } from '../../common/target';

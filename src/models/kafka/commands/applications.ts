@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { ClientConfig } from '../../../core/clients-view';
-import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '../../../core/limits';
-import { milliseconds, quoted, series } from '../../../i18n/words';
-import { recordValue, whole } from '../../../input/schemas';
+import type { ClientConfig } from '#core/clients-view';
+import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '#core/limits';
+import { milliseconds, quoted, series } from '#i18n/words';
+import { recordValue, whole } from '#input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
 import { targets } from '../../common/messages/targets';
 import { recordEntries } from '../../common/target';

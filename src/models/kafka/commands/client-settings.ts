@@ -1,5 +1,5 @@
-import type { ClientConfig } from '../../../core/clients-view';
-import type { Acks } from '../../../core/event';
+import type { ClientConfig } from '#core/clients-view';
+import type { Acks } from '#core/event';
 import { clientSettings as t } from '../messages/client-settings';
 
 const INT_MAX = 2_147_483_647;

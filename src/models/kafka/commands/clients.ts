@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import * as common from '../../common/commands';
-import { brokerId, signed } from '../../../input/schemas';
+import { brokerId, signed } from '#input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { brokerInput } from '../../common/commands';
-import { brokerId } from '../../../input/schemas';
+import { brokerId } from '#input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { kafkaCommands as t } from '../messages/kafka-commands';
 

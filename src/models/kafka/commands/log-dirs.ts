@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { CLUSTER_TIME_MAX_MS } from '../../../core/limits';
-import { roundedDuration } from '../../../i18n/words';
-import { brokerId, whole } from '../../../input/schemas';
+import { CLUSTER_TIME_MAX_MS } from '#core/limits';
+import { roundedDuration } from '#i18n/words';
+import { brokerId, whole } from '#input/schemas';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { brokerInput } from '../../common/commands';
 import { partitionEntries } from '../../common/target';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { EndPoint, NodeId } from '../../../core/ids';
-import { milliseconds, nodeNamed } from '../../../i18n/words';
+import type { EndPoint, NodeId } from '#core/ids';
+import { milliseconds, nodeNamed } from '#i18n/words';
 import { labelText } from '../narration/message-label';
-import { duration, endPoint, nodeId, signed } from '../../../input/schemas';
+import { duration, endPoint, nodeId, signed } from '#input/schemas';
 import {
   defineCommand,
   type FieldProblem,

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { NodeId } from '../../../core/ids';
-import type { BrokerView } from '../../../core/view';
-import { milliseconds, nodeNamed } from '../../../i18n/words';
+import type { NodeId } from '#core/ids';
+import type { BrokerView } from '#core/view';
+import { milliseconds, nodeNamed } from '#i18n/words';
 import { brokerInput } from '../../common/commands';
-import { brokerId, duration, nodeId, signed } from '../../../input/schemas';
+import { brokerId, duration, nodeId, signed } from '#input/schemas';
 import {
   defineCommand,
   type FieldProblem,

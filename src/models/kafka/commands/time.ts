@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { CLUSTER_STEP_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '../../../core/limits';
-import { milliseconds, nodeNamed } from '../../../i18n/words';
+import { CLUSTER_STEP_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '#core/limits';
+import { milliseconds, nodeNamed } from '#i18n/words';
 import * as common from '../../common/commands';
-import { duration, nodeId, signed, text, whole } from '../../../input/schemas';
+import { duration, nodeId, signed, text, whole } from '#input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { targets } from '../../common/messages/targets';
 import { partitionEntries } from '../../common/target';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { signed } from '../../../input/schemas';
+import { signed } from '#input/schemas';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { zoneName } from '../config-schema';
 import { zoneCommands as t } from '../messages/zone-commands';

@@ -1,5 +1,5 @@
-import { InputError } from '../../../core/model';
-import { listed } from '../../../i18n/words';
+import { InputError } from '#core/model';
+import { listed } from '#i18n/words';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
 import { logDirChecks as t } from '../messages/log-dir-checks';

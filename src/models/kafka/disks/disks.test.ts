@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { textOf } from '../../../i18n/phrases';
+import type { Command } from '#core/command';
+import { textOf } from '#i18n/phrases';
 import type { KafkaSettings } from '../config-schema';
 import { assignedLogDir, registrationOf } from '../metadata-image';
 import { replicasOn } from '../state';

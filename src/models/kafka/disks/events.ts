@@ -1,4 +1,4 @@
-import type { BrokerId, Ms } from '../../../core/ids';
+import type { BrokerId, Ms } from '#core/ids';
 
 export type DiskEvent = LogDirChanged | LogDirWentOffline | SlowIoStarted | FetcherPartitionFailed;
 

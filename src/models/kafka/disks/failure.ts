@@ -8,8 +8,8 @@
 // restart without a repair, the replicas are offline again with that error. That was not recorded, and Kafka's error
 // and OfflineReplicaCount may differ.
 
-import type { BrokerId } from '../../../core/ids';
-import { because, compare } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { inheritFetches } from '../rules/inherited-fetch';
 import { beginShutdown } from '../rules/lifecycle';

@@ -3,9 +3,9 @@
 // - SF-7 Repairing a log directory (LogManager.readBrokerEpochFromCleanShutdownFiles)
 // - SF-10 One partition fails in a fetcher (AbstractFetcherThread.markPartitionFailed)
 
-import type { CommandHandlers, CommandOf } from '../../../core/command';
-import { because } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandHandlers, CommandOf } from '#core/command';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
 import type { LOG_DIR_COMMANDS } from '../commands/log-dirs';
 import { logDirChecks } from '../messages/log-dir-checks';

@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - SF-1 An I/O error takes a log directory offline (LogDirFailureChannel.maybeAddOfflineLogDir)
 
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { Sim } from '../sim';
 import { brokerState, replicaState, type BrokerState, type KafkaState } from '../state';
 import { partitionLayout } from '../topics/scope';

@@ -4,8 +4,8 @@
 // AssignReplicasToDirs has no response. A broker repeats it with its heartbeats until its metadata shows the choice,
 // so the partition epoch rises once, as in Kafka.
 
-import type { BrokerId } from '../../../core/ids';
-import { because } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because } from '#core/why';
 import { assignedLogDir, registrationOf } from '../metadata-image';
 import type { LogDirAssignmentContent } from '../protocol';
 import { RULES } from '../rule-catalogue';

@@ -2,7 +2,7 @@
 // - SF-8 A slow disk on a follower (ReplicaFetcherThread.processPartitionData)
 // - SF-9 A slow disk on a leader (Partition.fetchRecords)
 
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { mapped } from '../copy-state';
 import { handleFetchResponse } from '../rules/follower-fetch';
 import { endInheritedFetch } from '../rules/inherited-fetch';

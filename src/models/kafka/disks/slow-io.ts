@@ -2,8 +2,8 @@
 // - SF-8 A slow disk on a follower (ReplicaFetcherThread.processPartitionData)
 // - SF-9 A slow disk on a leader (Partition.fetchRecords)
 
-import type { BrokerId, Ms, PartitionIndex } from '../../../core/ids';
-import { because, compare } from '../../../core/why';
+import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
+import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { scopedTo } from '../topics/scope';

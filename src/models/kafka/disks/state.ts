@@ -1,5 +1,5 @@
-import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '../../../core/ids';
-import type { LogDirView } from '../../../core/log-dir-view';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex } from '#core/ids';
+import type { LogDirView } from '#core/log-dir-view';
 import type { Content, FetchRead, FetchRequest, Part } from '../protocol';
 
 /** A broker's log directories, and what its process is doing about them. */

@@ -1,4 +1,4 @@
-import type { BrokerView } from '../../../core/view';
+import type { BrokerView } from '#core/view';
 import { mapped } from '../copy-state';
 import type { Disk, KafkaState } from '../state';
 import type { Storage } from './state';

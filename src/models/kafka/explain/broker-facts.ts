@@ -1,7 +1,7 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
-import { braces, milliseconds } from '../../../i18n/words';
-import type { BrokerId } from '../../../core/ids';
-import type { Fact } from '../../../core/model';
+import { braces, milliseconds } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { Fact } from '#core/model';
 import {
   brokerState,
   replicaState,
@@ -12,8 +12,8 @@ import {
 } from '../state';
 import { fact, timeFact, word } from './facts';
 import { untilTimer } from './words';
-import { endsOf } from '../../../core/summary-list';
-import { WAITERS_LISTED } from '../../../core/limits';
+import { endsOf } from '#core/summary-list';
+import { WAITERS_LISTED } from '#core/limits';
 import { partitionOf } from '../topics/scope';
 
 /** What a broker holds, believes and waits with, field by field; what a leader keeps of its followers included. */

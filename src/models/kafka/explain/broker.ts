@@ -1,9 +1,9 @@
 import { kafkaWhy as t } from '../messages/kafka-why';
-import { braces } from '../../../i18n/words';
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
-import { because, compare, compareKnown, condition, knownOrNull } from '../../../core/why';
+import { braces } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { Explanation } from '#core/model';
+import type { Registration } from '#core/controller-view';
+import { because, compare, compareKnown, condition, knownOrNull } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { brokerState, replicaState, type BrokerState, type KafkaState } from '../state';
 import { diskWhy } from '../messages/disk-why';

@@ -1,7 +1,7 @@
-import type { Explanation, Fact, Selection } from '../../../core/model';
-import { at } from '../../../core/vector';
-import { because, compare } from '../../../core/why';
-import { quoted } from '../../../i18n/words';
+import type { Explanation, Fact, Selection } from '#core/model';
+import { at } from '#core/vector';
+import { because, compare } from '#core/why';
+import { quoted } from '#i18n/words';
 import { isPolling, phaseOf } from '../clients/consumer/position';
 import { oldestBuffered } from '../clients/producer/delivery-timeout';
 import { CLIENT_RULES } from '../clients/rule-catalogue';

@@ -1,10 +1,10 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { targets } from '../../common/messages/targets';
-import { braces, milliseconds } from '../../../i18n/words';
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation, Fact } from '../../../core/model';
-import type { MetadataRecord, Registration } from '../../../core/controller-view';
-import { because, compare } from '../../../core/why';
+import { braces, milliseconds } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { Explanation, Fact } from '#core/model';
+import type { MetadataRecord, Registration } from '#core/controller-view';
+import { because, compare } from '#core/why';
 import type { BrokerRegistration } from '../metadata-image';
 import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';

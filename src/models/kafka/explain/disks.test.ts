@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { Selection } from '../../../core/model';
+import type { Command } from '#core/command';
+import type { Selection } from '#core/model';
 import { openTrack } from '../../load';
 import { proposedSentence } from '../narration/isr-proposal';
 import { ask } from '../testing/ask';

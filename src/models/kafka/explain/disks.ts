@@ -1,7 +1,7 @@
-import type { BrokerId, Ms } from '../../../core/ids';
-import type { Explanation, Fact } from '../../../core/model';
-import { because } from '../../../core/why';
-import { milliseconds } from '../../../i18n/words';
+import type { BrokerId, Ms } from '#core/ids';
+import type { Explanation, Fact } from '#core/model';
+import { because } from '#core/why';
+import { milliseconds } from '#i18n/words';
 import { replicaDir, storageOf } from '../disks/log-dirs';
 import type { SlowIo } from '../disks/state';
 import { diskWhy as t } from '../messages/disk-why';

@@ -1,9 +1,9 @@
 import { kafkaWhy as t } from '../messages/kafka-why';
-import { braces } from '../../../i18n/words';
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
-import { about, because, condition, type Comparison } from '../../../core/why';
+import { braces } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { Explanation } from '#core/model';
+import type { Registration } from '#core/controller-view';
+import { about, because, condition, type Comparison } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { diskWhy } from '../messages/disk-why';
 import { isInOfflineLogDir, registrationOf } from '../metadata-image';

@@ -1,9 +1,9 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
-import { nameIn } from '../../../i18n/messages';
-import { braces, milliseconds } from '../../../i18n/words';
-import type { BrokerId, Ms } from '../../../core/ids';
-import type { Fact } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
+import { nameIn } from '#i18n/messages';
+import { braces, milliseconds } from '#i18n/words';
+import type { BrokerId, Ms } from '#core/ids';
+import type { Fact } from '#core/model';
+import type { Registration } from '#core/controller-view';
 import { SETTLE_MS } from '../create';
 import type { KafkaState } from '../state';
 import { untilMs } from './words';

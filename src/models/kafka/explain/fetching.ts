@@ -1,6 +1,6 @@
 import { kafkaFollower } from '../messages/kafka-follower';
 import { kafkaWhy as t } from '../messages/kafka-why';
-import type { BrokerId, Offset } from '../../../core/ids';
+import type { BrokerId, Offset } from '#core/ids';
 import { isPaused } from '../rules/clock';
 import { linkOf } from '../rules/links';
 import { registrationOf } from '../metadata-image';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Selection } from '../../../core/model';
+import type { Selection } from '#core/model';
 import { ask } from '../testing/ask';
 import { leaderWith } from '../testing/leader';
 import { clock, link, Run } from '../testing/play';

@@ -1,8 +1,8 @@
 import { kafkaFollower as t } from '../messages/kafka-follower';
 import { failedComparison } from '../../common/comparison-text';
-import { braces, milliseconds } from '../../../i18n/words';
-import type { Explanation } from '../../../core/model';
-import { because, compare, type Comparison } from '../../../core/why';
+import { braces, milliseconds } from '#i18n/words';
+import type { Explanation } from '#core/model';
+import { because, compare, type Comparison } from '#core/why';
 import { eligibility } from '../rules/isr-eligible';
 import { inSyncComparisons } from '../rules/isr-expand';
 import { outOfSyncComparisons } from '../rules/isr-shrink';

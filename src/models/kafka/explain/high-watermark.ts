@@ -1,12 +1,12 @@
 import { kafkaFollower as t } from '../messages/kafka-follower';
 import { kafkaWhy } from '../messages/kafka-why';
-import { words } from '../../../i18n/messages/words';
+import { words } from '#i18n/messages/words';
 import { brokersEach } from '../../common/comparison-text';
-import { braces } from '../../../i18n/words';
-import type { BrokerId, Offset } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
-import { about, because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import { braces } from '#i18n/words';
+import type { BrokerId, Offset } from '#core/ids';
+import type { Explanation } from '#core/model';
+import type { Registration } from '#core/controller-view';
+import { about, because, compare, compareKnown, knownOrNull } from '#core/why';
 import { highWatermarkFinding, type HighWatermarkFinding } from '../rules/high-watermark';
 import { RULES } from '../rule-catalogue';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Selection } from '../../../core/model';
+import type { Selection } from '#core/model';
 import { explain } from './index';
 import { ask } from '../testing/ask';
 import { leaderWith } from '../testing/leader';

@@ -1,6 +1,6 @@
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation, Selection } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
+import type { BrokerId } from '#core/ids';
+import type { Explanation, Selection } from '#core/model';
+import type { Registration } from '#core/controller-view';
 import { explainBroker } from './broker';
 import { brokerFacts } from './broker-facts';
 import { explainClient } from './clients';

@@ -1,8 +1,8 @@
 import { kafkaWhy as t } from '../messages/kafka-why';
-import { braces } from '../../../i18n/words';
-import type { Explanation } from '../../../core/model';
-import type { Registration } from '../../../core/controller-view';
-import { because, compare } from '../../../core/why';
+import { braces } from '#i18n/words';
+import type { Explanation } from '#core/model';
+import type { Registration } from '#core/controller-view';
+import { because, compare } from '#core/why';
 import { minIsrOf } from '../rules/high-watermark';
 import { RULES } from '../rule-catalogue';
 import { brokerState, effectiveMinIsr, replicaState, sameSet, type KafkaState } from '../state';

@@ -1,7 +1,7 @@
-import type { EndPoint } from '../../../core/ids';
-import type { Explanation, Fact } from '../../../core/model';
-import { because } from '../../../core/why';
-import { milliseconds, nodeNamed } from '../../../i18n/words';
+import type { EndPoint } from '#core/ids';
+import type { Explanation, Fact } from '#core/model';
+import { because } from '#core/why';
+import { milliseconds, nodeNamed } from '#i18n/words';
 import { linkStates } from '../../common/messages/link-state';
 import { kafkaLink as t } from '../messages/kafka-link';
 import { zoneWhy } from '../messages/zone-why';

@@ -1,9 +1,9 @@
-import { holdsMessages } from '../../../core/link';
+import { holdsMessages } from '#core/link';
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { labelText } from '../narration/message-label';
-import { braces, messageNamed, milliseconds, nodeNamed, series } from '../../../i18n/words';
-import type { Explanation, Fact } from '../../../core/model';
-import { because, type Why } from '../../../core/why';
+import { braces, messageNamed, milliseconds, nodeNamed, series } from '#i18n/words';
+import type { Explanation, Fact } from '#core/model';
+import { because, type Why } from '#core/why';
 import { linkOf } from '../rules/links';
 import { summaryOf } from '../message-summary';
 import {
@@ -16,7 +16,7 @@ import {
 import { isAboutPartitions } from '../message-view';
 import type { MetadataImage } from '../metadata-image';
 import { targets } from '../../common/messages/targets';
-import type { PartitionIndex } from '../../../core/ids';
+import type { PartitionIndex } from '#core/ids';
 import { missingBefore, whyWithheld } from '../clients/network/order';
 import { CLIENT_RULES } from '../clients/rule-catalogue';
 import { RULES } from '../rule-catalogue';

@@ -1,7 +1,7 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import { because, compare } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Explanation } from '#core/model';
+import { because, compare } from '#core/why';
 import { diskWhy } from '../messages/disk-why';
 import { readForFollower } from '../rules/fetch-read';
 import { RULES } from '../rule-catalogue';

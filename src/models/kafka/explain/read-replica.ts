@@ -1,6 +1,6 @@
-import type { BrokerId } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import { because, compare } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Explanation } from '#core/model';
+import { because, compare } from '#core/why';
 import { isPolling, phaseOf } from '../clients/consumer/position';
 import type { Consumer } from '../clients/state';
 import { readReplicaWhy as t } from '../messages/read-replica-why';

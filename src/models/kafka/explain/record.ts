@@ -1,11 +1,11 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { recordValue } from '../../common/comparison-text';
-import type { BrokerId, Offset } from '../../../core/ids';
-import { recordsBetween, type LogRecord } from '../../../core/log';
-import type { Explanation } from '../../../core/model';
+import type { BrokerId, Offset } from '#core/ids';
+import { recordsBetween, type LogRecord } from '#core/log';
+import type { Explanation } from '#core/model';
 import { lackingComparison } from '../../common/record-comparison';
-import type { Registration } from '../../../core/controller-view';
-import { because, compare } from '../../../core/why';
+import type { Registration } from '#core/controller-view';
+import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { replicasOf, replicaState, type KafkaState, type ReplicaState } from '../state';
 

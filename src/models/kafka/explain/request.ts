@@ -1,8 +1,8 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
-import { nodeNamed } from '../../../i18n/words';
-import type { StepNumber } from '../../../core/ids';
-import type { Explanation } from '../../../core/model';
-import { because, compare } from '../../../core/why';
+import { nodeNamed } from '#i18n/words';
+import type { StepNumber } from '#core/ids';
+import type { Explanation } from '#core/model';
+import { because, compare } from '#core/why';
 import type { Message } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import { brokerState, replicasOf, type KafkaState, type ReplicaState, type Waiter } from '../state';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Selection } from '../../../core/model';
+import type { Selection } from '#core/model';
 import { explain } from './index';
-import { METADATA_RECORDS_KEPT } from '../../../core/limits';
+import { METADATA_RECORDS_KEPT } from '#core/limits';
 import { ask } from '../testing/ask';
 import { clock, produce, Run } from '../testing/play';
 import { view } from '../view';

@@ -1,5 +1,5 @@
-import { milliseconds } from '../../../i18n/words';
-import type { Ms } from '../../../core/ids';
+import { milliseconds } from '#i18n/words';
+import type { Ms } from '#core/ids';
 import { kafkaWhy as t } from '../messages/kafka-why';
 import type { BrokerState } from '../state';
 

@@ -1,6 +1,6 @@
-import type { BrokerId } from '../../../core/ids';
-import type { Fact } from '../../../core/model';
-import { because, type Why } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Fact } from '#core/model';
+import { because, type Why } from '#core/why';
 import { zoneWhy as t } from '../messages/zone-why';
 import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';

@@ -1,7 +1,7 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId, Offset } from '../../../core/ids';
-import { emptyLog, firstDifference, type Log } from '../../../core/log';
-import type { BrokerView, ClusterView } from '../../../core/view';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, Offset } from '#core/ids';
+import { emptyLog, firstDifference, type Log } from '#core/log';
+import type { BrokerView, ClusterView } from '#core/view';
 
 /** The records below `end` (exclusive) of a log as it was at some frame. */
 export interface Prefix {

@@ -1,12 +1,8 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { EstablishedLeader } from '../../../core/history';
-import {
-  checkLossesAbove,
-  checkLossOf,
-  type ProduceRequests,
-} from '../../../core/produce-requests';
-import { firstDifference } from '../../../core/log';
-import type { ClusterView } from '../../../core/view';
+import type { SimulationEvent } from '#core/event';
+import type { EstablishedLeader } from '#core/history';
+import { checkLossesAbove, checkLossOf, type ProduceRequests } from '#core/produce-requests';
+import { firstDifference } from '#core/log';
+import type { ClusterView } from '#core/view';
 
 /** The newest leader that has taken over, by the rule of the producers' tally. The same object if nothing changed. */
 export function observeEstablishedLeader(

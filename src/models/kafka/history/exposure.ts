@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf, type ClusterView } from '../../../core/view';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { brokerOf, type ClusterView } from '#core/view';
 
 /** What has happened in a partition after which Kafka guarantees less. */
 export interface Exposure {

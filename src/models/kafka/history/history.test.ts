@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { scriptedTrack, type ScriptedFrame } from '../../../engine/testing/scripted';
-import type { EventData } from '../../../core/event';
-import type { StepNumber } from '../../../core/ids';
-import { oneRecord, registered, type ClusterPicture } from '../../../core/testing/cluster';
-import { at, slice } from '../../../core/vector';
+import { scriptedTrack, type ScriptedFrame } from '#engine/testing/scripted';
+import type { EventData } from '#core/event';
+import type { StepNumber } from '#core/ids';
+import { oneRecord, registered, type ClusterPicture } from '#core/testing/cluster';
+import { at, slice } from '#core/vector';
 
 const START: ClusterPicture = { logs: { 1: '', 2: '', 3: '' } };
 

@@ -1,4 +1,4 @@
-import type { SimulationEvent } from '../../../core/event';
+import type { SimulationEvent } from '#core/event';
 import {
   afterTruncation,
   observeShared,
@@ -7,13 +7,13 @@ import {
   withRead,
   type History,
   type HistoryTracker,
-} from '../../../core/history';
-import type { Invariant, Situation } from '../../../core/invariant';
-import { trackSentRequest } from '../../../core/produce-requests';
+} from '#core/history';
+import type { Invariant, Situation } from '#core/invariant';
+import { trackSentRequest } from '#core/produce-requests';
 import { observeDurability, startDurability, type Durability } from './durability';
 import { observeEstablishedLeader, observeLosses } from './established-leader';
 import { observeRecords, withAcknowledgedEnd } from './record-harms';
-import type { Ms } from '../../../core/ids';
+import type { Ms } from '#core/ids';
 import { NO_EXPOSURE, observeExposure, type Exposure } from './exposure';
 
 export interface KafkaHistory extends History {

@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../../../core/event';
-import { withHarm, type Harms, type RecordHarm } from '../../../core/harms';
-import type { Ms } from '../../../core/ids';
-import { OUTAGE_AFTER_MS } from '../../../core/scoreboard';
-import { append, at } from '../../../core/vector';
-import { brokerOf, type ClusterView } from '../../../core/view';
+import type { SimulationEvent } from '#core/event';
+import { withHarm, type Harms, type RecordHarm } from '#core/harms';
+import type { Ms } from '#core/ids';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { append, at } from '#core/vector';
+import { brokerOf, type ClusterView } from '#core/view';
 
 /** Comes before the waits are observed, because a consumer's wait can begin with the acknowledgement. */
 export function withAcknowledgedEnd<Past extends { readonly harms: Harms }>(

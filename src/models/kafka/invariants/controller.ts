@@ -1,11 +1,11 @@
 import { invariantMessages } from '../../common/messages/invariants';
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import type { KafkaInvariant } from '../history';
-import { establishedLeader, brokerOf, type ClusterView } from '../../../core/view';
+import { establishedLeader, brokerOf, type ClusterView } from '#core/view';
 import type { PartitionChanged } from '../controller-events';
-import { braces } from '../../../i18n/words';
-import { phrasesOf } from '../../../i18n/phrases';
-import type { Phrase } from '../../../core/phrase';
+import { braces } from '#i18n/words';
+import { phrasesOf } from '#i18n/phrases';
+import type { Phrase } from '#core/phrase';
 import { effectiveMinIsr, sameSet, sorted } from '../state';
 import { electable, isRunning } from './durability';
 import { changedBrokers } from './high-watermark';

@@ -1,12 +1,12 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import { acknowledgedByAll, firstMissing, type Prefix } from '../history/durability';
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId, Offset } from '../../../core/ids';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, Offset } from '#core/ids';
 import type { KafkaInvariant, KafkaSituation } from '../history';
-import { firstDifference } from '../../../core/log';
-import { brokerOf, type ClusterView } from '../../../core/view';
+import { firstDifference } from '#core/log';
+import { brokerOf, type ClusterView } from '#core/view';
 import { changedBrokers } from './high-watermark';
-import { phrasesOf } from '../../../i18n/phrases';
+import { phrasesOf } from '#i18n/phrases';
 
 const findings = phrasesOf(t);
 

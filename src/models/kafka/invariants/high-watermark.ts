@@ -1,8 +1,8 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
-import type { SimulationEvent } from '../../../core/event';
+import type { SimulationEvent } from '#core/event';
 import type { KafkaInvariant, KafkaSituation } from '../history';
-import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
-import { phrasesOf } from '../../../i18n/phrases';
+import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
+import { phrasesOf } from '#i18n/phrases';
 import { effectiveMinIsr } from '../state';
 
 const findings = phrasesOf(t);

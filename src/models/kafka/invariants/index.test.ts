@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerView, ClusterView, BrokerInternals } from '../../../core/view';
-import { because } from '../../../core/why';
-import { textOf } from '../../../i18n/phrases';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerView, ClusterView, BrokerInternals } from '#core/view';
+import { because } from '#core/why';
+import { textOf } from '#i18n/phrases';
 import { INVARIANTS } from './index';
 import { crash, FENCED, link, pause, produce, resume, start, wait } from '../testing/commands';
 import { play, type Player } from '../testing/player';

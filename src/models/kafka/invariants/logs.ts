@@ -1,13 +1,13 @@
 import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
 import { logMatching as sharedLogMatching } from '../../common/log-matching';
 import type { KafkaInvariant } from '../history';
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId, Offset } from '../../../core/ids';
-import { batchesAbove, batchIndexAbove, recordsBetween, type Batch } from '../../../core/log';
-import { at, slice } from '../../../core/vector';
-import { brokerOf, type BrokerView, type ClusterView } from '../../../core/view';
-import { phrasesOf } from '../../../i18n/phrases';
-import type { Phrase } from '../../../core/phrase';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, Offset } from '#core/ids';
+import { batchesAbove, batchIndexAbove, recordsBetween, type Batch } from '#core/log';
+import { at, slice } from '#core/vector';
+import { brokerOf, type BrokerView, type ClusterView } from '#core/view';
+import { phrasesOf } from '#i18n/phrases';
+import type { Phrase } from '#core/phrase';
 
 const findings = phrasesOf(t);
 

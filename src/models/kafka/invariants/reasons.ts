@@ -2,11 +2,11 @@
  * How a violation became possible. It is one of the gaps in docs/fidelity.md only if the rules are those of Kafka 4.4 and
  * the frame has that gap's very conditions. The other sentences say what the run contains, and claim no cause.
  */
-import type { SimulationEvent } from '../../../core/event';
-import type { ViolationReason } from '../../../core/invariant';
-import type { Phrase } from '../../../core/phrase';
-import { brokerOf } from '../../../core/view';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { SimulationEvent } from '#core/event';
+import type { ViolationReason } from '#core/invariant';
+import type { Phrase } from '#core/phrase';
+import { brokerOf } from '#core/view';
+import { phrasesOf } from '#i18n/phrases';
 import type { KafkaConfig } from '../config-schema';
 import { KAFKA_4_4, olderRules } from '../defaults';
 import type { KafkaSituation } from '../history';

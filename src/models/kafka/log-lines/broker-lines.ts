@@ -1,8 +1,8 @@
 // What a broker writes to server.log about its process and its log.
 
-import type { EventOf } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { EventOf } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import { RULES } from '../rule-catalogue';
 import { haltLines, logManagerLine, unreportedLogDirText } from './disk-lines';
 import {

@@ -1,6 +1,6 @@
 // What a producer logs about a retry, a consumer about its read replica, and what the reassignment tool prints about throttles.
 
-import type { EventOf } from '../../../core/event';
+import type { EventOf } from '#core/event';
 import {
   logged,
   namesOf,

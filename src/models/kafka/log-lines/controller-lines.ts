@@ -1,9 +1,9 @@
 // What the controller writes about elections, fencing and rejected ISR changes.
 
-import type { Registration } from '../../../core/controller-view';
-import type { EventOf } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { Registration } from '#core/controller-view';
+import type { EventOf } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import { RULES } from '../rule-catalogue';
 import { brokerStates, zooKeeperWriteLines } from './isr-lines';
 import { registrationText } from './leadership-lines';

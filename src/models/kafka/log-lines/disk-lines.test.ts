@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { configOf } from '../testing/options';
 import { clock, link, produce } from '../testing/play';
 import { runLog } from './testing/run-log';

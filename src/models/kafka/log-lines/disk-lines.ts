@@ -1,8 +1,8 @@
 // What a broker writes to server.log about its log directories and its fetchers.
 
-import type { EventOf } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { EventOf } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import {
   directoryIdOf,
   isSince,

@@ -1,7 +1,7 @@
 // What a follower writes to server.log when it cannot reach its leader.
 
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import { isSince, logged, serverLine, silent, type Logged, type LogLine, type Scene } from './line';
 
 /** replica.socket.timeout.ms by default. */

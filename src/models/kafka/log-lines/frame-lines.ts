@@ -1,8 +1,8 @@
 /** The log lines of a run with several partitions, frame by frame. */
-import type { Ms } from '../../../core/ids';
-import { viewOfPartition, type Model } from '../../../core/model';
-import type { StepFrame } from '../../../core/step';
-import { concerns } from '../../../engine/situations';
+import type { Ms } from '#core/ids';
+import { viewOfPartition, type Model } from '#core/model';
+import type { StepFrame } from '#core/step';
+import { concerns } from '#engine/situations';
 import type { GenerationName } from '../versions';
 import { textOf, type LogLine, type Scene } from './line';
 import { logLinesOf, UNLOGGED } from './log-lines';

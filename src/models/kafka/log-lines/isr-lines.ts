@@ -1,8 +1,8 @@
 // What a leader writes to server.log about its ISR.
 
-import type { EventOf } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { EventOf } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import { skippedLines } from './leadership-lines';
 import {
   isSince,

@@ -1,8 +1,8 @@
 // What a broker writes when it applies a new state of the partition, mostly to state-change.log.
 
-import type { Registration } from '../../../core/controller-view';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf } from '../../../core/view';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
 import {
   directoryIdOf,
   controllerIdOf,

@@ -1,8 +1,8 @@
-import type { ClusterConfig } from '../../../core/config';
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId, EndPoint, Ms } from '../../../core/ids';
-import type { ClusterView } from '../../../core/view';
-import { splitPartitionName } from '../../../core/partition-name';
+import type { ClusterConfig } from '#core/config';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, EndPoint, Ms } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import { splitPartitionName } from '#core/partition-name';
 import type { KafkaBehaviour } from '../config-schema';
 import { settingsOf } from '../defaults';
 import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../versions';

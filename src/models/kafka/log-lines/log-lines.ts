@@ -3,8 +3,8 @@
 // clusters. Other lines follow Kafka's source and public logs. Before 2.7, one line stands for a whole ISR change, and
 // is shown at the frame where the change is stored.
 
-import type { EventType } from '../../../core/event';
-import { brokerOf } from '../../../core/view';
+import type { EventType } from '#core/event';
+import { brokerOf } from '#core/view';
 import { processLines, servingLines, truncationLines } from './broker-lines';
 import { readReplicaLines, retryLine, throttleLines } from './client-lines';
 import {

@@ -1,10 +1,10 @@
-import type { EventType } from '../../../core/event';
-import type { BrokerId, FrameIndex } from '../../../core/ids';
-import type { Topic } from '../../../core/subject';
-import { IMPORTANCE, type Importance } from '../../../engine/importance';
-import { type Meanings, byChange } from '../../../engine/meaning';
-import { type ModelRows, valueBefore } from '../../../engine/rows';
-import { lastKind, lastAbout, lastElection, newest, searchBack } from '../../../engine/search-back';
+import type { EventType } from '#core/event';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import type { Topic } from '#core/subject';
+import { IMPORTANCE, type Importance } from '#engine/importance';
+import { type Meanings, byChange } from '#engine/meaning';
+import { type ModelRows, valueBefore } from '#engine/rows';
+import { lastKind, lastAbout, lastElection, newest, searchBack } from '#engine/search-back';
 import type { IsrChangeProposed, PartitionChanged } from '../controller-events';
 import { without, isReassigning } from '../assignment';
 import { lagCause } from '../disks/meanings';

@@ -1,5 +1,5 @@
-import type { SharedEvent } from '../../../core/event';
-import type { Meanings } from '../../../engine/meaning';
+import type { SharedEvent } from '#core/event';
+import type { Meanings } from '#engine/meaning';
 import { CLIENT_MEANINGS } from '../clients/meanings';
 import { DISK_MEANINGS } from '../disks/meanings';
 import type { KafkaEvent } from '../events';

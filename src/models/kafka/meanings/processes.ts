@@ -1,9 +1,9 @@
-import type { EventType } from '../../../core/event';
-import { topicOfMessage } from '../../../core/subject';
-import { IMPORTANCE } from '../../../engine/importance';
-import { type Meanings, previousInStep, byChange } from '../../../engine/meaning';
-import { lastKind, lastAbout } from '../../../engine/search-back';
-import { capitalized, nodeNamed } from '../../../i18n/words';
+import type { EventType } from '#core/event';
+import { topicOfMessage } from '#core/subject';
+import { IMPORTANCE } from '#engine/importance';
+import { type Meanings, previousInStep, byChange } from '#engine/meaning';
+import { lastKind, lastAbout } from '#engine/search-back';
+import { capitalized, nodeNamed } from '#i18n/words';
 import { SHARED } from '../../common/meanings';
 import { clusterSentence as t } from '../messages/cluster-sentence';
 import {

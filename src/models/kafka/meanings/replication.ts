@@ -1,15 +1,9 @@
-import type { EventOf, EventType } from '../../../core/event';
-import type { FrameIndex } from '../../../core/ids';
-import { IMPORTANCE } from '../../../engine/importance';
-import type { Meanings } from '../../../engine/meaning';
-import type { ModelRows } from '../../../engine/rows';
-import {
-  lastKind,
-  lastAbout,
-  lastHighWatermark,
-  lastEnd,
-  searchBack,
-} from '../../../engine/search-back';
+import type { EventOf, EventType } from '#core/event';
+import type { FrameIndex } from '#core/ids';
+import { IMPORTANCE } from '#engine/importance';
+import type { Meanings } from '#engine/meaning';
+import type { ModelRows } from '#engine/rows';
+import { lastKind, lastAbout, lastHighWatermark, lastEnd, searchBack } from '#engine/search-back';
 import { SHARED } from '../../common/meanings';
 import { replicaEvents as t } from '../messages/replica-events';
 import { highWatermarkSentence } from '../narration/events';

@@ -1,8 +1,8 @@
-import type { EventOf, EventType } from '../../../core/event';
-import { type StepNumber, type FrameIndex, isClientRequest } from '../../../core/ids';
-import { IMPORTANCE } from '../../../engine/importance';
-import type { Meanings, Effect } from '../../../engine/meaning';
-import type { ModelRows } from '../../../engine/rows';
+import type { EventOf, EventType } from '#core/event';
+import { type StepNumber, type FrameIndex, isClientRequest } from '#core/ids';
+import { IMPORTANCE } from '#engine/importance';
+import type { Meanings, Effect } from '#engine/meaning';
+import type { ModelRows } from '#engine/rows';
 import {
   lastKind,
   lastAbout,
@@ -10,7 +10,7 @@ import {
   lastIsr,
   lastReached,
   lastEnd,
-} from '../../../engine/search-back';
+} from '#engine/search-back';
 import { SHARED } from '../../common/meanings';
 import { lastDiskFault } from '../disks/meanings';
 import { sentSentence, clientResponseSentence } from '../narration/client-responses';

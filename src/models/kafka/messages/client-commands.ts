@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The commands for producers and consumers, and their forms. */
 export const clientCommands = messages('client-commands', {

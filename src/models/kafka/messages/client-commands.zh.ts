@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { clientCommands as english } from './client-commands';
 
 /** Chinese of client-commands.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** A client that is named after its role needs no name in a sentence. */
 function subject(role: string, client: Value): string {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { clientEvents as english } from './client-events';
 
 /** Chinese of client-events.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about the requests of clients and operators, and the responses to them. */
 export const clientResponses = messages('client-responses', {

@@ -1,5 +1,5 @@
 import type { clientResponses as english } from './client-responses';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of client-responses.ts. */
 export const clientResponses: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 type Problem = Readonly<Record<'setting' | 'value' | 'allowed', string>>;
 

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { clientSettings as english } from './client-settings';
 
 /** Chinese of client-settings.ts. */

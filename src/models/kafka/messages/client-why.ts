@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a selected producer or consumer is waiting for. */
 export const clientWhy = messages('client-why', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { clientWhy as english } from './client-why';
 
 /** Chinese of client-why.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about produce requests that only Kafka has. `request` is as in produce-sentence.ts. */
 export const clusterProduce = messages('cluster-produce', {

@@ -1,5 +1,5 @@
 import type { clusterProduce as english } from './cluster-produce';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of cluster-produce.ts. */
 export const clusterProduce: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about processes, registrations, configuration, the network and background traffic. */
 export const clusterSentence = messages('cluster-sentence', {

@@ -1,5 +1,5 @@
 import type { clusterSentence as english } from './cluster-sentence';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of cluster-sentence.ts. */
 export const clusterSentence: Translation<typeof english> = {

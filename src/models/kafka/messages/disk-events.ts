@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Sentences about log directories and fetchers. `disk` is one of the first two messages. */
 export const diskEvents = messages('disk-events', {

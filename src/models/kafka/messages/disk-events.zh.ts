@@ -1,5 +1,5 @@
 import type { diskEvents as english } from './disk-events';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of disk-events.ts. */
 export const diskEvents: Translation<typeof english> = {

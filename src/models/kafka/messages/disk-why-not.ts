@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The clauses of “Why not?” about log directories, failed partitions and throttles. `disk` is one of the first two. */
 export const diskWhyNot = messages('disk-why-not', {

@@ -1,5 +1,5 @@
-import { joined } from '../../../i18n/characters';
-import type { Translation } from '../../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { diskWhyNot as english } from './disk-why-not';
 
 /** Chinese of disk-why-not.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Answers to why about log directories, failed partitions and throttles. `disk` is one of the first two messages. */
 export const diskWhy = messages('disk-why', {

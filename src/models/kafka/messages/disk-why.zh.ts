@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { diskWhy as english } from './disk-why';
 
 /** Chinese of disk-why.ts. */

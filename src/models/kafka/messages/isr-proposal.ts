@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about AlterPartition, and the sentences that explain a proposal or an error. */
 export const isrProposal = messages('isr-proposal', {

@@ -1,5 +1,5 @@
 import type { isrProposal as english } from './isr-proposal';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of isr-proposal.ts. */
 export const isrProposal: Translation<typeof english> = {

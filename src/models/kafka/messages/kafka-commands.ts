@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Names, descriptions and form texts of Kafka's commands. */
 export const kafkaCommands = messages('kafka-commands', {

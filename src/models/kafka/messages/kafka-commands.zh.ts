@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { kafkaCommands as english } from './kafka-commands';
 
 export const kafkaCommands: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Texts of Kafka's configuration form. */
 export const kafkaConfig = messages('kafka-config', {

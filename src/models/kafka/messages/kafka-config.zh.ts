@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { kafkaConfig as english } from './kafka-config';
 
 export const kafkaConfig: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Explanations of a Kafka message, request, record or controller, and the values of their fields. */
 export const kafkaFacts = messages('kafka-facts', {

@@ -1,5 +1,5 @@
 import type { kafkaFacts as english } from './kafka-facts';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of kafka-facts.ts. */
 export const kafkaFacts: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Explanations of a Kafka follower’s ISR membership and of the high watermark. */
 export const kafkaFollower = messages('kafka-follower', {

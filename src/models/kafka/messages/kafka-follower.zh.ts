@@ -1,5 +1,5 @@
 import type { kafkaFollower as english } from './kafka-follower';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of kafka-follower.ts. */
 export const kafkaFollower: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 import type { kafkaInvariantMessages as english } from './kafka-invariants';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of kafka-invariants.ts. */
 export const kafkaInvariantMessages: Translation<typeof english> = {

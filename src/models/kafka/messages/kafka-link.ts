@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The explanation of a selected link. */
 export const kafkaLink = messages('kafka-link', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { kafkaLink as english } from './kafka-link';
 
 export const kafkaLink: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a command cannot run in the current state of a Kafka cluster. */
 export const kafkaRejections = messages('kafka-rejections', {

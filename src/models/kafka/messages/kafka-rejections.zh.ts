@@ -1,5 +1,5 @@
 import type { kafkaRejections as english } from './kafka-rejections';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of kafka-rejections.ts. */
 export const kafkaRejections: Translation<typeof english> = {

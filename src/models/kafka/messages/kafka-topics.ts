@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What is wrong with the topics of a configuration. */
 export const kafkaTopics = messages('kafka-topics', {

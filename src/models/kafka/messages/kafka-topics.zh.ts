@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { kafkaTopics as english } from './kafka-topics';
 
 export const kafkaTopics: Translation<typeof english> = {

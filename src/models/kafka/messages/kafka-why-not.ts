@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The clauses of “Why not?”: what is in the way, what follows from that, and what would change it. */
 export const kafkaWhyNot = messages('kafka-why-not', {

@@ -1,7 +1,7 @@
-import { joined } from '../../../i18n/characters';
-import type { Translation } from '../../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { kafkaWhyNot as english } from './kafka-why-not';
-import { zoneName } from '../../../i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 
 export const kafkaWhyNot: Translation<typeof english> = {
   so: (cause, effect) => joined(cause, '，所以', effect),

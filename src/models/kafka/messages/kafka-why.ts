@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Explanations of a Kafka broker’s role, of an offline partition and of the ISR. */
 export const kafkaWhy = messages('kafka-why', {

@@ -1,5 +1,5 @@
 import type { kafkaWhy as english } from './kafka-why';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of kafka-why.ts. */
 export const kafkaWhy: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why log directories are rejected in a configuration, and why a command about them cannot run. */
 export const logDirChecks = messages('log-dir-checks', {

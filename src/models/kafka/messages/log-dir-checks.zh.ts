@@ -1,5 +1,5 @@
 import type { logDirChecks as english } from './log-dir-checks';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of log-dir-checks.ts. */
 export const logDirChecks: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The commands for log directories and fetchers, and their forms. */
 export const logDirCommands = messages('log-dir-commands', {

@@ -1,5 +1,5 @@
 import type { logDirCommands as english } from './log-dir-commands';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of log-dir-commands.ts. */
 export const logDirCommands: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Long and short labels for messages between processes (`MessageSummary`). */
 export const messageLabels = messages('message-label', {

@@ -1,5 +1,5 @@
 import type { messageLabels as english } from './message-label';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of message-label.ts. */
 export const messageLabels: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Sentences about the controller’s changes to the partition. One event combines several of them. */
 export const partitionSentence = messages('partition-sentence', {

@@ -1,5 +1,5 @@
 import type { partitionSentence as english } from './partition-sentence';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of partition-sentence.ts. */
 export const partitionSentence: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Why a consumer with client.rack reads where it does, and why it gets nothing there. */
 export const readReplicaWhy = messages('read-replica-why', {

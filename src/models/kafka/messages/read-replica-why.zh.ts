@@ -1,5 +1,5 @@
-import { joined } from '../../../i18n/characters';
-import type { Translation } from '../../../i18n/messages';
+import { joined } from '#i18n/characters';
+import type { Translation } from '#i18n/messages';
 import type { readReplicaWhy as english } from './read-replica-why';
 
 /** Chinese of read-replica-why.ts. */

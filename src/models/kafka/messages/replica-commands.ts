@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The commands that reassign the partition and delete records, and their forms. */
 export const replicaCommands = messages('replica-commands', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { replicaCommands as english } from './replica-commands';
 
 /** Chinese of replica-commands.ts. */

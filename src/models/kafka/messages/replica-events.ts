@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Sentences about reassignments, throttles and the log start offset. */
 export const replicaEvents = messages('replica-events', {

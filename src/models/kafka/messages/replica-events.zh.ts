@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { replicaEvents as english } from './replica-events';
 
 /** Chinese of replica-events.ts. */

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about follower fetches and log truncation. */
 export const replication = messages('replication', {

@@ -1,5 +1,5 @@
 import type { replication as english } from './replication';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of replication.ts. */
 export const replication: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences for “run until”: how much time passed, and whether the condition was met. */
 export const runEnded = messages('run-ended', {

@@ -1,5 +1,5 @@
 import type { runEnded as english } from './run-ended';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of run-ended.ts. */
 export const runEnded: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Captions of the cluster view. `partitions` is one name, a few names or a count. */
 export const severalPartitions = messages('several-partitions', {

@@ -1,5 +1,5 @@
 import type { severalPartitions as english } from './several-partitions';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of several-partitions.ts. */
 export const severalPartitions: Translation<typeof english> = {

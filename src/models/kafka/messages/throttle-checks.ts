@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Why a command about a throttle cannot run. */
 export const throttleChecks = messages('throttle-checks', {

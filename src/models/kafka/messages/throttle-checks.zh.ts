@@ -1,5 +1,5 @@
 import type { throttleChecks as english } from './throttle-checks';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of throttle-checks.ts. */
 export const throttleChecks: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a timer will do when it fires; `who` is the process that it belongs to. */
 export const upcoming = messages('upcoming', {

@@ -1,5 +1,5 @@
 import type { upcoming as english } from './upcoming';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of upcoming.ts. */
 export const upcoming: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** How a violation of one of Kafka's invariants became possible. */
 export const violationReasons = messages('violation-reasons', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { violationReasons as english } from './violation-reasons';
 
 export const violationReasons: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Why zones or voters are rejected in a configuration, and why a command about them cannot run. */
 export const zoneChecks = messages('zone-checks', {

@@ -1,6 +1,6 @@
 import type { zoneChecks as english } from './zone-checks';
-import type { Translation } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import type { Translation } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Chinese of zone-checks.ts. */
 export const zoneChecks: Translation<typeof english> = {

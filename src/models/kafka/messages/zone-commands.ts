@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The names, descriptions and forms of the zone and voter commands. */
 export const zoneCommands = messages('zone-commands', {

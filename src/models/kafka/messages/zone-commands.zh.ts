@@ -1,6 +1,6 @@
 import type { zoneCommands as english } from './zone-commands';
-import type { Translation } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import type { Translation } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Chinese of zone-commands.ts. */
 export const zoneCommands: Translation<typeof english> = {

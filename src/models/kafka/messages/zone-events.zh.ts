@@ -1,6 +1,6 @@
 import type { zoneEvents as english } from './zone-events';
-import type { Translation } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import type { Translation } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Chinese of zone-events.ts. */
 export const zoneEvents: Translation<typeof english> = {

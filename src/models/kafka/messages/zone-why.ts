@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** What Why says about zones and the controller quorum. */
 export const zoneWhy = messages('zone-why', {

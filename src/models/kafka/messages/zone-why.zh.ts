@@ -1,6 +1,6 @@
 import type { zoneWhy as english } from './zone-why';
-import type { Translation } from '../../../i18n/messages';
-import { zoneName } from '../../../i18n/zone-name';
+import type { Translation } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Chinese of zone-why.ts. */
 export const zoneWhy: Translation<typeof english> = {

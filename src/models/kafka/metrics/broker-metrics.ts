@@ -1,4 +1,4 @@
-import { leaderMinIsrOf, type BrokerView, type BrokerInternals } from '../../../core/view';
+import { leaderMinIsrOf, type BrokerView, type BrokerInternals } from '#core/view';
 import {
   facetsOf,
   MBEAN_PARTITION,
@@ -6,9 +6,9 @@ import {
   type LogEnd,
   type MetricKind,
   type MetricValue,
-} from '../../../core/metric';
+} from '#core/metric';
 import { brokerNumber } from '../../common/metrics';
-import { isReplicaOffline } from '../../../core/log-dir-view';
+import { isReplicaOffline } from '#core/log-dir-view';
 
 type Read = (internals: BrokerInternals, broker: BrokerView<LogEnd>) => MetricValue;
 

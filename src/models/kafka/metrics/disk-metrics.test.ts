@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { listMetrics, readingOf } from '../../../core/metric';
+import type { Command } from '#core/command';
+import { listMetrics, readingOf } from '#core/metric';
 import { clock } from '../testing/play';
 import { failAndNotice, withTwoLogDirs } from '../testing/storage';
 import { view } from '../view';

@@ -1,5 +1,5 @@
-import type { ControllerView, RegisteredBroker } from '../../../core/controller-view';
-import type { PartitionView } from '../../../core/view';
+import type { ControllerView, RegisteredBroker } from '#core/controller-view';
+import type { PartitionView } from '#core/view';
 import { brokerDiffers, KAFKA_BROKER_METRICS } from './broker-metrics';
 import {
   facetsOf,
@@ -9,7 +9,7 @@ import {
   type MetricSet,
   type MetricValue,
   type Reading,
-} from '../../../core/metric';
+} from '#core/metric';
 import {
   BEHIND,
   endsDiffer,

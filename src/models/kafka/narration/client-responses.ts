@@ -1,7 +1,7 @@
 import { clientResponses as t } from '../messages/client-responses';
 import type { ClientAnswered, ElectionAnswered, ProduceSent } from '../events';
-import { offsetsNamed, quoted } from '../../../i18n/words';
-import type { ClusterView } from '../../../core/view';
+import { offsetsNamed, quoted } from '#i18n/words';
+import type { ClusterView } from '#core/view';
 
 /** A producer's request sets out. */
 export function sentSentence({ broker, acks, values }: ProduceSent): string {

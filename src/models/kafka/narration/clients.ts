@@ -1,5 +1,5 @@
-import type { ClusterView } from '../../../core/view';
-import { paragraph, quoted, series } from '../../../i18n/words';
+import type { ClusterView } from '#core/view';
+import { paragraph, quoted, series } from '#i18n/words';
 import type { ClientEventOf } from '../clients/events';
 import { clientCommands } from '../messages/client-commands';
 import { keysText, rateText, settingsText } from '../commands/applications';

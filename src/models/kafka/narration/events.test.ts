@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KafkaEvent } from '../events';
-import { oneRecord } from '../../../core/testing/cluster';
-import { because, compare } from '../../../core/why';
+import { oneRecord } from '#core/testing/cluster';
+import { because, compare } from '#core/why';
 import { PLAIN, narrate } from '../testing/narrate';
 
 describe('sentenceOf what is heard between brokers', () => {

@@ -9,9 +9,9 @@ import type {
   MessageChanged,
   NodeChanged,
 } from '../events';
-import type { HighWatermarkAdvanced } from '../../../core/event';
-import { boundaryAt } from '../../../core/log';
-import { brokerOf, linkOf, type ClusterView } from '../../../core/view';
+import type { HighWatermarkAdvanced } from '#core/event';
+import { boundaryAt } from '#core/log';
+import { brokerOf, linkOf, type ClusterView } from '#core/view';
 import { usesUnconfirmedShrink } from './isr-proposal';
 import { diskEvents } from '../messages/disk-events';
 import {
@@ -21,7 +21,7 @@ import {
   nodeNamed,
   paragraph,
   roundedDuration,
-} from '../../../i18n/words';
+} from '#i18n/words';
 
 /** Whose high watermark moved, and the set that has reached it (with a change that is only asked for, if that counts). */
 export function highWatermarkSentence(

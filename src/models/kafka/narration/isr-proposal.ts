@@ -5,22 +5,11 @@ import type {
   IsrChangeProposed,
   IsrCommitted,
 } from '../controller-events';
-import type { BrokerId } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import { logDirOf } from '../../../core/log-dir-view';
-import {
-  brokerOf,
-  type ClusterView,
-  type FollowerView,
-  type BrokerInternals,
-} from '../../../core/view';
-import {
-  braces,
-  brokersNamed,
-  milliseconds,
-  paragraph,
-  roundedDuration,
-} from '../../../i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { logDirOf } from '#core/log-dir-view';
+import { brokerOf, type ClusterView, type FollowerView, type BrokerInternals } from '#core/view';
+import { braces, brokersNamed, milliseconds, paragraph, roundedDuration } from '#i18n/words';
 
 /** A proposal to shrink or expand the ISR, with its reason. */
 export function proposedSentence(event: IsrChangeProposed, after: ClusterView): string {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
-import { loadLanguage } from '../../../i18n/load';
-import { choose, ENGLISH } from '../../../i18n/messages';
-import { summaryKey, type MessageSummary } from '../../../core/message-summary';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { summaryKey, type MessageSummary } from '#core/message-summary';
 import { labelText, shortLabelText } from './message-label';
 
 afterEach(() => {

@@ -1,6 +1,6 @@
 import { messageLabels as t } from '../messages/message-label';
-import type { MessageSummary } from '../../../core/message-summary';
-import { braces, series } from '../../../i18n/words';
+import type { MessageSummary } from '#core/message-summary';
+import { braces, series } from '#i18n/words';
 
 /** What a message says, in a few words, in the language that is chosen. */
 export function labelText(summary: MessageSummary): string {

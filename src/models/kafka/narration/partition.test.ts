@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PartitionChanged } from '../controller-events';
-import { registered } from '../../../core/testing/cluster';
-import type { Registration } from '../../../core/controller-view';
+import { registered } from '#core/testing/cluster';
+import type { Registration } from '#core/controller-view';
 import { narrate } from '../testing/narrate';
 
 function changed(

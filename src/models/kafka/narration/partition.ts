@@ -1,9 +1,9 @@
 import { partitionSentence as t } from '../messages/partition-sentence';
 import type { PartitionChanged } from '../controller-events';
-import type { BrokerId } from '../../../core/ids';
-import { brokerOf, isUp, type ClusterView } from '../../../core/view';
-import type { Registration } from '../../../core/controller-view';
-import { braces, brokersNamed, paragraph } from '../../../i18n/words';
+import type { BrokerId } from '#core/ids';
+import { brokerOf, isUp, type ClusterView } from '#core/view';
+import type { Registration } from '#core/controller-view';
+import { braces, brokersNamed, paragraph } from '#i18n/words';
 import { sameSet } from '../state';
 import { assignmentSentences } from './replicas';
 

@@ -1,20 +1,20 @@
 import { clusterProduce as t } from '../messages/cluster-produce';
-import { words } from '../../../i18n/messages/words';
+import { words } from '#i18n/messages/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,
   ProduceRejected,
   ProduceWaiting,
   SimulationEvent,
-} from '../../../core/event';
-import type { ClusterView } from '../../../core/view';
+} from '#core/event';
+import type { ClusterView } from '#core/view';
 import {
   acknowledgedSentence,
   failedSentence,
   pendingRequest,
   rejectedSentence,
 } from '../../common/narration/produce';
-import { offsetsNamed, quoted } from '../../../i18n/words';
+import { offsetsNamed, quoted } from '#i18n/words';
 
 /** A cluster of processes waits for the high watermark, whoever is in the ISR by then. */
 export function clusterWaitingSentence({ values, target }: ProduceWaiting): string {

@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../core/ids';
-import { brokersNamed } from '../../../i18n/words';
+import type { BrokerId } from '#core/ids';
+import { brokersNamed } from '#i18n/words';
 import type { PartitionChanged } from '../controller-events';
 import { replicaEvents as t } from '../messages/replica-events';
 import type { DeleteRecordsAnswered, ReassignmentAnswered } from '../replica-events';

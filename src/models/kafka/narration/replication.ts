@@ -5,12 +5,12 @@ import type {
   FollowerHighWatermarkMoved,
   FollowerProgressed,
 } from '../events';
-import type { FollowerFetched, LogTruncated } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import { recordsBetween } from '../../../core/log';
-import { brokerOf, type ClusterView } from '../../../core/view';
+import type { FollowerFetched, LogTruncated } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { recordsBetween } from '#core/log';
+import { brokerOf, type ClusterView } from '#core/view';
 import { removedValues } from '../../common/narration/events';
-import { offsetsNamed, paragraph, quoted, roundedDuration } from '../../../i18n/words';
+import { offsetsNamed, paragraph, quoted, roundedDuration } from '#i18n/words';
 
 /** A leader's response to a follower's fetch. */
 export function fetchResponseSentence(event: FetchAnswered): string {

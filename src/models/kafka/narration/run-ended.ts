@@ -1,6 +1,6 @@
 import { runEnded as ended } from '../messages/run-ended';
 import type { RunEnded } from '../events';
-import { braces, paragraph, roundedDuration } from '../../../i18n/words';
+import { braces, paragraph, roundedDuration } from '#i18n/words';
 import { targets } from '../../common/messages/targets';
 import { elapsedSentence } from '../../common/narration/events';
 

@@ -1,9 +1,9 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import type { EventGroup } from '../../../core/model';
-import { healthOf } from '../../../core/partition-health';
-import { brokerOf, type ClusterView } from '../../../core/view';
-import { capitalized, ended, paragraph } from '../../../i18n/words';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { EventGroup } from '#core/model';
+import { healthOf } from '#core/partition-health';
+import { brokerOf, type ClusterView } from '#core/view';
+import { capitalized, ended, paragraph } from '#i18n/words';
 import { partitionSentences } from '../../common/messages/partition-sentences';
 import { electionSentence, namedPartitions } from '../../common/partition-sentences';
 import type { PartitionChanged } from '../controller-events';

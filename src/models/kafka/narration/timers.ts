@@ -1,8 +1,8 @@
 import { upcoming as t } from '../messages/upcoming';
-import type { BrokerId, Ms, NodeId, Offset } from '../../../core/ids';
-import { losesMessages } from '../../../core/link';
-import { brokerOf, type BrokerView, type ClusterView, type TimerView } from '../../../core/view';
-import { brokersNamed, nodeNamed } from '../../../i18n/words';
+import type { BrokerId, Ms, NodeId, Offset } from '#core/ids';
+import { losesMessages } from '#core/link';
+import { brokerOf, type BrokerView, type ClusterView, type TimerView } from '#core/view';
+import { brokersNamed, nodeNamed } from '#i18n/words';
 
 type AnyView = ClusterView<{ readonly endOffset: Offset }>;
 

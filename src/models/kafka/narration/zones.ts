@@ -1,5 +1,5 @@
-import type { ClusterView } from '../../../core/view';
-import { braces, paragraph } from '../../../i18n/words';
+import type { ClusterView } from '#core/view';
+import { braces, paragraph } from '#i18n/words';
 import type { ConnectionChanged, LinkChanged } from '../events';
 import { clusterSentence } from '../messages/cluster-sentence';
 import { zoneEvents as t } from '../messages/zone-events';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../core/ids';
+import type { NodeId } from '#core/ids';
 import type { Nudge } from './nudge';
 import { linesOf, type CommandLine, type Recording } from './recording';
 

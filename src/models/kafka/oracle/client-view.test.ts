@@ -1,19 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  consumerLines,
-  type ConsumerResponse,
-} from '../../../app/features/client-view/layout/consumer';
-import { describeLines, describeTopic } from '../../../app/features/client-view/layout/describe';
-import { sampleSize } from '../../../testing/sweep';
+import { consumerLines, type ConsumerResponse } from '#app/features/client-view/layout/consumer';
+import { describeLines, describeTopic } from '#app/features/client-view/layout/describe';
+import { sampleSize } from '#testing/sweep';
 import type { ClientAnswered } from '../events';
-import { brokerOf, type ClusterView } from '../../../core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { serveClient } from '../rules/consumer';
 import { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import { anyWalk, walk } from '../testing/walk';
 import { view } from '../view';
-import { listRecordings, recordingsFolder } from '../../../cli/recordings';
+import { listRecordings, recordingsFolder } from '#cli/recordings';
 import { compareOutcome } from './compare';
 import type { Nudge } from './nudge';
 import { parseRecording, type Recording } from './recording';

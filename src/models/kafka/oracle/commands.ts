@@ -1,5 +1,5 @@
-import type { Command } from '../../../core/command';
-import type { Ms, NodeId } from '../../../core/ids';
+import type { Command } from '#core/command';
+import type { Ms, NodeId } from '#core/ids';
 import type { CommandLine, RunHead } from './recording';
 
 /** How long a start took in the recording. This is scheduling, which a replay may take as input. */

@@ -1,5 +1,5 @@
 import { RULES } from '../rule-catalogue';
-import type { Registration } from '../../../core/controller-view';
+import type { Registration } from '#core/controller-view';
 import { firstUnequal } from '../../common/difference';
 import { bandOf, controllerAway, resultBand, sessionBand } from './bands';
 import type { Driver } from './driver';

@@ -1,8 +1,8 @@
-import type { Command } from '../../../core/command';
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId, Ms } from '../../../core/ids';
-import type { ClusterConfig } from '../../../core/model';
-import { takeStep } from '../../../core/step';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, Ms } from '#core/ids';
+import type { ClusterConfig } from '#core/model';
+import { takeStep } from '#core/step';
 import { kafka } from '../model';
 import type { KafkaState } from '../state';
 

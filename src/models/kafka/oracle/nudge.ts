@@ -1,5 +1,5 @@
-import type { Command } from '../../../core/command';
-import type { BrokerId } from '../../../core/ids';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
 import type { Driver } from './driver';
 
 /** At `t`, before anything recorded for that moment: a command that moves a timer or a message, or none. */

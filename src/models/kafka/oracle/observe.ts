@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { Registration } from '../../../core/controller-view';
-import { recordsBetween } from '../../../core/log';
+import type { SimulationEvent } from '#core/event';
+import type { Registration } from '#core/controller-view';
+import { recordsBetween } from '#core/log';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import type { TimedEvent } from './driver';
 import type { BrokerLine, NodeState, PartitionLine } from './recording';

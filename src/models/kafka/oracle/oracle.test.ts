@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { main } from '../../../cli/oracle';
-import { listRecordings, recordingsFolder, recordingText } from '../../../cli/recordings';
+import { main } from '#cli/oracle';
+import { listRecordings, recordingsFolder, recordingText } from '#cli/recordings';
 import { parseRecording } from './recording';
 import { replayRun } from './replay';
 

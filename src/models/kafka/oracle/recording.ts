@@ -8,7 +8,7 @@
 // one broker describes it, which client-view.test.ts compares while no metadata is in flight. The processes' clocks
 // differ by a few ms, so neighbouring lines can be swapped.
 
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
 
 /** First line of a recorded run. */
 export interface RunHead {

@@ -1,4 +1,4 @@
-import type { ClusterConfig } from '../../../core/model';
+import type { ClusterConfig } from '#core/model';
 import { kafkaDefaults } from '../defaults';
 import { generationOf } from '../versions';
 import type { Recording, RunHead } from './recording';

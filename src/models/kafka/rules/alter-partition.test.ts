@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ErrorCode } from '../../../core/error-codes';
+import type { ErrorCode } from '#core/error-codes';
 import { leaderWith } from '../testing/leader';
 import { clock, link, produce, Run } from '../testing/play';
 import type { Rig } from '../testing/rig';

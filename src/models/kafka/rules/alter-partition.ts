@@ -12,8 +12,8 @@
 //
 // An unanswered request is sent again unchanged after request.timeout.ms, without a limit, as in Kafka.
 
-import type { BrokerId } from '../../../core/ids';
-import { because, compare, type Why } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare, type Why } from '#core/why';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import type { AlterPartitionResponseContent } from '../protocol';
 import { completeProduces, wakeParkedFetches } from './purgatory';

@@ -4,16 +4,9 @@
 // - EL-8 Leader recovery state (Partition.makeLeader)
 // - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
 
-import type { ErrorCode } from '../../../core/error-codes';
-import type { Registration } from '../../../core/controller-view';
-import {
-  about,
-  because,
-  compare,
-  compareKnown,
-  type Comparison,
-  type Why,
-} from '../../../core/why';
+import type { ErrorCode } from '#core/error-codes';
+import type { Registration } from '#core/controller-view';
+import { about, because, compare, compareKnown, type Comparison, type Why } from '#core/why';
 import { changePartition, publish, registeredPartition } from './controller';
 import { standing } from './isr-eligible';
 import type { AlterPartitionContent } from '../protocol';

@@ -6,9 +6,9 @@
 // - BF-4 Truncation to the high watermark (AbstractFetcherThread.partitionFetchState)
 // - TR-8 Leaders never truncate (Partition.makeLeader)
 
-import type { BrokerId } from '../../../core/ids';
-import type { Registration } from '../../../core/controller-view';
-import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Registration } from '#core/controller-view';
+import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { failPurgatory } from './purgatory';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

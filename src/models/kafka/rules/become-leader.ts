@@ -10,16 +10,16 @@
 // - RA-3 Replicas during a reassignment (Partition.updateAssignmentAndIsr)
 // - TR-8 Leaders never truncate (Partition.makeLeader)
 
-import type { BrokerId } from '../../../core/ids';
-import type { Registration } from '../../../core/controller-view';
-import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Registration } from '#core/controller-view';
+import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { assignEpoch } from './epoch-cache';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import { completeProduces, wakeParkedFetches } from './purgatory';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, sorted, type Leading, type Remote, type ReplicaState } from '../state';
-import { EMPTY_LIST } from '../../../core/summary-list';
+import { EMPTY_LIST } from '#core/summary-list';
 
 /** BL-1 to BL-4: a broker applies metadata that names it as the leader. */
 export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registration): void {

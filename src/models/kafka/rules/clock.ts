@@ -5,9 +5,9 @@
 // So that a run is repeatable, what is due in one millisecond has a fixed order: messages as they were sent, and then
 // timers by their rank (running-timers.ts).
 
-import type { EndPoint, Ms } from '../../../core/ids';
-import { holdsMessages } from '../../../core/link';
-import { because } from '../../../core/why';
+import type { EndPoint, Ms } from '#core/ids';
+import { holdsMessages } from '#core/link';
+import { because } from '#core/why';
 import { missingBefore } from '../clients/network/order';
 import { runClients } from '../clients/run';
 import { deliver } from './deliver';

@@ -1,12 +1,12 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { CommandType } from '../../../core/command';
-import type { BrokerId, EndPoint, NodeId } from '../../../core/ids';
-import { because } from '../../../core/why';
-import { words } from '../../../i18n/messages/words';
-import { phrasesOf } from '../../../i18n/phrases';
-import type { Phrase } from '../../../core/phrase';
+import type { CommandType } from '#core/command';
+import type { BrokerId, EndPoint, NodeId } from '#core/ids';
+import { because } from '#core/why';
+import { words } from '#i18n/messages/words';
+import { phrasesOf } from '#i18n/phrases';
+import type { Phrase } from '#core/phrase';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import type { Message } from '../protocol';
 import { RULES } from '../rule-catalogue';

@@ -1,11 +1,11 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { CommandOf } from '../../../core/command';
-import type { EndPoint, NodeId } from '../../../core/ids';
-import type { LinkView } from '../../../core/view';
-import { because } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandOf } from '#core/command';
+import type { EndPoint, NodeId } from '#core/ids';
+import type { LinkView } from '#core/view';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

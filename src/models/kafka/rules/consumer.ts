@@ -9,10 +9,10 @@
 // - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
 
 import type { ClientAnswered } from '../events';
-import type { BrokerId } from '../../../core/ids';
-import { MESSAGE_RECORDS_SHOWN } from '../../../core/limits';
-import { recordsBetween } from '../../../core/log';
-import { because, compare, type Why } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { MESSAGE_RECORDS_SHOWN } from '#core/limits';
+import { recordsBetween } from '#core/log';
+import { because, compare, type Why } from '#core/why';
 import { endOffsetFor } from './epoch-cache';
 import type { ClientRequestContent, ClientResponseContent } from '../protocol';
 import { RULES } from '../rule-catalogue';

@@ -14,10 +14,10 @@
 // whole state, and repeats a lost update at the next change or heartbeat.
 
 import type { BrokerRegistrationChanged, PartitionChangeCause } from '../controller-events';
-import type { BrokerId } from '../../../core/ids';
-import { METADATA_RECORDS_KEPT } from '../../../core/limits';
-import type { MetadataChange, MetadataRecord, Registration } from '../../../core/controller-view';
-import { because, type Why } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { METADATA_RECORDS_KEPT } from '#core/limits';
+import type { MetadataChange, MetadataRecord, Registration } from '#core/controller-view';
+import { because, type Why } from '#core/why';
 import { completionChecks, isReassigning } from '../assignment';
 import { buildPartitionChange, type ChangeRequest } from './partition-change';
 import { RULES } from '../rule-catalogue';

@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { EndPoint, Ms } from '../../../core/ids';
+import type { EndPoint, Ms } from '#core/ids';
 import { chance } from '../chance';
 import { olderRules } from '../defaults';
 import type { Content } from '../protocol';

@@ -2,9 +2,9 @@
 // - LS-2 Deleting records (Partition.deleteRecordsOnLeader)
 // - LS-3 Low watermark (Partition.lowWatermarkIfLeader)
 
-import type { ErrorCode } from '../../../core/error-codes';
-import type { BrokerId, Offset } from '../../../core/ids';
-import { because, compare, type Why } from '../../../core/why';
+import type { ErrorCode } from '#core/error-codes';
+import type { BrokerId, Offset } from '#core/ids';
+import { because, compare, type Why } from '#core/why';
 import { registrationOf } from '../metadata-image';
 import type { DeleteRecordsContent } from '../protocol';
 import { RULES } from '../rule-catalogue';

@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { BrokerId, EndPoint } from '../../../core/ids';
+import type { BrokerId, EndPoint } from '#core/ids';
 import { handleAlterPartitionResponse, sendWaitingProposals } from './alter-partition';
 import { serveAlterPartition } from './alter-validation';
 import { serveClient } from './consumer';

@@ -4,8 +4,8 @@
 // - TR-5 Truncating a log (UnifiedLog.truncateTo)
 
 import type { EpochEnd } from '../events';
-import type { LeaderEpoch, Offset } from '../../../core/ids';
-import type { Batch } from '../../../core/log';
+import type { LeaderEpoch, Offset } from '#core/ids';
+import type { Batch } from '#core/log';
 import type { EpochEntry } from '../state';
 
 type Cache = readonly EpochEntry[];

@@ -13,10 +13,10 @@
 // - TH-3 Throttling on the leader (ReplicaManager.shouldLeaderThrottle)
 // - TR-3 Detecting divergence (Partition.readRecords)
 
-import type { BrokerId, PartitionIndex } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import { batchesAbove, boundaryAt, type Batch, type Log } from '../../../core/log';
-import { because, compare, compareKnown, type Comparison, type Why } from '../../../core/why';
+import type { BrokerId, PartitionIndex } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { batchesAbove, boundaryAt, type Batch, type Log } from '#core/log';
+import { because, compare, compareKnown, type Comparison, type Why } from '#core/why';
 import { endOffsetFor } from './epoch-cache';
 import type { FetchRead, FetchResponse, FetchRequest } from '../protocol';
 import { deletedRecordsOf } from './log-start';

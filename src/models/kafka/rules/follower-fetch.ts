@@ -14,10 +14,10 @@
 // After OFFSET_OUT_OF_RANGE, one ListOffsets request asks for both ends of the leader's log. Kafka asks for each
 // separately, which takes one more round trip.
 
-import type { BrokerId, Ms, PartitionIndex } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import { appendBatch, type Batch, type Log } from '../../../core/log';
-import { because, compare, type Why } from '../../../core/why';
+import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { appendBatch, type Batch, type Log } from '#core/log';
+import { because, compare, type Why } from '#core/why';
 import { assignEpochsOf, newestEpochOf } from './epoch-cache';
 import { rememberBatch } from './idempotence';
 import {

@@ -17,8 +17,8 @@
 // - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
 
-import type { BrokerId } from '../../../core/ids';
-import { because, compare } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare } from '#core/why';
 import {
   changePartition,
   heedsUncleanSetting,

@@ -5,9 +5,9 @@
 // - HW-6 High watermark during an ISR change (Partition.maybeIncrementLeaderHW)
 // - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
 
-import type { BrokerId, Ms } from '../../../core/ids';
+import type { BrokerId, Ms } from '#core/ids';
 import { mapped } from '../copy-state';
-import { about, because, compare, type Comparison } from '../../../core/why';
+import { about, because, compare, type Comparison } from '#core/why';
 import { isIsrEligible } from './isr-eligible';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

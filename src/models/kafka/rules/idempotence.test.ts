@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { because } from '../../../core/why';
+import { because } from '#core/why';
 import { leaderWith } from '../testing/leader';
 import type { Rig } from '../testing/rig';
 import { truncateReplica } from './truncation';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 function stamp(sequence: number, producerEpoch = 0) {
   return { producerId: 7, producerEpoch, sequence };

@@ -8,16 +8,10 @@
 // - ID-7 Unknown producer (ProducerAppendInfo.checkSequence)
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 
-import type { Offset } from '../../../core/ids';
+import type { Offset } from '#core/ids';
 import { replaced } from '../copy-state';
-import {
-  batchesAbove,
-  SEQUENCE_LIMIT,
-  type Batch,
-  type Log,
-  type ProducerStamp,
-} from '../../../core/log';
-import { because, compare, type Why } from '../../../core/why';
+import { batchesAbove, SEQUENCE_LIMIT, type Batch, type Log, type ProducerStamp } from '#core/log';
+import { because, compare, type Why } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import type { ProducerEntry } from '../state';
 

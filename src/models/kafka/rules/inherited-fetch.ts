@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MP-4 One fetch for each leader (AbstractFetcherManager.addFetcherForPartitions)
 
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { Sim } from '../sim';
 import { replicasOn, type ReplicaState } from '../state';
 import { fetchLost } from './follower-fetch';

@@ -2,7 +2,7 @@
 // - EX-1 Eligibility for the ISR (Partition.isReplicaIsrEligible)
 // - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
 
-import { about, compareKnown, condition, type Comparison } from '../../../core/why';
+import { about, compareKnown, condition, type Comparison } from '#core/why';
 import { registrationOf, type BrokerRegistration } from '../metadata-image';
 import { brokerState, type KafkaState, type Remote, type ReplicaState } from '../state';
 

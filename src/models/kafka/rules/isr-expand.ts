@@ -4,8 +4,8 @@
 // - EX-3 ISR expansion (Partition.maybeExpandIsr)
 // - EX-4 Followers rejoin one by one (Partition.maybeExpandIsr)
 
-import type { BrokerId } from '../../../core/ids';
-import { about, because, compareKnown, knownOrNull, type Comparison } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { about, because, compareKnown, knownOrNull, type Comparison } from '#core/why';
 import { submitProposal } from './alter-partition';
 import { eligibility } from './isr-eligible';
 import { RULES } from '../rule-catalogue';

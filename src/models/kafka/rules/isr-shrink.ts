@@ -5,15 +5,8 @@
 // - SH-3 ISR shrink (Partition.maybeShrinkIsr)
 // - SH-4 Time until a shrink (ReplicaManager.maybeShrinkIsr)
 
-import type { BrokerId } from '../../../core/ids';
-import {
-  about,
-  because,
-  compare,
-  compareKnown,
-  knownOrNull,
-  type Comparison,
-} from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { about, because, compare, compareKnown, knownOrNull, type Comparison } from '#core/why';
 import { submitProposal } from './alter-partition';
 import { isCaughtUp } from './high-watermark';
 import { RULES } from '../rule-catalogue';

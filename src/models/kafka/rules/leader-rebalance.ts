@@ -4,8 +4,8 @@
 // The periodic election runs only with `autoLeaderRebalance`, counted from the controller's start. New runs have it
 // on, as Kafka does. Most scenarios and recorded clusters have it off.
 
-import type { Ms } from '../../../core/ids';
-import { because, compareKnown } from '../../../core/why';
+import type { Ms } from '#core/ids';
+import { because, compareKnown } from '#core/why';
 import type { KafkaSettings } from '../config-schema';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

@@ -6,8 +6,8 @@
 // A starting broker sends its next heartbeat when it sees its registration in the metadata. Kafka's sends one every 10
 // ms, which gives the same result within milliseconds and far more messages.
 
-import type { BrokerId } from '../../../core/ids';
-import { because } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because } from '#core/why';
 import type { HeartbeatResponseContent } from '../protocol';
 import { shutDownCleanly } from './process';
 import { RULES } from '../rule-catalogue';

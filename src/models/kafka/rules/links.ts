@@ -4,10 +4,10 @@
 // Messages of one kind stay in order on a link, since each kind has one TCP connection. Only a message that is held by
 // itself lets others pass, because holding it would otherwise show nothing. A client's ordered connection lets none pass.
 
-import type { CommandOf } from '../../../core/command';
-import type { EndPoint, Ms } from '../../../core/ids';
-import type { LinkView } from '../../../core/view';
-import { because } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import type { EndPoint, Ms } from '#core/ids';
+import type { LinkView } from '#core/view';
+import { because } from '#core/why';
 import { whyWithheld, type MissingMessage } from '../clients/network/order';
 import type { Message } from '../protocol';
 import { messageLost } from './process';

@@ -5,9 +5,9 @@
 // - LS-6 A follower behind the log start (AbstractFetcherThread.fetchOffsetAndTruncate)
 // - LS-8 The log start offset can move back (LogLoader.load)
 
-import type { BrokerId, Ms, Offset } from '../../../core/ids';
-import { boundaryAt, firstDifference, truncateTo } from '../../../core/log';
-import { because, compare, type Why } from '../../../core/why';
+import type { BrokerId, Ms, Offset } from '#core/ids';
+import { boundaryAt, firstDifference, truncateTo } from '#core/log';
+import { because, compare, type Why } from '#core/why';
 import type { DeletedRecords } from '../protocol';
 import type { LogStartAdvanced } from '../replica-events';
 import { RULES } from '../rule-catalogue';

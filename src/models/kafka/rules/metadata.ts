@@ -4,8 +4,8 @@
 // - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { BrokerId } from '../../../core/ids';
-import { because } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because } from '#core/why';
 import { becomeFollower } from './become-follower';
 import { becomeLeader } from './become-leader';
 import { publishTo } from './controller';

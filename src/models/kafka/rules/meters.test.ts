@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ErrorCode } from '../../../core/error-codes';
-import type { BrokerMeters } from '../../../core/view';
+import type { ErrorCode } from '#core/error-codes';
+import type { BrokerMeters } from '#core/view';
 import {
   crash,
   NO_BROKER_METERS,

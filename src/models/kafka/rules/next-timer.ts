@@ -2,8 +2,8 @@
 // first timer of each replica and partition, and that of the processes, is therefore remembered with the state that it
 // came from.
 
-import type { PartitionIndex } from '../../../core/ids';
-import { allAlike } from '../../../core/all-alike';
+import type { PartitionIndex } from '#core/ids';
+import { allAlike } from '#core/all-alike';
 import type { BrokerState, KafkaState, ReplicaState } from '../state';
 import {
   firesBefore,

@@ -7,10 +7,10 @@
 // - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
 // - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
 
-import type { CommandOf } from '../../../core/command';
-import type { StepNumber } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import { because, compareKnown, type Comparison, type Why } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import type { StepNumber } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { because, compareKnown, type Comparison, type Why } from '#core/why';
 import {
   changePartition,
   commitConfig,

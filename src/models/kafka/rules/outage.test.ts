@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import type { EndPoint, Ms } from '../../../core/ids';
+import type { Command } from '#core/command';
+import type { EndPoint, Ms } from '#core/ids';
 import { messagesIn } from '../in-flight';
 import { ask } from '../testing/ask';
 import { clock, produce, Run } from '../testing/play';

@@ -4,7 +4,7 @@
 // Here messages wait through an outage, but only while the connection is open. A process that gives up on a request closes
 // the connection (NetworkClient.handleTimedOutRequests), which loses the request and its response.
 
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 import { findClient } from '../clients/store';
 import type { MessageQueue } from '../in-flight';
 import { clientNameOf, type Message } from '../protocol';

@@ -19,8 +19,8 @@
 // - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
 
 import type { PartitionChanged } from '../controller-events';
-import type { BrokerId } from '../../../core/ids';
-import type { Registration } from '../../../core/controller-view';
+import type { BrokerId } from '#core/ids';
+import type { Registration } from '#core/controller-view';
 import { sameSet, sorted } from '../state';
 import { assignmentOf, completeIfReady, type Assignment } from '../assignment';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { clock, produce, Run } from '../testing/play';
-import { textOf } from '../../../i18n/phrases';
+import { textOf } from '#i18n/phrases';
 
 describe('pause and resume', () => {
   it('freezes the timers of a broker, and what arrives waits', () => {

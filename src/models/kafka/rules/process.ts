@@ -21,18 +21,12 @@
 // - A restarted controller remembers the metadata offset that each broker last reported. In Kafka, heartbeats restore
 //   those within 2 s.
 
-import type { CommandOf } from '../../../core/command';
-import {
-  isClientRequest,
-  type BrokerId,
-  type EndPoint,
-  type NodeId,
-  type Offset,
-} from '../../../core/ids';
-import { boundaryAt, emptyLog } from '../../../core/log';
-import type { ControllerMeters } from '../../../core/controller-view';
-import type { BrokerMeters } from '../../../core/view';
-import { because, type Why } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import { isClientRequest, type BrokerId, type EndPoint, type NodeId, type Offset } from '#core/ids';
+import { boundaryAt, emptyLog } from '#core/log';
+import type { ControllerMeters } from '#core/controller-view';
+import type { BrokerMeters } from '#core/view';
+import { because, type Why } from '#core/why';
 import { alterPartitionLost } from './alter-partition';
 import { publish } from './controller';
 import { truncateEpochs } from './epoch-cache';
@@ -55,7 +49,7 @@ import {
 } from '../state';
 import { truncateReplica } from './truncation';
 import { messagesIn } from '../in-flight';
-import { EMPTY_LIST, itemsOf } from '../../../core/summary-list';
+import { EMPTY_LIST, itemsOf } from '#core/summary-list';
 import { topicLayout } from '../topics/scope';
 import { isWritable, replicaDir, resetStorage, writeToLogDirs } from '../disks/log-dirs';
 

@@ -3,7 +3,7 @@ import { expireProduces } from './purgatory';
 import { leaderWith } from '../testing/leader';
 import { clock, produce, Run } from '../testing/play';
 import { Rig } from '../testing/rig';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /** The last answer to a producer. */
 function answer(rig: Rig) {

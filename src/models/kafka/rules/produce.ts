@@ -17,11 +17,11 @@
 // covers it, no frame shows it waiting. With acks=0, the append is shown as the success, and a rejection as a closed
 // connection.
 
-import type { Acks } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import { appendBatch, batchAt, type Batch, type RecordValue } from '../../../core/log';
-import { because, compare, type Comparison, type Why } from '../../../core/why';
+import type { Acks } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { appendBatch, batchAt, type Batch, type RecordValue } from '#core/log';
+import { because, compare, type Comparison, type Why } from '#core/why';
 import { sendProduceResponse } from '../clients/broker/produce-response';
 import { assignEpoch } from './epoch-cache';
 import { minIsrOf, tryAdvanceHighWatermark } from './high-watermark';

@@ -6,10 +6,10 @@
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
 
-import type { BrokerId, PartitionIndex } from '../../../core/ids';
+import type { BrokerId, PartitionIndex } from '#core/ids';
 import { mapped } from '../copy-state';
-import type { ErrorCode } from '../../../core/error-codes';
-import { because, compare, type Why } from '../../../core/why';
+import type { ErrorCode } from '#core/error-codes';
+import { because, compare, type Why } from '#core/why';
 import { sendProduceResponse } from '../clients/broker/produce-response';
 import type { FetchRequest } from '../protocol';
 import { failDeletions } from './delete-records';
@@ -18,7 +18,7 @@ import { minIsrOf } from './high-watermark';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { maximalIsr, replicasOn, type Leading, type ParkedFetch, type Waiter } from '../state';
-import { EMPTY_LIST, itemsOf } from '../../../core/summary-list';
+import { EMPTY_LIST, itemsOf } from '#core/summary-list';
 import { takeWaiting } from '../waiting-requests';
 import { partitionOf } from '../topics/scope';
 import { startsSlowRead } from '../disks/slow-io';

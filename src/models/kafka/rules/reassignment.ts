@@ -3,10 +3,10 @@
 // - RA-6 A removed replica deletes its log (ReplicaManager.applyDelta)
 // - RA-7 Cancelling a reassignment (PartitionReassignmentRevert)
 
-import type { ErrorCode } from '../../../core/error-codes';
-import type { BrokerId } from '../../../core/ids';
-import { emptyLog } from '../../../core/log';
-import { because, compare, type Why } from '../../../core/why';
+import type { ErrorCode } from '#core/error-codes';
+import type { BrokerId } from '#core/ids';
+import { emptyLog } from '#core/log';
+import { because, compare, type Why } from '#core/why';
 import { registrationOf } from '../metadata-image';
 import type { ReassignmentContent } from '../protocol';
 import { RULES } from '../rule-catalogue';

@@ -13,8 +13,8 @@
 // unregistered keeps running with rejected heartbeats, leaves the ISR as if fenced, and may enter the ELR. That
 // follows Kafka's source and was not recorded.
 
-import type { BrokerId } from '../../../core/ids';
-import { because, compare, compareKnown, knownOrNull } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { commit, publish, publishTo, removeFromIsrs, writeBroker } from './controller';
 import { touch } from './heartbeat';
 import type { RegistrationContent, RegistrationResponseContent } from '../protocol';

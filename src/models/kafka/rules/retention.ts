@@ -1,8 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - LS-7 Retention (UnifiedLog.deleteOldSegments)
 
-import type { BrokerId, Ms } from '../../../core/ids';
-import { because, compare } from '../../../core/why';
+import type { BrokerId, Ms } from '#core/ids';
+import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { commitConfig, publish } from './controller';

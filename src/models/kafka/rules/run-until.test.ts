@@ -3,7 +3,7 @@ import type { RunCondition } from '../commands/time';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
 import { messagesIn } from '../in-flight';
-import { textOf } from '../../../i18n/phrases';
+import { textOf } from '#i18n/phrases';
 import { kafka } from '../model';
 
 type Change = Exclude<RunCondition['kind'], 'time'>;

@@ -1,11 +1,11 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { CommandOf } from '../../../core/command';
+import type { CommandOf } from '#core/command';
 import type { RunValues } from '../events';
-import type { Ms, PartitionIndex } from '../../../core/ids';
-import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
-import { because } from '../../../core/why';
+import type { Ms, PartitionIndex } from '#core/ids';
+import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { because } from '#core/why';
 import { outcomeDeadlines } from '../clients/run';
 import { happenNext } from './clock';
 import { RULES } from '../rule-catalogue';

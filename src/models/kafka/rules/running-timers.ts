@@ -1,6 +1,6 @@
 // A timer is a time in the state, not an entry in a queue. This file lists those times and orders them.
 
-import type { Ms, NodeId, PartitionIndex } from '../../../core/ids';
+import type { Ms, NodeId, PartitionIndex } from '#core/ids';
 import { isAlive, type BrokerState, type ControllerState, type KafkaState } from '../state';
 import { fetchTimeoutMs, nextFetchMs } from './follower-fetch';
 

@@ -1,9 +1,9 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import type { CommandOf } from '../../../core/command';
-import type { BrokerId, NodeId, PartitionIndex } from '../../../core/ids';
-import { because } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import type { BrokerId, NodeId, PartitionIndex } from '#core/ids';
+import { because } from '#core/why';
 import type { ClientRequestContent, Content } from '../protocol';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';

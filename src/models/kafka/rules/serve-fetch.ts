@@ -6,8 +6,8 @@
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
 
-import type { BrokerId, Ms } from '../../../core/ids';
-import { because, compare, type Comparison, type Why } from '../../../core/why';
+import type { BrokerId, Ms } from '#core/ids';
+import { because, compare, type Comparison, type Why } from '#core/why';
 import { mapped, replaced } from '../copy-state';
 import { completeDeletions } from './delete-records';
 import { failed, partitionRead, readForFollower, respondToReads } from './fetch-read';

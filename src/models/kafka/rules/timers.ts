@@ -2,7 +2,7 @@
 // - RG-8 What survives a crash (LogLoader)
 // - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
 
-import type { BrokerId, Ms, NodeId, PartitionIndex } from '../../../core/ids';
+import type { BrokerId, Ms, NodeId, PartitionIndex } from '#core/ids';
 import { sendAlterPartition } from './alter-partition';
 import { fetchLost, sendFetch } from './follower-fetch';
 import { checkSessions, checkUncleanElection, sendHeartbeat } from './heartbeat';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KafkaBehaviour } from '../config-schema';
-import { recordsBetween } from '../../../core/log';
-import { because } from '../../../core/why';
+import { recordsBetween } from '#core/log';
+import { because } from '#core/why';
 import { Rig } from '../testing/rig';
 import { rounds } from '../testing/rounds';
 import { truncateReplica } from './truncation';

@@ -5,10 +5,10 @@
 // - TR-6 Rounds of truncation (AbstractFetcherThread.getOffsetTruncationState)
 
 import type { EpochEnd } from '../events';
-import type { LogTruncated } from '../../../core/event';
-import type { BrokerId, Offset } from '../../../core/ids';
-import { boundaryAt, recordsBetween, truncateTo } from '../../../core/log';
-import { because, compare, type Comparison, type Why } from '../../../core/why';
+import type { LogTruncated } from '#core/event';
+import type { BrokerId, Offset } from '#core/ids';
+import { boundaryAt, recordsBetween, truncateTo } from '#core/log';
+import { because, compare, type Comparison, type Why } from '#core/why';
 import { endOffsetFor, truncateEpochs } from './epoch-cache';
 import { producersOf } from './idempotence';
 import { logStartAtMost } from './log-start';

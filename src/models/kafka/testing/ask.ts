@@ -1,4 +1,4 @@
-import type { Explanation, Selection } from '../../../core/model';
+import type { Explanation, Selection } from '#core/model';
 import { explain } from '../explain/index';
 import type { Rig } from './rig';
 import { Run } from './play';

@@ -1,7 +1,7 @@
-import type { EventType, SimulationEvent } from '../../../core/event';
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../core/ids';
-import type { ProducerStamp } from '../../../core/log';
-import type { Registration } from '../../../core/controller-view';
+import type { EventType, SimulationEvent } from '#core/event';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
+import type { ProducerStamp } from '#core/log';
+import type { Registration } from '#core/controller-view';
 import { create } from '../create';
 import type { Content } from '../protocol';
 import { applyMetadata } from '../rules/metadata';

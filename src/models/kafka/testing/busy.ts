@@ -1,4 +1,4 @@
-import type { ClusterConfig } from '../../../core/model';
+import type { ClusterConfig } from '#core/model';
 import { kafkaDefinition } from '../definition';
 
 /** A Kafka cluster with a producer that writes at this interval, and a consumer. */

@@ -1,5 +1,5 @@
-import type { Command } from '../../../core/command';
-import type { BrokerId, EndPoint, Ms, Offset } from '../../../core/ids';
+import type { Command } from '#core/command';
+import type { BrokerId, EndPoint, Ms, Offset } from '#core/ids';
 
 /** One record to the registered leader. */
 export function produce(acks: 'all' | '1', value: string): Command {

@@ -1,5 +1,5 @@
-import type { LeaderEpoch } from '../../../core/ids';
-import { appendBatch, emptyLog, type Batch, type ProducerStamp } from '../../../core/log';
+import type { LeaderEpoch } from '#core/ids';
+import { appendBatch, emptyLog, type Batch, type ProducerStamp } from '#core/log';
 import { assignEpochsOf } from '../rules/epoch-cache';
 import { producersOf } from '../rules/idempotence';
 import type { Disk } from '../state';

@@ -1,4 +1,4 @@
-import type { BrokerId, LeaderEpoch } from '../../../core/ids';
+import type { BrokerId, LeaderEpoch } from '#core/ids';
 import type { RigOptions } from './options';
 import { Rig } from './rig';
 

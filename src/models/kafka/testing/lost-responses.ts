@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { messagesIn } from '../in-flight';
 import { configOf } from './options';
 import { clock } from './play';

@@ -1,5 +1,5 @@
-import type { EventData } from '../../../core/event';
-import { clusterView, type ClusterPicture } from '../../../core/testing/cluster';
+import type { EventData } from '#core/event';
+import { clusterView, type ClusterPicture } from '#core/testing/cluster';
 import { kafka } from '../model';
 
 /** Leader 1 is one record ahead of its followers. */

@@ -1,5 +1,5 @@
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
-import type { BrokerId, Ms } from '../../../core/ids';
+import type { BrokerId, Ms } from '#core/ids';
 import { KAFKA_4_4, kafkaDefaults } from '../defaults';
 
 /** Virtual time of a rig's start: far from 0, as the rules ask for. */

@@ -1,5 +1,5 @@
 /** Offline partitions on which tests follow the product's advice. */
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { clock, produce, Run } from './play';
 
 /** Long enough for a session to expire, or for a broker to start and catch up. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { crash, FENCED, produce, start, wait } from './commands';
 import { configOf, type RigOptions } from './options';
 import { play } from './player';

@@ -1,6 +1,6 @@
-import type { SimulationEvent } from '../../../core/event';
-import type { PartitionIndex, StepNumber } from '../../../core/ids';
-import { textOf } from '../../../i18n/phrases';
+import type { SimulationEvent } from '#core/event';
+import type { PartitionIndex, StepNumber } from '#core/ids';
+import { textOf } from '#i18n/phrases';
 import type { PartitionChanged } from '../controller-events';
 import type { KafkaSituation } from '../history';
 import { INVARIANTS } from '../invariants/index';

@@ -1,9 +1,9 @@
-import type { Command } from '../../../core/command';
-import type { EventType, SimulationEvent } from '../../../core/event';
-import type { BrokerId, Ms } from '../../../core/ids';
-import { recordsBetween } from '../../../core/log';
-import { takeStep } from '../../../core/step';
-import type { Registration } from '../../../core/controller-view';
+import type { Command } from '#core/command';
+import type { EventType, SimulationEvent } from '#core/event';
+import type { BrokerId, Ms } from '#core/ids';
+import { recordsBetween } from '#core/log';
+import { takeStep } from '#core/step';
+import type { Registration } from '#core/controller-view';
 import type { Content, Message } from '../protocol';
 import { kafka } from '../model';
 import {

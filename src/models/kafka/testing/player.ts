@@ -1,7 +1,7 @@
-import type { Command } from '../../../core/command';
-import type { SimulationEvent } from '../../../core/event';
-import { takeStep } from '../../../core/step';
-import { defined } from '../../../core/testing/defined';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import { takeStep } from '#core/step';
+import { defined } from '#core/testing/defined';
 import type { KafkaConfig } from '../config-schema';
 import type { KafkaSituation } from '../history';
 import { kafka } from '../model';

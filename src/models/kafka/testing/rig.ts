@@ -1,7 +1,7 @@
-import type { BrokerId, NodeId, Offset } from '../../../core/ids';
-import type { ErrorCode } from '../../../core/error-codes';
-import type { ProducerStamp } from '../../../core/log';
-import type { Registration } from '../../../core/controller-view';
+import type { BrokerId, NodeId, Offset } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import type { ProducerStamp } from '#core/log';
+import type { Registration } from '#core/controller-view';
 import { deliver } from '../rules/deliver';
 import { checkSessions } from '../rules/heartbeat';
 import { checkIsrs } from '../rules/isr-shrink';

@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { deliver } from '../rules/deliver';
 import { sendFetch } from '../rules/follower-fetch';
 import type { Message, FetchResponse, FetchRequest } from '../protocol';

@@ -1,4 +1,4 @@
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
 import { wait } from './commands';

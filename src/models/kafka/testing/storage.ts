@@ -1,4 +1,4 @@
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import type { KafkaSettings } from '../config-schema';
 import type { KafkaState } from '../state';
 import { scopedTo } from '../topics/scope';

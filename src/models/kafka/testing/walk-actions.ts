@@ -1,6 +1,6 @@
-import type { Command } from '../../../core/command';
-import type { LinkState } from '../../../core/view';
-import type { BrokerId, EndPoint } from '../../../core/ids';
+import type { Command } from '#core/command';
+import type { LinkState } from '#core/view';
+import type { BrokerId, EndPoint } from '#core/ids';
 import type { Message } from '../protocol';
 import { isAlive, replicasOf, replicaState, type BrokerState, type KafkaState } from '../state';
 import { pick, type Dice, type Move } from './walk-move';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from '../config-schema';
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { KAFKA_4_4, settingsOf } from '../defaults';
 import { configOf } from './options';
 

@@ -1,7 +1,7 @@
 /** Walks in which records come to harm: with wiped disks, unclean elections, careless producers and every version. */
 import fc from 'fast-check';
-import type { Command } from '../../../core/command';
-import { defined } from '../../../core/testing/defined';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
 import { GENERATIONS } from '../versions';

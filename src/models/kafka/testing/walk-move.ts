@@ -1,4 +1,4 @@
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import type { KafkaState } from '../state';
 
 /** Whole numbers from 0 on. They choose among what there is, so that a shorter walk still makes sense. */

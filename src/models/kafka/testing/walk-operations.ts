@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { Command } from '../../../core/command';
-import type { BrokerId } from '../../../core/ids';
-import { THROTTLED_RECORD_BYTES } from '../../../core/throttle-view';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import { THROTTLED_RECORD_BYTES } from '#core/throttle-view';
 import { isReassigning } from '../assignment';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';

@@ -1,4 +1,4 @@
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { happenNext } from '../rules/clock';
 import { registrationOf } from '../metadata-image';
 import type { Message } from '../protocol';

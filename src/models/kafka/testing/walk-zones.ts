@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { Command } from '../../../core/command';
-import type { ZoneView } from '../../../core/zone-view';
+import type { Command } from '#core/command';
+import type { ZoneView } from '#core/zone-view';
 import type { ZoneCommandType } from '../commands/zones';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import type { KafkaConfig } from '../config-schema';
 import type { KafkaState } from '../state';
 import { aimedAt } from '../topics/command-target';

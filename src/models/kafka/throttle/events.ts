@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 
 export type ThrottleEvent = ThrottleChanged | ReplicationThrottled;
 

@@ -2,10 +2,10 @@
 // - TH-1 Throttle settings (ReplicationQuotaManager.isThrottled)
 // - TH-5 In-sync traffic counts too (KafkaApis.sizeOfThrottledPartitions)
 
-import type { BrokerId, Ms } from '../../../core/ids';
-import type { Batch } from '../../../core/log';
-import { THROTTLED_RECORD_BYTES } from '../../../core/throttle-view';
-import { compare, type Comparison, type Why } from '../../../core/why';
+import type { BrokerId, Ms } from '#core/ids';
+import type { Batch } from '#core/log';
+import { THROTTLED_RECORD_BYTES } from '#core/throttle-view';
+import { compare, type Comparison, type Why } from '#core/why';
 import type { Sim } from '../sim';
 import { brokerState, type KafkaState } from '../state';
 import type { Quota, Sample } from './state';

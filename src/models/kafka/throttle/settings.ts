@@ -4,9 +4,9 @@
 // All brokers share one rate, which is set together with the reassignment. kafka-reassign-partitions also gives them
 // all the same rate, in a request just before.
 
-import type { CommandOf } from '../../../core/command';
-import { because } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandOf } from '#core/command';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import { isReassigning, without, type Assignment } from '../assignment';
 import { throttleChecks } from '../messages/throttle-checks';
 import { RULES } from '../rule-catalogue';

@@ -1,4 +1,4 @@
-import type { BrokerId, Ms, PartitionIndex } from '../../../core/ids';
+import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
 
 /** The throttle settings in the metadata (TH-1). Kafka's tool gives all brokers of a reassignment the same rates. */
 export interface Throttle {

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { defined } from '../../../core/testing/defined';
-import { isOutpaced, THROTTLED_RECORD_BYTES } from '../../../core/throttle-view';
-import { textOf } from '../../../i18n/phrases';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { isOutpaced, THROTTLED_RECORD_BYTES } from '#core/throttle-view';
+import { textOf } from '#i18n/phrases';
 import { ADMIN_COMMANDS } from '../commands/admin';
 import { replicasOn } from '../state';
 import { clock, link, produce, type Run } from '../testing/play';

@@ -1,5 +1,5 @@
-import type { Ms } from '../../../core/ids';
-import { isOutpaced, type ThrottleView } from '../../../core/throttle-view';
+import type { Ms } from '#core/ids';
+import { isOutpaced, type ThrottleView } from '#core/throttle-view';
 import { brokerState, type KafkaState } from '../state';
 import { partitionOf } from '../topics/scope';
 import { currentWindowMs, HISTORY_WINDOWS, rateOf, WINDOW_MS, windowStartMs } from './quota';

@@ -1,6 +1,6 @@
-import type { BrokerId } from '../../../core/ids';
-import { PARTITIONS_MAX, TOPICS_MAX } from '../../../core/limits';
-import { InputError } from '../../../core/model';
+import type { BrokerId } from '#core/ids';
+import { PARTITIONS_MAX, TOPICS_MAX } from '#core/limits';
+import { InputError } from '#core/model';
 import { kafkaTopics as t } from '../messages/kafka-topics';
 import { partitionCountOf, type TopicSetup } from './topic-setup';
 

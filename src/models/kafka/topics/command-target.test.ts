@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { anyCommand } from '../../command-schema';
 import { aimedAt } from './command-target';
 

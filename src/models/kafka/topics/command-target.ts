@@ -1,5 +1,5 @@
-import type { Command } from '../../../core/command';
-import { splitPartitionName } from '../../../core/partition-name';
+import type { Command } from '#core/command';
+import { splitPartitionName } from '#core/partition-name';
 import type { Target } from '../../common/target';
 
 /** The commands that always concern a partition. */

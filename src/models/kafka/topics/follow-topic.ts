@@ -1,5 +1,5 @@
-import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/model';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
 import { settingsOf } from '../defaults';
 import { IMPLICIT_TOPIC } from './topic-setup';
 

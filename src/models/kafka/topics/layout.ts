@@ -1,4 +1,4 @@
-import type { BrokerId, PartitionIndex } from '../../../core/ids';
+import type { BrokerId, PartitionIndex } from '#core/ids';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
 import type { TopicConfig } from '../metadata-image';

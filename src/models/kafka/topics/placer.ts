@@ -4,8 +4,8 @@
 //
 // Zones matter only here. Like Kafka, the model does not check an explicit assignment against broker.rack.
 
-import { groupBy } from '../../../core/group-by';
-import type { BrokerId } from '../../../core/ids';
+import { groupBy } from '#core/group-by';
+import type { BrokerId } from '#core/ids';
 import { chance } from '../chance';
 
 export interface Placement {

@@ -1,7 +1,7 @@
 // Most rules concern one partition. They read the one that `state.scope` names, through these functions.
 
-import type { Registration } from '../../../core/controller-view';
-import type { PartitionIndex } from '../../../core/ids';
+import type { Registration } from '#core/controller-view';
+import type { PartitionIndex } from '#core/ids';
 import { copiedState } from '../copy-state';
 import type { MetadataImage, TopicConfig } from '../metadata-image';
 import type { KafkaState } from '../state';

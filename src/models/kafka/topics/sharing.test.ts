@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientConfig } from '../../../core/clients-view';
-import { producersScoreboard } from '../../../core/tally';
+import type { ClientConfig } from '#core/clients-view';
+import { producersScoreboard } from '#core/tally';
 import { partsOf, partsOfKind } from '../protocol';
 import { replicasOn } from '../state';
 import { clock, link, produce, Run } from '../testing/play';

@@ -1,6 +1,6 @@
-import type { PartitionIndex } from '../../../core/ids';
-import type { Command } from '../../../core/command';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { PartitionIndex } from '#core/ids';
+import type { Command } from '#core/command';
+import { phrasesOf } from '#i18n/phrases';
 import type { Target } from '../../common/target';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import { notApplicable } from '../rules/command-guards';

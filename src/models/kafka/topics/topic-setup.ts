@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { signed } from '../../../input/schemas';
+import { signed } from '#input/schemas';
 import { topicName } from '../../common/target';
 
 /** The topic of a configuration that lists none. */

@@ -1,5 +1,5 @@
-import { PARTITIONS_MAX } from '../../../core/limits';
-import { parseWholeNumber } from '../../../input/whole-number';
+import { PARTITIONS_MAX } from '#core/limits';
+import { parseWholeNumber } from '#input/whole-number';
 import type { FieldProblem, FieldValues } from '../../common/command-definition';
 import type { ConfigField } from '../../common/config-form';
 import type { Target } from '../../common/target';

@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../core/ids';
-import { InputError } from '../../../core/model';
+import type { BrokerId } from '#core/ids';
+import { InputError } from '#core/model';
 import { configChecks } from '../../common/messages/config-checks';
 import type { KafkaSettings } from '../config-schema';
 import { zoneChecks as t } from '../messages/zone-checks';

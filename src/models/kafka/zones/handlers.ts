@@ -3,10 +3,10 @@
 // - ZN-2 Network partition of a zone (KIP-36)
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
 
-import type { CommandHandlers, CommandOf } from '../../../core/command';
-import type { BrokerId } from '../../../core/ids';
-import { because } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandHandlers, CommandOf } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import { because } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
 import type { CommandsOf } from '../../common/command-definition';
 import { zoneChecks } from '../messages/zone-checks';

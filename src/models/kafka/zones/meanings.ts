@@ -1,6 +1,6 @@
-import { IMPORTANCE } from '../../../engine/importance';
-import { type Meanings, byChange } from '../../../engine/meaning';
-import { lastKind } from '../../../engine/search-back';
+import { IMPORTANCE } from '#engine/importance';
+import { type Meanings, byChange } from '#engine/meaning';
+import { lastKind } from '#engine/search-back';
 import { zoneEvents as t } from '../messages/zone-events';
 import { zoneSentence, quorumSentence } from '../narration/zones';
 import type { ZoneEvent } from './events';

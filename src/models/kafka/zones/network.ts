@@ -1,9 +1,9 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - ZN-2 Network partition of a zone (KIP-36)
 
-import type { EndPoint, NodeId } from '../../../core/ids';
-import { losesMessages } from '../../../core/link';
-import type { LinkView } from '../../../core/view';
+import type { EndPoint, NodeId } from '#core/ids';
+import { losesMessages } from '#core/link';
+import type { LinkView } from '#core/view';
 import { loseAbandoned } from '../rules/outage';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';

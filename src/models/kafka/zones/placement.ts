@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { KafkaSettings } from '../config-schema';
 
 /** Whether the controller's voters are processes of their own or share those of brokers (`process.roles`). */

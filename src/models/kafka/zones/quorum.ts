@@ -6,9 +6,9 @@
 // just before the majority was lost is therefore kept. Disconnecting a combined node from the controller, in either
 // direction, also separates its voter. Faults between two brokers do not, because voters use other listeners.
 
-import type { CommandOf } from '../../../core/command';
-import { because, compare, type Comparison } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { CommandOf } from '#core/command';
+import { because, compare, type Comparison } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import { zoneChecks } from '../messages/zone-checks';
 import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';

@@ -1,4 +1,4 @@
-import type { LinkView } from '../../../core/view';
+import type { LinkView } from '#core/view';
 
 /** What has happened to the zones and voters of a cluster. */
 export interface Topology {

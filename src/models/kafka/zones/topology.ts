@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
 
-import type { BrokerId } from '../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { KafkaSettings } from '../config-schema';
 import { brokerState, isAlive, type KafkaState } from '../state';
 

@@ -1,5 +1,5 @@
-import type { ClusterView } from '../../../core/view';
-import type { VoterView, ZoneView } from '../../../core/zone-view';
+import type { ClusterView } from '#core/view';
+import type { VoterView, ZoneView } from '#core/zone-view';
 import { brokerState, isAlive, type KafkaState } from '../state';
 import { zoneNames } from './placement';
 import { brokersIn, connectedVoters, majorityOf, processOf, sideOf, votersOf } from './topology';

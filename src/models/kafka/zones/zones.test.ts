@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
-import { textOf } from '../../../i18n/phrases';
+import type { Command } from '#core/command';
+import { textOf } from '#i18n/phrases';
 import { kafka } from '../model';
 import { configOf } from '../testing/options';
 import { clock, link, produce, Run } from '../testing/play';

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about a fetch round in MiniKafka. */
 export const fetchRound = messages('fetch-round', {

@@ -1,5 +1,5 @@
 import type { fetchRound as english } from './fetch-round';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of fetch-round.ts. */
 export const fetchRound: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences about MiniKafka’s ISR. Keys with “start” begin a sentence that continues with a reason. */
 export const isrSentence = messages('isr-sentence', {

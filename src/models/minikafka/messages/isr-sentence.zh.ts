@@ -1,5 +1,5 @@
 import type { isrSentence as english } from './isr-sentence';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of isr-sentence.ts. */
 export const isrSentence: Translation<typeof english> = {

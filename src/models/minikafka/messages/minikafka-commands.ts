@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Names, descriptions and form texts of MiniKafka's commands. */
 export const miniKafkaCommands = messages('minikafka-commands', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { miniKafkaCommands as english } from './minikafka-commands';
 
 export const miniKafkaCommands: Translation<typeof english> = {

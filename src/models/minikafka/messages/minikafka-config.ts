@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Texts of MiniKafka's configuration form. */
 export const miniKafkaConfig = messages('minikafka-config', {

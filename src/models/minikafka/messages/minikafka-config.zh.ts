@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { miniKafkaConfig as english } from './minikafka-config';
 
 export const miniKafkaConfig: Translation<typeof english> = {

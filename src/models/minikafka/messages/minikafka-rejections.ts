@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Why a command of processes does not apply to MiniKafka, and what it has instead. */
 export const miniKafkaRejections = messages('minikafka-rejections', {

@@ -1,5 +1,5 @@
 import type { miniKafkaRejections as english } from './minikafka-rejections';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of minikafka-rejections.ts. */
 export const miniKafkaRejections: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The clauses of “Why not?”: what is missing, and what would change it. */
 export const miniKafkaWhyNot = messages('minikafka-why-not', {

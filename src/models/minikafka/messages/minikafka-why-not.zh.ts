@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { miniKafkaWhyNot as english } from './minikafka-why-not';
 
 export const miniKafkaWhyNot: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Explanations of MiniKafka’s brokers, ISR, high watermark, records and requests. */
 export const miniKafkaWhy = messages('minikafka-why', {

@@ -1,5 +1,5 @@
 import type { miniKafkaWhy as english } from './minikafka-why';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of minikafka-why.ts. */
 export const miniKafkaWhy: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Event sentences of MiniKafka: restarts, elections, truncation, the clock, reads and producers. */
 export const sentence = messages('sentence', {

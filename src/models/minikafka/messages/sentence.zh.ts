@@ -1,5 +1,5 @@
 import type { sentence as english } from './sentence';
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of sentence.ts. */
 export const sentence: Translation<typeof english> = {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { miniKafka } from '../model';
-import { createTrack } from '../../../engine/track';
-import type { Command } from '../../../core/command';
+import { createTrack } from '#engine/track';
+import type { Command } from '#core/command';
 import { CONFIG, FETCH, produce, REFRESH, THREE, narrate } from '../testing/narrate';
-import { quoted } from '../../../i18n/words';
-import { phrasesOf } from '../../../i18n/phrases';
+import { quoted } from '#i18n/words';
+import { phrasesOf } from '#i18n/phrases';
 import { miniKafkaRejections } from '../messages/minikafka-rejections';
 
 describe('sentenceOf the opening', () => {

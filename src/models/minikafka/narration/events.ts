@@ -1,8 +1,8 @@
 import { sentence as t } from '../messages/sentence';
-import type { ClusterOpened, EventOf, LogTruncated } from '../../../core/event';
-import type { ClusterView } from '../../../core/view';
+import type { ClusterOpened, EventOf, LogTruncated } from '#core/event';
+import type { ClusterView } from '#core/view';
 import { removedValues } from '../../common/narration/events';
-import { braces } from '../../../i18n/words';
+import { braces } from '#i18n/words';
 
 export function reopening(event: ClusterOpened, before: ClusterView): string {
   const { leader, leaderEpoch } = before.partition;

@@ -1,9 +1,9 @@
 import { fetchRound as t } from '../messages/fetch-round';
-import { words } from '../../../i18n/messages/words';
-import type { FollowerFetched, SimulationEvent } from '../../../core/event';
+import { words } from '#i18n/messages/words';
+import type { FollowerFetched, SimulationEvent } from '#core/event';
 import type { FetchRejected } from '../events';
-import { brokerOf, type ClusterView } from '../../../core/view';
-import { brokersNamed, quoted } from '../../../i18n/words';
+import { brokerOf, type ClusterView } from '#core/view';
+import { brokersNamed, quoted } from '#i18n/words';
 
 /** Broker 2 fetches “one” from offset 0. */
 export function fetchedSentence(event: FollowerFetched, after: ClusterView): string {

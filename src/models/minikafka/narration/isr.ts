@@ -1,11 +1,11 @@
 import { isrSentence as t } from '../messages/isr-sentence';
-import { words } from '../../../i18n/messages/words';
-import type { SimulationEvent } from '../../../core/event';
+import { words } from '#i18n/messages/words';
+import type { SimulationEvent } from '#core/event';
 import type { IsrCause, IsrChanged } from '../events';
-import type { BrokerId } from '../../../core/ids';
-import type { Comparison, Why } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { Comparison, Why } from '#core/why';
 import { operandName } from '../../common/operand-name';
-import { braces, brokersNamed, capitalized, milliseconds } from '../../../i18n/words';
+import { braces, brokersNamed, capitalized, milliseconds } from '#i18n/words';
 
 /** A sentence with a reason for each broker may grow to this length; beyond it one reason covers all. */
 const LENGTH_MAX = 130;

@@ -1,6 +1,6 @@
 import { sentence as t } from '../messages/sentence';
-import type { CommandRejected } from '../../../core/event';
-import type { ClusterView } from '../../../core/view';
+import type { CommandRejected } from '#core/event';
+import type { ClusterView } from '#core/view';
 import { invalidCommandSentence } from '../../common/narration/events';
 
 /** Why MiniKafka rejected a command for its arguments; nothing changed. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { main } from '../../../cli/oracle';
+import { main } from '#cli/oracle';
 
 it('reproduces all 407 recordings of MiniKafka, line by line', () => {
   const lines: string[] = [];

@@ -1,12 +1,12 @@
-import type { SimulationEvent } from '../../../core/event';
-import { recordsBetween } from '../../../core/log';
-import { takeStep } from '../../../core/step';
-import { slice } from '../../../core/vector';
+import type { SimulationEvent } from '#core/event';
+import { recordsBetween } from '#core/log';
+import { takeStep } from '#core/step';
+import { slice } from '#core/vector';
 import { miniKafka } from '../model';
 import { replicaOf, type MiniKafkaState } from '../state';
 import { firstUnequal, type Difference } from '../../common/difference';
 import { commandOf, configOf, type TraceHead, type TraceLine } from './trace';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /** The first difference between a replay and its trace. `line` counts from 1. */
 export interface TraceDifference extends Difference {

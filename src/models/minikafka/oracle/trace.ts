@@ -7,9 +7,9 @@
 // Three commands go beyond MiniKafka's cluster API: a fetch round for some followers (`only`), a promotion that is not
 // saved (`persist: false`), and `truncateReplica`. The first line lists those that a run uses under `features`.
 
-import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/model';
-import type { ProducerStamp, RecordValue } from '../../../core/log';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/model';
+import type { ProducerStamp, RecordValue } from '#core/log';
 
 /** First line of a recorded MiniKafka trace. */
 export interface TraceHead {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAcks } from './append';
 import { storedSize, utf8Bytes } from './batch';
 import { FETCH, numbered, produce, promote, REFRESH, remove, Run } from '../testing/play';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 describe('produce', () => {
   it('appends with acks=1 and answers at once', () => {

@@ -7,10 +7,10 @@
 // - MK-2.10 No waiting for acks=0 and acks=1 (PartitionReplicaSet.append)
 // - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
 
-import type { CommandOf } from '../../../core/command';
-import type { Acks, ProduceAcknowledged, ProduceRejected } from '../../../core/event';
-import type { StepContext } from '../../../core/model';
-import { because, compare, type Comparison, type Why } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import type { Acks, ProduceAcknowledged, ProduceRejected } from '#core/event';
+import type { StepContext } from '#core/model';
+import { because, compare, type Comparison, type Why } from '#core/why';
 import { assignBatch } from './batch';
 import { advanceHighWatermark } from './high-watermark';
 import { checkProducer, isStored } from './producers';

@@ -1,8 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MK-2.6 Leader append (PartitionLog.append)
 
-import type { LeaderEpoch, Offset } from '../../../core/ids';
-import type { Batch, RecordValue } from '../../../core/log';
+import type { LeaderEpoch, Offset } from '#core/ids';
+import type { Batch, RecordValue } from '#core/log';
 import type { ProduceRequest } from '../state';
 
 /** Bytes of `text` in UTF-8. A lone surrogate counts as the replacement character, three bytes. */

@@ -5,19 +5,13 @@
 // - MK-6.4 Last fetch time (PartitionReplicaSet.fetch_followers_once)
 // - MK-7.6 Truncating a log (PartitionLog.truncate_to)
 
-import type { CommandOf } from '../../../core/command';
+import type { CommandOf } from '#core/command';
 import type { FetchRejected } from '../events';
-import type { BrokerId, Offset } from '../../../core/ids';
-import {
-  batchIndexAbove,
-  isBatchBoundary,
-  recordsBetween,
-  type Batch,
-  type Log,
-} from '../../../core/log';
-import type { StepContext } from '../../../core/model';
-import { at } from '../../../core/vector';
-import { because, compare, type Comparison } from '../../../core/why';
+import type { BrokerId, Offset } from '#core/ids';
+import { batchIndexAbove, isBatchBoundary, recordsBetween, type Batch, type Log } from '#core/log';
+import type { StepContext } from '#core/model';
+import { at } from '#core/vector';
+import { because, compare, type Comparison } from '#core/why';
 import { refreshIsr } from './refresh-isr';
 import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState, type Replica } from '../state';

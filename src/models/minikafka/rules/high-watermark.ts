@@ -1,8 +1,8 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
 
-import type { StepContext } from '../../../core/model';
-import { about, because, compare } from '../../../core/why';
+import type { StepContext } from '#core/model';
+import { about, because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { settleWaiters } from './waiters';

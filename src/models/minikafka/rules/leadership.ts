@@ -7,14 +7,14 @@
 // - MK-7.1.5 A promotion fails waiting requests (PartitionReplicaSet.promote)
 // - MK-7.3 Rejoining as a follower (PartitionReplicaSet.rejoin)
 
-import type { Command, CommandOf } from '../../../core/command';
-import type { StepContext } from '../../../core/model';
-import { isBatchBoundary, recordsBetween } from '../../../core/log';
-import { because, compare, condition } from '../../../core/why';
+import type { Command, CommandOf } from '#core/command';
+import type { StepContext } from '#core/model';
+import { isBatchBoundary, recordsBetween } from '#core/log';
+import { because, compare, condition } from '#core/why';
 import { boundaryReason } from './fetch-round';
 import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState } from '../state';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /**
  * Makes an ISR member the leader, which may be the current leader. Followers are not truncated, fetch times stay, and

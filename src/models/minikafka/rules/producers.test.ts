@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { FETCH, numbered, promote, remove, RESTART, Run } from '../testing/play';
 
 const announce = (producerId: number, producerEpoch: number): Command => ({

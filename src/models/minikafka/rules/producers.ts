@@ -5,12 +5,12 @@
 // - MK-8.5 Registering a producer epoch (ProducerStateManager.register_epoch)
 // - MK-8.6 Producer id and epoch (BrokerCluster.producer)
 
-import type { Command } from '../../../core/command';
-import type { ProduceRejected } from '../../../core/event';
-import { slice } from '../../../core/vector';
-import type { Batch, Log } from '../../../core/log';
-import type { StepContext } from '../../../core/model';
-import { because, compare, type Why } from '../../../core/why';
+import type { Command } from '#core/command';
+import type { ProduceRejected } from '#core/event';
+import { slice } from '#core/vector';
+import type { Batch, Log } from '#core/log';
+import type { StepContext } from '#core/model';
+import { because, compare, type Why } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import type { MiniKafkaState, ProducerState, ProduceRequest } from '../state';
 

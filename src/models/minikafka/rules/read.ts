@@ -1,10 +1,10 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
 
-import type { CommandOf } from '../../../core/command';
-import { recordsBetween } from '../../../core/log';
-import type { StepContext } from '../../../core/model';
-import { because, compare } from '../../../core/why';
+import type { CommandOf } from '#core/command';
+import { recordsBetween } from '#core/log';
+import type { StepContext } from '#core/model';
+import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
 

@@ -2,9 +2,9 @@
 // - MK-4.1 ISR refresh (PartitionReplicaSet.refresh_isr)
 
 import type { IsrCause } from '../events';
-import type { BrokerId } from '../../../core/ids';
-import type { StepContext } from '../../../core/model';
-import { about, because, compare, type Comparison } from '../../../core/why';
+import type { BrokerId } from '#core/ids';
+import type { StepContext } from '#core/model';
+import { about, because, compare, type Comparison } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
 import { RULES } from '../rule-catalogue';
 import { leaderReplica, type MiniKafkaState, type Replica } from '../state';

@@ -1,9 +1,9 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
 
-import type { Command } from '../../../core/command';
-import type { StepContext } from '../../../core/model';
-import { because } from '../../../core/why';
+import type { Command } from '#core/command';
+import type { StepContext } from '#core/model';
+import { because } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
 import { rejectBroker } from './leadership';
 import { RULES } from '../rule-catalogue';

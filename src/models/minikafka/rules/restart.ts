@@ -2,12 +2,12 @@
 // - MK-1.1 Opening the cluster (BrokerCluster.open)
 // - MK-7.5 Closing the cluster (BrokerCluster.close)
 
-import type { Command } from '../../../core/command';
-import type { StepContext } from '../../../core/model';
-import { about, because, compare } from '../../../core/why';
+import type { Command } from '#core/command';
+import type { StepContext } from '#core/model';
+import { about, because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /**
  * MK-1.1: opens the cluster. It also sets every fetch time to now and rebuilds the producer state from the leader's

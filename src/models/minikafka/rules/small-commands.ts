@@ -4,11 +4,11 @@
 // - MK-7.6 Truncating a log (PartitionLog.truncate_to)
 
 import { miniKafkaRejections } from '../messages/minikafka-rejections';
-import type { Command, CommandType } from '../../../core/command';
-import { isBatchBoundary, recordsBetween } from '../../../core/log';
-import type { StepContext } from '../../../core/model';
-import { because, compare } from '../../../core/why';
-import { phrasesOf } from '../../../i18n/phrases';
+import type { Command, CommandType } from '#core/command';
+import { isBatchBoundary, recordsBetween } from '#core/log';
+import type { StepContext } from '#core/model';
+import { because, compare } from '#core/why';
+import { phrasesOf } from '#i18n/phrases';
 import { boundaryReason } from './fetch-round';
 import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';

@@ -3,12 +3,12 @@
 // - MK-3.2 ISR too small after the append (PartitionReplicaSet._resolve_ack_waiters)
 // - MK-3.3 Completing an acks=all request (PartitionReplicaSet._resolve_ack_waiters)
 
-import type { StepContext } from '../../../core/model';
-import { about, because, compare, type Comparison } from '../../../core/why';
+import type { StepContext } from '#core/model';
+import { about, because, compare, type Comparison } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { replicatedWaiters, type AckWaiter } from '../waiter-list';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /** For each captured broker: has it reached the waiter's target? */
 export function captureComparisons(

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import type { MiniKafkaConfig } from '../config-schema';
 
 /** A small cluster of two to five brokers whose limits are met soon. */

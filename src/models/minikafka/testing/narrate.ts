@@ -1,6 +1,6 @@
 import { miniKafka } from '../model';
-import { appendStep, createTrack, frameCount, framesBetween } from '../../../engine/track';
-import type { Command } from '../../../core/command';
+import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import type { Command } from '#core/command';
 import type { MiniKafkaConfig } from '../config-schema';
 
 /** Two brokers, a minimum of 2 and a cap of 0. */

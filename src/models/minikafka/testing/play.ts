@@ -1,12 +1,12 @@
-import type { Command } from '../../../core/command';
-import type { SimulationEvent } from '../../../core/event';
-import { recordsBetween } from '../../../core/log';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import { recordsBetween } from '#core/log';
 import type { MiniKafkaConfig } from '../config-schema';
-import { takeStep } from '../../../core/step';
+import { takeStep } from '#core/step';
 import { miniKafka } from '../model';
 import type { MiniKafkaState } from '../state';
 import { assertLogs, assertWellFormed } from '../well-formed';
-import { itemsOf } from '../../../core/summary-list';
+import { itemsOf } from '#core/summary-list';
 
 /** Two brokers and settings that keep everyone in the ISR. */
 const CONFIG: MiniKafkaConfig = {

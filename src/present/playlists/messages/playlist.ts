@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The pages for talks and playlists, and the errors of a playlist that cannot be read or presented. */
 export const playlist = messages('playlist', {

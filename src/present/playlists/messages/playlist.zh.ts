@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { playlist as english } from './playlist';
 
 export const playlist: Translation<typeof english> = {

@@ -9,12 +9,12 @@ import {
 } from '../result';
 import { makesWritesNeedAll, rejectsEveryWrite, type CheckSettings } from '../settings';
 import { sidesOf } from '../uncertainty';
-import { brokersNamed, grouped, quoted, roundedDuration } from '../../../i18n/words';
-import { aligned } from '../../../cli/aligned';
+import { brokersNamed, grouped, quoted, roundedDuration } from '#i18n/words';
+import { aligned } from '#cli/aligned';
 import type { JudgedRow } from './check-jobs';
 import type { ChosenSettings } from './check-settings';
 import { changeText, settingLines, settingsJson } from './check-settings-output';
-import { zoneName } from '../../../i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 
 /** "unknown" is neither false nor falsy. */
 const JSON_LOSS = {

@@ -10,8 +10,8 @@ import {
 import { settingsText } from '../settings-text/messages/settings-text';
 import { placeText, type Origin, type SettingsReading } from '../settings-text/read-settings';
 import { SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
-import { oneLine } from '../../../i18n/user-text';
-import { aligned } from '../../../cli/aligned';
+import { oneLine } from '#i18n/user-text';
+import { aligned } from '#cli/aligned';
 import type { ChosenSettings } from './check-settings';
 
 const LABELS: Readonly<Record<SettingName, string>> = {

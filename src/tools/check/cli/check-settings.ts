@@ -10,13 +10,13 @@ import {
 } from '../settings';
 import { findSettings, type Finding } from '../settings-text/findings';
 import { resolveSettings, type SettingsReading } from '../settings-text/read-settings';
-import { InputError } from '../../../core/model';
-import { decodeText } from '../../../files/decode';
-import { linkRouteOf } from '../../../files/link-route';
-import { oneLine } from '../../../i18n/user-text';
-import { wrongLinkError } from '../../../cli/link-advice';
-import { bytesOf } from '../../../cli/sources';
-import { CliError, UsageError, type Context } from '../../../cli/subcommand';
+import { InputError } from '#core/model';
+import { decodeText } from '#files/decode';
+import { linkRouteOf } from '#files/link-route';
+import { oneLine } from '#i18n/user-text';
+import { wrongLinkError } from '#cli/link-advice';
+import { bytesOf } from '#cli/sources';
+import { CliError, UsageError, type Context } from '#cli/subcommand';
 
 export const SETTING_OPTIONS = {
   replicas: { type: 'string' },

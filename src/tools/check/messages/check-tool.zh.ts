@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkTool as english } from './check-tool';
 
 export const checkTool: Translation<typeof english> = {

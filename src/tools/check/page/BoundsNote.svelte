@@ -1,8 +1,8 @@
 <script lang="ts">
   import { CONTINUE_LIMIT_MS } from '../result';
-  import { number } from '../../../i18n/format';
-  import { roundedDuration } from '../../../i18n/words';
-  import { contentTitle } from '../../../app/ui/routes/content-pages';
+  import { number } from '#i18n/format';
+  import { roundedDuration } from '#i18n/words';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import type { Row } from './check-search.svelte';
   import { checkPage as t } from './messages/check-page';
   import { failureDescription, failureName, triesFewerTimings } from './row-texts';

@@ -13,7 +13,7 @@
   import { settingsText } from '../settings-text/messages/settings-text';
   import { resolveSettings, type Choices } from '../settings-text/read-settings';
   import { uncertainNames } from '../uncertainty';
-  import { keepFocus } from '../../../app/ui/keep-focus';
+  import { keepFocus } from '#app/ui/keep-focus';
   import BoundsNote from './BoundsNote.svelte';
   import { checkPage as t } from './messages/check-page';
   import Notices from './Notices.svelte';

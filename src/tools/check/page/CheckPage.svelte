@@ -1,8 +1,8 @@
 <script lang="ts">
   import Check from './Check.svelte';
   import { visit } from './visit';
-  import type { ToolPageProps } from '../../../app/run/page-tool';
-  import SitePage from '../../../app/shell/SitePage.svelte';
+  import type { ToolPageProps } from '#app/run/page-tool';
+  import SitePage from '#app/shell/SitePage.svelte';
   import { untrack } from 'svelte';
 
   const { router }: ToolPageProps = $props();

@@ -2,8 +2,8 @@
   import { SETTING_NAMES } from '../link-settings';
   import type { Finding } from '../settings-text/findings';
   import { placeText, resolveSettings } from '../settings-text/read-settings';
-  import Dialog from '../../../app/ui/Dialog.svelte';
-  import { keepFocus } from '../../../app/ui/keep-focus';
+  import Dialog from '#app/ui/Dialog.svelte';
+  import { keepFocus } from '#app/ui/keep-focus';
   import { checkSettings as t } from './messages/check-settings';
   import Notices from './Notices.svelte';
   import { choiceTitle, originText } from './setting-choices';

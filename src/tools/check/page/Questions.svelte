@@ -3,7 +3,7 @@
   import type { CheckSettings, SettingName } from '../settings';
   import type { SettingsReading } from '../settings-text/read-settings';
   import { decidingNames, SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
-  import { keepFocus } from '../../../app/ui/keep-focus';
+  import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
   import { checkQuestions as t } from './messages/check-questions';
   import { choiceTitle } from './setting-choices';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { clearsElr, type CheckSettings } from '../settings';
   import { lacksDisks } from '../uncertainty';
-  import { keepFocus } from '../../../app/ui/keep-focus';
+  import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
   import { checkRows as t } from './messages/check-rows';
   import ResultRow from './ResultRow.svelte';

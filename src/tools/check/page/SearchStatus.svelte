@@ -1,9 +1,9 @@
 <script lang="ts">
   import { rejectsEveryWrite } from '../settings';
   import { uncertainNames } from '../uncertainty';
-  import { paragraph } from '../../../i18n/words';
-  import { reloadButton } from '../../../app/ui/ChunkOutlet.svelte';
-  import { keepFocus } from '../../../app/ui/keep-focus';
+  import { paragraph } from '#i18n/words';
+  import { reloadButton } from '#app/ui/ChunkOutlet.svelte';
+  import { keepFocus } from '#app/ui/keep-focus';
   import { verdictOfRow, type CheckSearch } from './check-search.svelte';
   import { checkPage as t } from './messages/check-page';
 

@@ -15,7 +15,7 @@ import {
   reload,
   textOf,
   upload,
-} from '../../../app/testing/user';
+} from '#app/testing/user';
 
 const row = (id: string) => () => textOf(document.querySelector(`[data-row="${id}"]`));
 const powerLoss = row('power-loss');

@@ -1,6 +1,6 @@
-import type { PageTool } from '../../../app/run/page-tool';
-import { Chunk } from '../../../app/ui/chunk.svelte';
-import { formatContentRoute } from '../../../app/ui/routes/content-route';
+import type { PageTool } from '#app/run/page-tool';
+import { Chunk } from '#app/ui/chunk.svelte.ts';
+import { formatContentRoute } from '#app/ui/routes/content-route';
 import { tool } from '../tool';
 import { visit } from './visit';
 

@@ -1,8 +1,8 @@
 import { isIdempotent, type CheckSettings } from '../settings';
-import { writeLesson } from '../../../files/lesson-format';
-import { linkCode } from '../../../files/link-code';
-import type { Scenario } from '../../../lessons/scenario';
-import { comparisonHash } from '../../../app/ui/routes/comparison-route';
+import { writeLesson } from '#files/lesson-format';
+import { linkCode } from '#files/link-code';
+import type { Scenario } from '#lessons/scenario';
+import { comparisonHash } from '#app/ui/routes/comparison-route';
 
 /** The link code that carries a lesson, so that its run opens in any browser. */
 export function lessonCode(lesson: Scenario): Promise<string> {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { ROW_IDS } from '../result';
-import { readSaved, writeSaved } from '../../../app/ui/local-storage';
+import { readSaved, writeSaved } from '#app/ui/local-storage';
 import type { Row } from './check-search.svelte';
 
 const KEY = 'isrscope.check-tables/1';

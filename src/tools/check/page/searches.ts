@@ -1,5 +1,5 @@
 import type { Alternatives, CheckSettings } from '../settings';
-import { browserPort, type WorkerPort } from '../../../rpc/ports';
+import { browserPort, type WorkerPort } from '#rpc/ports';
 import { CheckSearch, type Row } from './check-search.svelte';
 import { readTables, saveTable } from './saved-tables';
 import { queryOf } from './settings-query';

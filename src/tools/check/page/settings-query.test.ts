@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../settings';
-import { parseRoute } from '../../../app/ui/routes/route';
+import { parseRoute } from '#app/ui/routes/route';
 import { CHOICES, SETTING_NAMES } from '../link-settings';
 import { checkHash, parseQuery, queryOf } from './settings-query';
 

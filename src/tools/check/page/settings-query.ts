@@ -6,8 +6,8 @@ import {
   SETTING_NAMES,
 } from '../link-settings';
 import type { Alternatives, CheckSettings } from '../settings';
-import { inQuotes, series } from '../../../i18n/words';
-import { formatContentRoute } from '../../../app/ui/routes/content-route';
+import { inQuotes, series } from '#i18n/words';
+import { formatContentRoute } from '#app/ui/routes/content-route';
 import { checkPage as t } from './messages/check-page';
 
 /** Characters of a parameter that a message repeats. */

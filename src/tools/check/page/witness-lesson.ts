@@ -1,7 +1,7 @@
 import type { Moment, SearchedRow } from '../result';
 import { effective, type CheckSettings } from '../settings';
-import { brokersNamed, paragraph, quoted, roundedDuration, series } from '../../../i18n/words';
-import type { Scenario } from '../../../lessons/scenario';
+import { brokersNamed, paragraph, quoted, roundedDuration, series } from '#i18n/words';
+import type { Scenario } from '#lessons/scenario';
 import { checkCaptions as t } from './messages/check-captions';
 import { labelsOf } from './setting-choices';
 import { failureName } from './row-texts';

@@ -1,4 +1,4 @@
-import { kafkaVersionOf } from '../../../models/kafka/versions';
+import { kafkaVersionOf } from '#models/kafka/versions';
 import { SETTING_MAX, type CheckSettings } from '../settings';
 import { PRODUCTS } from './products';
 import { releaseOf } from './release';

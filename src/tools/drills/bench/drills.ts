@@ -1,14 +1,14 @@
 import { DRILLS } from '../content/drills';
-import { scenarioLoaders } from '../../../content/scenario-loaders';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { faultOf } from '../drill';
 import { commandsOf } from '../simulation/cluster';
 import { Incident } from '../simulation/incident';
 import { variantOf } from '../variant';
 import { codeOf } from '../homework/homework-format';
-import { openTrack } from '../../../models/load';
+import { openTrack } from '#models/load';
 import { gradeClass, readClass } from '../worker/grade';
-import { Scenarios } from '../../../worker/scenarios/scenarios';
-import { cpuMs } from '../../../bench/cpu-time';
+import { Scenarios } from '#worker/scenarios/scenarios';
+import { cpuMs } from '#bench/cpu-time';
 
 /** The rows of a table about opening each drill, and grading a class ten times as large. Times are the least of some rounds. */
 export async function drillsTable(rounds: number, students: number): Promise<string[][]> {

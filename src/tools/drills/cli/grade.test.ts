@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { csvParse } from 'd3';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cli } from '../../../cli/testing/terminal';
+import { cli } from '#cli/testing/terminal';
 import { codeOf } from '../homework/homework-format';
 import {
   challengeWork,

@@ -1,26 +1,19 @@
 import { createReadStream } from 'node:fs';
-import { scenarioLoaders } from '../../../content/scenario-loaders';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { decodeClassList } from '../homework/class-list';
 import { countsOf, filesOf, notesOf, placeOf } from '../homework/class-report';
 import { csvByStudent, csvByTask } from '../homework/grades';
 import { classReport } from '../homework/messages/class-report';
 import { nameOf, type Roster } from '../homework/roster';
 import type { Source } from '../worker/protocol';
-import { FileError } from '../../../files/file-error';
+import { FileError } from '#files/file-error';
 import { HOMEWORK_LIMITS } from '../homework/homework-format';
-import { oneLine } from '../../../i18n/user-text';
+import { oneLine } from '#i18n/user-text';
 import { gradeClass, readClass } from '../worker/grade';
-import { Scenarios } from '../../../worker/scenarios/scenarios';
-import { failureOf, Rejection } from '../../../worker/validation/rejection';
-import { showingProgress } from '../../../cli/progress';
-import {
-  CliError,
-  codeOf,
-  EXIT,
-  parseOptions,
-  UsageError,
-  type Subcommand,
-} from '../../../cli/subcommand';
+import { Scenarios } from '#worker/scenarios/scenarios';
+import { failureOf, Rejection } from '#worker/validation/rejection';
+import { showingProgress } from '#cli/progress';
+import { CliError, codeOf, EXIT, parseOptions, UsageError, type Subcommand } from '#cli/subcommand';
 
 const CAUSES: Readonly<Record<string, string>> = {
   ENOENT: 'There is no such file.',

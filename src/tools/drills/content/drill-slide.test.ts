@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { Incident } from '../simulation/incident';
 import { truthOf, verdictOf } from '../simulation/verdict';
 import { drillById } from './drills';

@@ -1,7 +1,7 @@
 import { DRILL_MINUTES } from '../tool';
 import { variantOf } from '../variant';
-import { paragraph } from '../../../i18n/words';
-import type { PlaylistSlide } from '../../../lessons/playlist';
+import { paragraph } from '#i18n/words';
+import type { PlaylistSlide } from '#lessons/playlist';
 import { drillById } from './drills';
 import { drillSlide as t } from './messages/drill-slide';
 import { drillTexts } from './messages/drill-texts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import type { Clue } from '../drill';
 import { SAMPLE_MS, type MetricName, type Series } from '../metrics';
 import type { Shortfall } from '../report';
@@ -9,9 +9,9 @@ import { Incident } from '../simulation/incident';
 import { isBlocked } from '../simulation/snapshot';
 import { truthOf, verdictOf } from '../simulation/verdict';
 import { BROKERS, variantOf } from '../variant';
-import { sampled } from '../../../testing/sweep';
-import { unstoredRun } from '../../../worker/links/write-link';
-import { replay } from '../../../worker/runs/replay';
+import { sampled } from '#testing/sweep';
+import { unstoredRun } from '#worker/links/write-link';
+import { replay } from '#worker/runs/replay';
 import { drillById, DRILLS, type DrillId } from './drills';
 import { drillTexts } from './messages/drill-texts';
 

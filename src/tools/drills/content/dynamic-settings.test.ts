@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { TERMINAL_VERSION } from '../attempt';
 import { Incident } from '../simulation/incident';
 import { truthOf } from '../simulation/verdict';

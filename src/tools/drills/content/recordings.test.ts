@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { groupBy } from '../../../core/group-by';
-import type { BrokerId } from '../../../core/ids';
-import { defined } from '../../../core/testing/defined';
+import { groupBy } from '#core/group-by';
+import type { BrokerId } from '#core/ids';
+import { defined } from '#core/testing/defined';
 import { METRIC_NAMES, METRICS, SAMPLE_MS } from '../metrics';
 import { columnOf, filesOf } from '../simulation/files';
 import { Incident } from '../simulation/incident';
 import { BROKERS } from '../variant';
 import { INCIDENTS, pathOfIncident, type IncidentName } from '../../logs/testing/oracle/recorded';
-import { sampled } from '../../../testing/sweep';
+import { sampled } from '#testing/sweep';
 import { drillById, type DrillId } from './drills';
 
 type Row = Readonly<Record<string, string | undefined>>;

@@ -4,9 +4,9 @@
  * A table with a name column gives an entry for each row. Any other text is searched for links. Mails are not parsed:
  * their "From" lines only divide the text, so that a mail without a link is reported and a signature's URL is not.
  */
-import { firstIndex } from '../../../core/first-index';
-import { decodeText } from '../../../files/decode';
-import { FileError } from '../../../files/file-error';
+import { firstIndex } from '#core/first-index';
+import { decodeText } from '#files/decode';
+import { FileError } from '#files/file-error';
 import { classReport as t } from './messages/class-report';
 
 export type Problem =

@@ -5,8 +5,8 @@
  * with a different name, or for another homework, counts only for tasks that the student's other links lack.
  */
 import { csvFormatRows, groups, mode, sort } from 'd3';
-import { withoutDirectionControls } from '../../../i18n/user-text';
-import { paragraph } from '../../../i18n/words';
+import { withoutDirectionControls } from '#i18n/user-text';
+import { paragraph } from '#i18n/words';
 import type { Shortfall } from '../report';
 import { notesOf } from './class-report';
 import type { Task, Work } from './homework-format';

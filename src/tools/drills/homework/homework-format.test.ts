@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortHash } from '../../../core/short-hash';
+import { shortHash } from '#core/short-hash';
 import {
   codeOf,
   HOMEWORK_LIMITS,
@@ -10,7 +10,7 @@ import {
   type Submission,
 } from './homework-format';
 import { variantAfter } from './homework-variants';
-import { compress } from '../../../files/link-code';
+import { compress } from '#files/link-code';
 
 const task = { kind: 'drill', id: 'paged-again' } as const;
 const homework: Homework = { format: 'isrscope-homework/1', title: '第 1 周', tasks: [task] };

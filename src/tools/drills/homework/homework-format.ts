@@ -1,11 +1,11 @@
 /** A teacher's homework and a student's submission. Each travels in a link, as `z1.DATA.DIGEST`. */
 import * as v from 'valibot';
-import { TITLE_LENGTH_MAX } from '../../../core/limits';
-import { InputError } from '../../../core/model';
-import { shortHash } from '../../../core/short-hash';
+import { TITLE_LENGTH_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { shortHash } from '#core/short-hash';
 import { countSchema, diagnosisSchema, inputsSchema, nameSchema, type Attempt } from '../attempt';
-import { compress, decompress } from '../../../files/link-code';
-import { LinkError } from '../../../files/share-code';
+import { compress, decompress } from '#files/link-code';
+import { LinkError } from '#files/share-code';
 import { normalizedName } from '../variant';
 import { variantsUpTo } from './homework-variants';
 

@@ -6,7 +6,7 @@
  * table joins the listed student whom it alone fits best.
  */
 import { greatest, group } from 'd3';
-import { LinkError } from '../../../files/share-code';
+import { LinkError } from '#files/share-code';
 import type { ClassList, Entry, Problem } from './class-list';
 import { readSubmission, type Submission } from './homework-format';
 import { FIT, fitOf, haveOtherAccents, spellingsOf, type Spellings } from './names';

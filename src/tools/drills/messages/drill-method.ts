@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a drill's run answers to the method's questions. */
 export const drillMethod = messages('drill-method', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillMethod as english } from './drill-method';
 
 export const drillMethod: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a drill's terminal says in its own words. What Kafka's tools print stays in English. */
 export const drillTerminal = messages('drill-terminal', {

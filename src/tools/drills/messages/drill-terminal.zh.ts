@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillTerminal as english } from './drill-terminal';
 
 export const drillTerminal: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** How the rest of the site names drills and homework. */
 export const drillsTool = messages('drills-tool', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillsTool as english } from './drills-tool';
 
 export const drillsTool: Translation<typeof english> = {

@@ -3,7 +3,7 @@
   import type { KnownDrill } from './known-drill';
   import type { Diagnosis } from '../drill';
   import type { DrillVerdict } from '../report';
-  import { savedWork } from '../../../app/ui/saved-work/store.svelte';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { defaultMetrics } from './default-metrics';
   import type { DrillRecord } from './drill-record';
   import Investigation from './Investigation.svelte';

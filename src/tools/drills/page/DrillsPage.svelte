@@ -3,8 +3,8 @@
   import { FIRST_VARIANT } from './drill-links';
   import DrillList from './DrillList.svelte';
   import Practice from './Practice.svelte';
-  import type { ToolPageProps } from '../../../app/run/page-tool';
-  import SitePage from '../../../app/shell/SitePage.svelte';
+  import type { ToolPageProps } from '#app/run/page-tool';
+  import SitePage from '#app/shell/SitePage.svelte';
 
   const { route }: ToolPageProps = $props();
   const drill = $derived(drillById(route.id ?? ''));

@@ -8,16 +8,16 @@
   import { DrillRecord } from './drill-record';
   import DrillFrame from './DrillFrame.svelte';
   import { drills as t } from './messages/drills';
-  import { urlReason } from '../../../app/features/embed/error-reasons';
-  import { hostOf } from '../../../app/features/embed/host';
-  import { parseEmbedUrl } from '../../../app/features/embed/url';
-  import { createRunContext, setRunContext } from '../../../app/run/context';
-  import { startSimulator } from '../../../app/run/worker-client';
-  import { createUiContext, setUiContext } from '../../../app/ui/context';
-  import { pageLanguage } from '../../../app/ui/language.svelte';
-  import type { ContentRoute } from '../../../app/ui/routes/content-route';
-  import { savedWork } from '../../../app/ui/saved-work/store.svelte';
-  import ProgressHost from '../../../app/shell/ProgressHost.svelte';
+  import { urlReason } from '#app/features/embed/error-reasons';
+  import { hostOf } from '#app/features/embed/host';
+  import { parseEmbedUrl } from '#app/features/embed/url';
+  import { createRunContext, setRunContext } from '#app/run/context';
+  import { startSimulator } from '#app/run/worker-client';
+  import { createUiContext, setUiContext } from '#app/ui/context';
+  import { pageLanguage } from '#app/ui/language.svelte.ts';
+  import type { ContentRoute } from '#app/ui/routes/content-route';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+  import ProgressHost from '#app/shell/ProgressHost.svelte';
 
   /** The root of an embed that shows one drill, and reports its answers and verdicts. */
   const props: { route: ContentRoute } = $props();

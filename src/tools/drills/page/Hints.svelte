@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { METHOD_STEPS, textsOf } from '../../../content/questions/method';
+  import { METHOD_STEPS, textsOf } from '#content/questions/method';
   import { answerTo } from '../method';
   import type { Findings } from '../report';
 

@@ -6,8 +6,8 @@
   import type { MetricName } from '../metrics';
   import type { DrillScreen } from '../report';
   import { variantOf } from '../variant';
-  import { getRunContext } from '../../../app/run/context';
-  import { pageLanguage } from '../../../app/ui/language.svelte';
+  import { getRunContext } from '#app/run/context';
+  import { pageLanguage } from '#app/ui/language.svelte.ts';
   import AlertBar from './AlertBar.svelte';
   import AnswerForm from './AnswerForm.svelte';
   import Charts from './Charts.svelte';

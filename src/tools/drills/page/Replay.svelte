@@ -2,14 +2,14 @@
   import { onDestroy, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { innerHeight } from 'svelte/reactivity/window';
-  import type { Ms } from '../../../core/ids';
-  import type { OpeningRequest } from '../../../worker/protocol';
-  import { phoneStageHeight, stageColumns } from '../../../app/drawing/layout';
-  import { RunTimeline, Stage } from '../../../app/drawing';
-  import { createRunContext, getRunContext, setRunContext } from '../../../app/run/context';
-  import { getUiContext } from '../../../app/ui/context';
-  import { dependOn } from '../../../app/ui/depend-on';
-  import { pageLanguage } from '../../../app/ui/language.svelte';
+  import type { Ms } from '#core/ids';
+  import type { OpeningRequest } from '#worker/protocol/index';
+  import { phoneStageHeight, stageColumns } from '#app/drawing/layout';
+  import { RunTimeline, Stage } from '#app/drawing/index';
+  import { createRunContext, getRunContext, setRunContext } from '#app/run/context';
+  import { getUiContext } from '#app/ui/context';
+  import { dependOn } from '#app/ui/depend-on';
+  import { pageLanguage } from '#app/ui/language.svelte.ts';
   import { drillReveal as t } from './messages/drill-reveal';
 
   /** Plays a run of its own, so that the run behind the page stays as it is. */

@@ -1,7 +1,7 @@
 /** Turns a metric's samples into the lines of its chart. */
 import { isMeter, METRICS, SAMPLE_MS, type MetricName, type Series } from '../metrics';
-import { number } from '../../../i18n/format';
-import { roundedDuration } from '../../../i18n/words';
+import { number } from '#i18n/format';
+import { roundedDuration } from '#i18n/words';
 import { drills as t } from './messages/drills';
 
 const HOUR_MS = 3_600_000;

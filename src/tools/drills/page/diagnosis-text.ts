@@ -1,5 +1,5 @@
 import { FAULTS, type Diagnosis } from '../drill';
-import { brokersNamed } from '../../../i18n/words';
+import { brokersNamed } from '#i18n/words';
 import { drillReveal } from './messages/drill-reveal';
 import { drills as t } from './messages/drills';
 

@@ -1,5 +1,5 @@
 import { DRILLS } from '../content/drills';
-import { formatContentRoute } from '../../../app/ui/routes/content-route';
+import { formatContentRoute } from '#app/ui/routes/content-route';
 
 export const FIRST_VARIANT = 1;
 const VARIANTS = 9_999;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { savedWork } from '../../../app/ui/saved-work/store.svelte';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 import { terminalOf } from '../homework/homework-format';
 import { DrillRecord } from './drill-record';
 import { Student } from './homework/student';

@@ -13,8 +13,8 @@ import { METRIC_NAMES } from '../metrics';
 import { normalizedName } from '../variant';
 import { terminalOf, type Homework, type Work } from '../homework/homework-format';
 import { variantAfter } from '../homework/homework-variants';
-import { parseSaved } from '../../../app/ui/saved-work/parse';
-import { savedWork } from '../../../app/ui/saved-work/store.svelte';
+import { parseSaved } from '#app/ui/saved-work/parse';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
 export const DRILL_FORMAT = 'isrscope.drill/1';
 

@@ -22,7 +22,7 @@ import {
   textOf,
   upload,
   valueOf,
-} from '../../../app/testing/user';
+} from '#app/testing/user';
 
 async function enter(line: string): Promise<void> {
   await fill(field('Command'), line);

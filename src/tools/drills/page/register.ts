@@ -1,5 +1,5 @@
-import type { PageTool } from '../../../app/run/page-tool';
-import { Chunk } from '../../../app/ui/chunk.svelte';
+import type { PageTool } from '#app/run/page-tool';
+import { Chunk } from '#app/ui/chunk.svelte.ts';
 import { drillsTool as t } from '../messages/drills-tool';
 import { tool } from '../tool';
 import AssignedChallenge from './homework/AssignedChallenge.svelte';

@@ -1,10 +1,10 @@
 /** One variant of a drill, run up to its alert and then line by line. */
-import type { Command } from '../../../core/command';
-import type { Ms } from '../../../core/ids';
-import { linesOfFrame } from '../../../models/kafka/log-lines/frame-lines';
-import type { KafkaConfig } from '../../../models/kafka/config-schema';
-import { SETTLE_MS } from '../../../models/kafka/create';
-import { kafka } from '../../../models/kafka/model';
+import type { Command } from '#core/command';
+import type { Ms } from '#core/ids';
+import { linesOfFrame } from '#models/kafka/log-lines/frame-lines';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import { SETTLE_MS } from '#models/kafka/create';
+import { kafka } from '#models/kafka/model';
 import { DRILL_LIMITS, TERMINAL_VERSION } from '../attempt';
 import type { Drill, Script } from '../drill';
 import { drillTerminal as t } from '../messages/drill-terminal';

@@ -1,9 +1,9 @@
 /** The configuration of a variant's cluster, and everything that happens to it without the operator. */
-import type { Command } from '../../../core/command';
-import type { KafkaConfig } from '../../../models/kafka/config-schema';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
-import { keysOfPartitions } from '../../../models/kafka/topics/key-partition';
-import { GENERATIONS } from '../../../models/kafka/versions';
+import type { Command } from '#core/command';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { keysOfPartitions } from '#models/kafka/topics/key-partition';
+import { GENERATIONS } from '#models/kafka/versions';
 import type { Drill, Script, Timed } from '../drill';
 import { BROKERS, type Variant } from '../variant';
 

@@ -1,7 +1,7 @@
 /** Grades submissions by replaying them. */
 import { drillById } from '../content/drills';
 import { drillTexts } from '../content/messages/drill-texts';
-import type { Command } from '../../../core/command';
+import type { Command } from '#core/command';
 import { readClassList } from '../homework/class-list';
 import type { Result, Results } from '../homework/grades';
 import { rosterOf, type Link, type Roster } from '../homework/roster';
@@ -13,20 +13,20 @@ import {
   type Submission,
   type Work,
 } from '../homework/homework-format';
-import { stepOfLabel } from '../../../lessons/check';
-import type { Scenario } from '../../../lessons/scenario';
-import { isUserLessonId } from '../../../lessons/user-lesson';
-import { commandSentence } from '../../../models';
-import { libraryEntryOf } from '../../../worker/library/library';
+import { stepOfLabel } from '#lessons/check';
+import type { Scenario } from '#lessons/scenario';
+import { isUserLessonId } from '#lessons/user-lesson';
+import { commandSentence } from '#models/index';
+import { libraryEntryOf } from '#worker/library/library';
 import { drillWork as t } from './messages/drill-work';
-import type { Progress } from '../../../worker/protocol';
-import { replayInput } from '../../../worker/runs/replay';
-import { conclusionOf, progressOf } from '../../../worker/scenarios/conclusion';
-import type { Scenarios } from '../../../worker/scenarios/scenarios';
-import { scenarioRun } from '../../../worker/storage/run';
-import { isPauseDue, pause, withoutPauses } from '../../../worker/tasks/long-task';
-import { checkCommand } from '../../../worker/validation/check-input';
-import { notFound, wrongInput } from '../../../worker/validation/rejection';
+import type { Progress } from '#worker/protocol/index';
+import { replayInput } from '#worker/runs/replay';
+import { conclusionOf, progressOf } from '#worker/scenarios/conclusion';
+import type { Scenarios } from '#worker/scenarios/scenarios';
+import { scenarioRun } from '#worker/storage/run';
+import { isPauseDue, pause, withoutPauses } from '#worker/tasks/long-task';
+import { checkCommand } from '#worker/validation/check-input';
+import { notFound, wrongInput } from '#worker/validation/rejection';
 import type { GradedSubmission, GradedWork, Source } from './protocol';
 import { judgedAttempt } from './replay-attempt';
 

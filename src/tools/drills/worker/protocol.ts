@@ -1,7 +1,7 @@
-import type { Command } from '../../../core/command';
-import type { FrameIndex, Ms } from '../../../core/ids';
-import type { Call } from '../../../rpc/call';
-import type { OfRun, Opened, Tagged } from '../../../worker/protocol';
+import type { Command } from '#core/command';
+import type { FrameIndex, Ms } from '#core/ids';
+import type { Call } from '#rpc/call';
+import type { OfRun, Opened, Tagged } from '#worker/protocol/index';
 import type { Attempt } from '../attempt';
 import type { Diagnosis } from '../drill';
 import type { DrillScreen, DrillVerdict } from '../report';

@@ -5,11 +5,11 @@ import type { Diagnosis } from '../drill';
 import type { DrillVerdict } from '../report';
 import { Incident } from '../simulation/incident';
 import { verdictOf } from '../simulation/verdict';
-import { chosen } from '../../../i18n/messages';
-import { validate } from '../../../input/validate';
+import { chosen } from '#i18n/messages';
+import { validate } from '#input/validate';
 import { drillWork as t } from './messages/drill-work';
-import { isPauseDue, pause } from '../../../worker/tasks/long-task';
-import { wrongInput } from '../../../worker/validation/rejection';
+import { isPauseDue, pause } from '#worker/tasks/long-task';
+import { wrongInput } from '#worker/validation/rejection';
 
 let open: { readonly key: string; readonly incident: Incident } | null = null;
 let judged: { key: string; incident: Incident; verdict: DrillVerdict } | null = null;

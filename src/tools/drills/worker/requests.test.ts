@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { scenarioLoaders } from '../../../content/scenario-loaders';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { HOMEWORK_LIMITS, type Work } from '../homework/homework-format';
-import { Scenarios } from '../../../worker/scenarios/scenarios';
-import { Cancelled, runAsTask } from '../../../worker/tasks/long-task';
-import { openTab } from '../../../worker/testing/worlds';
+import { Scenarios } from '#worker/scenarios/scenarios';
+import { Cancelled, runAsTask } from '#worker/tasks/long-task';
+import { openTab } from '#worker/testing/worlds';
 import { csvByTask } from '../homework/grades';
 import { gradeClass } from './grade';
 import {

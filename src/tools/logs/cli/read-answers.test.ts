@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { allAnswers } from '../known-messages/answer';
 import { LIMITS } from '../limits';
 import { INCIDENTS, pathOfIncident } from '../testing/oracle/recorded';
-import { sampled } from '../../../testing/sweep';
-import { cli } from '../../../cli/testing/terminal';
+import { sampled } from '#testing/sweep';
+import { cli } from '#cli/testing/terminal';
 
 const read = (text: string, ...flags: string[]) => cli(['read', '-', ...flags], Buffer.from(text));
 const logged = (level: string, message: string) =>

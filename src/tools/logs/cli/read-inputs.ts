@@ -2,10 +2,10 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StreamInput } from '../read-streams';
-import { linkRouteOf } from '../../../files/link-route';
-import { oneLine } from '../../../i18n/user-text';
-import { wrongLinkError } from '../../../cli/link-advice';
-import { CliError, codeOf, type Context } from '../../../cli/subcommand';
+import { linkRouteOf } from '#files/link-route';
+import { oneLine } from '#i18n/user-text';
+import { wrongLinkError } from '#cli/link-advice';
+import { CliError, codeOf, type Context } from '#cli/subcommand';
 
 const CHUNK_BYTES = 1 << 20;
 

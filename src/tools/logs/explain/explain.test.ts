@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
-import { loadLanguage } from '../../../i18n/load';
-import { choose, ENGLISH } from '../../../i18n/messages';
-import { scenarioLoaders } from '../../../content/scenario-loaders';
+import { defined } from '#core/testing/defined';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { scenarioLoaders } from '#content/scenario-loaders';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { storyIn } from '../testing/story-of';

@@ -1,4 +1,4 @@
-import { linkNameOf } from '../../../input/scenario-aliases';
+import { linkNameOf } from '#input/scenario-aliases';
 
 /** A step of a Kafka scenario. */
 export interface Lesson {

@@ -1,5 +1,5 @@
-import { number } from '../../../i18n/format';
-import { oneLine } from '../../../i18n/user-text';
+import { number } from '#i18n/format';
+import { oneLine } from '#i18n/user-text';
 import { logOverview as t } from './messages/log-overview';
 import { partitionName, type PartitionId } from './partition';
 

@@ -1,4 +1,4 @@
-import { roundedDuration } from '../../../i18n/words';
+import { roundedDuration } from '#i18n/words';
 import { isNarrow, type Bounds } from '../history/bounds';
 import { logSummary as t } from './messages/log-summary';
 

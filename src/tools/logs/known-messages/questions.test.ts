@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { questionGroups } from '../../../content/questions';
+import { questionGroups } from '#content/questions/index';
 import { KEYWORDS } from './keywords';
 
 test('the answers to the common questions name only known messages', () => {

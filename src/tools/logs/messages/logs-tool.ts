@@ -1,4 +1,4 @@
-import { messages } from '../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** How the rest of the site names the log reader. */
 export const logsTool = messages('logs-tool', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logsTool as english } from './logs-tool';
 
 export const logsTool: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ExplainedEvent } from '../explain/explanation';
   import { timeParts } from '../explain/time';
-  import type { Player } from '../../../app/run/player.svelte';
+  import type { Player } from '#app/run/player.svelte.ts';
   import { incidentPage as t } from './messages/incident-page';
   import ToneMark from './ToneMark.svelte';
 

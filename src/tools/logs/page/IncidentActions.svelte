@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Dialog from '../../../app/ui/Dialog.svelte';
+  import Dialog from '#app/ui/Dialog.svelte';
   import type { Incident } from './incident.svelte';
   import LogInput from './LogInput.svelte';
   import { logs } from './logs.svelte';

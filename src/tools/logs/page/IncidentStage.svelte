@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Brokers } from '../evidence';
   import type { ExplainedEvent } from '../explain/explanation';
-  import { observeSize } from '../../../app/ui/observe-size';
-  import { StageDrawing } from '../../../app/drawing';
+  import { observeSize } from '#app/ui/observe-size';
+  import { StageDrawing } from '#app/drawing/index';
   import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './layout/scene';
   import OffsetBars from './OffsetBars.svelte';
 

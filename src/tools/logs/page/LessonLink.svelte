@@ -1,6 +1,6 @@
 <script lang="ts">
   import { lessonHash, type Lesson } from '../explain/lessons';
-  import { getRunContext } from '../../../app/run/context';
+  import { getRunContext } from '#app/run/context';
   import { incidentPage as t } from './messages/incident-page';
 
   /** With `short`, only the tooltip names the lesson. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { answersIn, isQuestion } from '../cluster/story/answers';
   import { lineAnswers as t } from '../cluster/story/messages/line-answers';
-  import { paragraph } from '../../../i18n/words';
+  import { paragraph } from '#i18n/words';
   import KnownMessageAnswer from './KnownMessageAnswer.svelte';
   import { clusterPage } from './cluster/messages/cluster-page';
   import NextSteps from './cluster/NextSteps.svelte';

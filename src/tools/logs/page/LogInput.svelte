@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { getFileOpener } from '../../../app/ui/file-opener';
+  import { getFileOpener } from '#app/ui/file-opener';
   import { logs } from './logs.svelte';
   import { logInput as t } from './messages/log-input';
 

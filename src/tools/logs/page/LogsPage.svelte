@@ -4,8 +4,8 @@
   import { logs } from './logs.svelte';
   import PartitionScreen from './PartitionScreen.svelte';
   import StartScreen from './StartScreen.svelte';
-  import type { ToolPageProps } from '../../../app/run/page-tool';
-  import SitePage from '../../../app/shell/SitePage.svelte';
+  import type { ToolPageProps } from '#app/run/page-tool';
+  import SitePage from '#app/shell/SitePage.svelte';
 
   const { router }: ToolPageProps = $props();
 

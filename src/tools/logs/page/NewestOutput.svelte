@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OutputSource } from '../evidence';
   import type { Rival } from '../explain/restart';
-  import { number } from '../../../i18n/format';
+  import { number } from '#i18n/format';
   import { logs } from './logs.svelte';
   import { incidentPage as t } from './messages/incident-page';
 

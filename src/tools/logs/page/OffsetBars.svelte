@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { getStage, Texts } from '../../../app/drawing';
+  import { getStage, Texts } from '#app/drawing/index';
   import type { OffsetBar } from './layout/offsets';
   import { incidentStage as t } from './messages/incident-stage';
 

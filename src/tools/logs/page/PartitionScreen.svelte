@@ -6,12 +6,12 @@
   import { incarnationsOf } from '../explain/incarnations';
   import { brokersOf, partitionName } from '../explain/partition';
   import { adviceOn } from '../explain/restart';
-  import { number } from '../../../i18n/format';
-  import { performPlayerKey } from '../../../app/run/player-keys';
-  import { Player } from '../../../app/run/player.svelte';
-  import { actionOf, pressOf } from '../../../app/ui/keys';
-  import { contentTitle } from '../../../app/ui/routes/content-pages';
-  import SegmentedSwitch from '../../../app/ui/SegmentedSwitch.svelte';
+  import { number } from '#i18n/format';
+  import { performPlayerKey } from '#app/run/player-keys';
+  import { Player } from '#app/run/player.svelte.ts';
+  import { actionOf, pressOf } from '#app/ui/keys';
+  import { contentTitle } from '#app/ui/routes/content-pages';
+  import SegmentedSwitch from '#app/ui/SegmentedSwitch.svelte';
   import EventCaption from './EventCaption.svelte';
   import EventEvidence from './EventEvidence.svelte';
   import EventList from './EventList.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { reloadButton } from '../../../app/ui/ChunkOutlet.svelte';
-  import { common } from '../../../app/ui/messages/common';
+  import { reloadButton } from '#app/ui/ChunkOutlet.svelte';
+  import { common } from '#app/ui/messages/common';
   import { loadFailed, logs } from './logs.svelte';
   import { logInput as t } from './messages/log-input';
   import ReadCounts from './ReadCounts.svelte';

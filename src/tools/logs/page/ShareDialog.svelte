@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { LINK_BYTES_MAX } from '../../../core/limits';
+  import { LINK_BYTES_MAX } from '#core/limits';
   import { neutralNames, writeIncident } from '../incident/incident-file';
   import { TOPIC_LENGTH_MAX } from '../incident/schema';
-  import { LONG_LINK } from '../../../input/share-code';
-  import { number } from '../../../i18n/format';
-  import { saveFile } from '../../../app/run/run-files';
-  import { copyToClipboard } from '../../../app/ui/clipboard';
-  import Dialog from '../../../app/ui/Dialog.svelte';
+  import { LONG_LINK } from '#input/share-code';
+  import { number } from '#i18n/format';
+  import { saveFile } from '#app/run/run-files';
+  import { copyToClipboard } from '#app/ui/clipboard';
+  import Dialog from '#app/ui/Dialog.svelte';
   import { INCIDENT_FILE } from '../tool';
   import type { Incident } from './incident.svelte';
   import { incidentLink } from './incident-link';

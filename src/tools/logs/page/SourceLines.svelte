@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShownLine } from '../evidence';
-  import { number } from '../../../i18n/format';
+  import { number } from '#i18n/format';
   import { incidentPage as t } from './messages/incident-page';
 
   const { lines }: { lines: readonly ShownLine[] } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { storyOf } from '../cluster/story/story';
-  import { contentTitle } from '../../../app/ui/routes/content-pages';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import NextStepCard from './cluster/NextStepCard.svelte';
   import StoryEvents from './cluster/StoryEvents.svelte';
   import type { Incident } from './incident.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShownLine } from '../evidence';
-  import { number } from '../../../i18n/format';
+  import { number } from '#i18n/format';
   import { incidentPage } from './messages/incident-page';
   import { logInput as t } from './messages/log-input';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { logOverview } from '../explain/messages/log-overview';
-  import { SINCE } from '../../../input/kafka-tools';
+  import { SINCE } from '#input/kafka-tools';
   import { logInput as t } from './messages/log-input';
 
   /** The commands that produce output which the page can read. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { clusterText, topicText } from '../testing/cluster-text';
 import { IncidentText } from '../testing/incident-text';
 import { at, described, updated } from '../testing/short-states';
@@ -17,7 +17,7 @@ import {
   savedFile,
   textOf,
   upload,
-} from '../../../app/testing/user';
+} from '#app/testing/user';
 import './testing/forget-logs';
 
 test('a long story links the method, and unfolds where events are left out', async () => {

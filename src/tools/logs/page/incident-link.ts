@@ -1,5 +1,5 @@
 import type { Evidence } from '../evidence';
-import { linkCode, textOfCode } from '../../../files/link-code';
+import { linkCode, textOfCode } from '#files/link-code';
 import { readIncident } from '../incident/incident-file';
 
 /** The URL that carries the text of an incident file. */

@@ -1,6 +1,6 @@
 import { isBundle } from '../bytes/sniff';
-import { linkRouteOf } from '../../../files/link-route';
-import { looksLikeOurs } from '../../../files/read-file';
+import { linkRouteOf } from '#files/link-route';
+import { looksLikeOurs } from '#files/read-file';
 
 const HEAD_BYTES = 256 * 1024;
 const OWN_FORMAT = /"format"\s*:\s*"isrscope-/;

@@ -21,7 +21,7 @@ import {
   textOf,
   upload,
   valueOf,
-} from '../../../app/testing/user';
+} from '#app/testing/user';
 import './testing/forget-logs';
 
 const describeRow = (leader: number, isr: string, topic = 't', partition = 0) =>

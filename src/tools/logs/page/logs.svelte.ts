@@ -1,8 +1,8 @@
-import { common } from '../../../app/ui/messages/common';
-import { InputError } from '../../../core/model';
+import { common } from '#app/ui/messages/common';
+import { InputError } from '#core/model';
 import type { ClusterEvidence, Evidence, OutputSource } from '../evidence';
-import { isLinkCode } from '../../../files/link-code';
-import { WorkerFailure } from '../../../rpc/ports';
+import { isLinkCode } from '#files/link-code';
+import { WorkerFailure } from '#rpc/ports';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
 import { logInput as t } from './messages/log-input';

@@ -1,4 +1,4 @@
-import type { ToolSearch } from '../../../app/run/page-tool';
+import type { ToolSearch } from '#app/run/page-tool';
 import { allAnswers } from '../known-messages/answer';
 import { messagePath } from '../known-messages/path';
 import { logsTool } from '../messages/logs-tool';

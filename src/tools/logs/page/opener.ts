@@ -1,4 +1,4 @@
-import type { ToolOpener } from '../../../app/run/page-tool';
+import type { ToolOpener } from '#app/run/page-tool';
 import { readIncident } from '../incident/incident-file';
 import { isLog } from './is-log';
 import { logs } from './logs.svelte';

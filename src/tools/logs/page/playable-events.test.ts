@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { performPlayerKey } from '../../../app/run/player-keys';
-import { Player } from '../../../app/run/player.svelte';
-import { fakeClock, pass, stubPaints } from '../../../app/run/testing/paints';
+import { performPlayerKey } from '#app/run/player-keys';
+import { Player } from '#app/run/player.svelte.ts';
+import { fakeClock, pass, stubPaints } from '#app/run/testing/paints';
 import { PlayableEvents } from './playable-events.svelte';
 
 stubPaints();

@@ -1,5 +1,5 @@
-import type { PageTool } from '../../../app/run/page-tool';
-import { Chunk } from '../../../app/ui/chunk.svelte';
+import type { PageTool } from '#app/run/page-tool';
+import { Chunk } from '#app/ui/chunk.svelte.ts';
 import { messagePath } from '../known-messages/path';
 import { logsTool as t } from '../messages/logs-tool';
 import { tool } from '../tool';

@@ -1,15 +1,11 @@
-import { CLUSTER_INTERVAL_MIN_MS } from '../../../core/limits';
-import type {
-  KafkaBehaviour,
-  KafkaConfig,
-  KafkaSettings,
-} from '../../../models/kafka/config-schema';
-import { kafkaDefaults } from '../../../models/kafka/defaults';
-import { kafkaDefinition } from '../../../models/kafka/definition';
-import { sorted } from '../../../models/kafka/state';
-import { generationOf, GENERATIONS } from '../../../models/kafka/versions';
+import { CLUSTER_INTERVAL_MIN_MS } from '#core/limits';
+import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from '#models/kafka/config-schema';
+import { kafkaDefaults } from '#models/kafka/defaults';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { sorted } from '#models/kafka/state';
+import { generationOf, GENERATIONS } from '#models/kafka/versions';
 import { NO_LEADER, type Brokers } from '../evidence';
-import { versionOfRun } from '../../../models/kafka/log-lines/line';
+import { versionOfRun } from '#models/kafka/log-lines/line';
 import type { Goal, KnownValue } from './goal';
 import { brokersOf, isElectedFromOutside } from './targets';
 

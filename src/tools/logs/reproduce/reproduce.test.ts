@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { defined } from '../../../core/testing/defined';
-import { openTrackOf } from '../../../engine/track-handle';
-import { readAs } from '../../../files/read-file';
-import { kafka } from '../../../models/kafka/model';
-import { wholeOption } from '../../../models/kafka/testing/whole-option';
-import { sampleSize } from '../../../testing/sweep';
+import { defined } from '#core/testing/defined';
+import { openTrackOf } from '#engine/track-handle';
+import { readAs } from '#files/read-file';
+import { kafka } from '#models/kafka/model';
+import { wholeOption } from '#models/kafka/testing/whole-option';
+import { sampleSize } from '#testing/sweep';
 import type { Goal, Target } from './goal';
 import { reproduce } from './reproduce';
 import { anyGoal } from './testing/any-goal';

@@ -7,10 +7,10 @@
 // in sync keep their length up to 150 s, or last 30 s if it is unknown. A run has one minimum ISR: if that changed in
 // the logs, the run uses the latest only if it still blocks writes.
 
-import { BROKERS_MAX } from '../../../core/limits';
-import { InputError } from '../../../core/model';
-import { validate } from '../../../input/validate';
-import { configSchema, type KafkaConfig } from '../../../models/kafka/config-schema';
+import { BROKERS_MAX } from '#core/limits';
+import { InputError } from '#core/model';
+import { validate } from '#input/validate';
+import { configSchema, type KafkaConfig } from '#models/kafka/config-schema';
 import { assumedIn, configsFor } from './configs';
 import type { Goal } from './goal';
 import { STATES_MAX, type Reproduction } from './reproduction';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { defined } from '../../../core/testing/defined';
-import { openTrackOf } from '../../../engine/track-handle';
-import { kafka } from '../../../models/kafka/model';
-import { sampled } from '../../../testing/sweep';
+import { defined } from '#core/testing/defined';
+import { openTrackOf } from '#engine/track-handle';
+import { kafka } from '#models/kafka/model';
+import { sampled } from '#testing/sweep';
 import { readEvidence } from '../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../testing/sample-files';
 import { updated } from '../testing/short-states';

@@ -1,14 +1,14 @@
-import type { Command } from '../../../core/command';
-import type { Registration } from '../../../core/controller-view';
-import type { BrokerId, Ms } from '../../../core/ids';
-import { CLUSTER_STEP_MS_MAX } from '../../../core/limits';
-import { takeStep } from '../../../core/step';
-import type { KafkaConfig } from '../../../models/kafka/config-schema';
-import type { PartitionChanged } from '../../../models/kafka/controller-events';
-import { isActive } from '../../../models/kafka/metadata-image';
-import { kafka } from '../../../models/kafka/model';
-import { brokerState, type BrokerState, type KafkaState } from '../../../models/kafka/state';
-import { partitionOf } from '../../../models/kafka/topics/scope';
+import type { Command } from '#core/command';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId, Ms } from '#core/ids';
+import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { takeStep } from '#core/step';
+import type { KafkaConfig } from '#models/kafka/config-schema';
+import type { PartitionChanged } from '#models/kafka/controller-events';
+import { isActive } from '#models/kafka/metadata-image';
+import { kafka } from '#models/kafka/model';
+import { brokerState, type BrokerState, type KafkaState } from '#models/kafka/state';
+import { partitionOf } from '#models/kafka/topics/scope';
 
 /** A stretch of a run that is being tried out on the Kafka model: its commands, and the changes that they caused. */
 export class Trial {

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import BreakableName from '../../../app/ui/BreakableName.svelte';
+  import BreakableName from '#app/ui/BreakableName.svelte';
   import { messagePath } from '../known-messages/path';
   import KnownMessageAnswer from '../page/KnownMessageAnswer.svelte';
   import type { MessageAnswer } from '../known-messages/answer';
-  import { foreign } from '../../../i18n/format';
-  import type { Excerpt } from '../../../site/excerpt';
-  import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
-  import ArticleExcerpt from '../../../site/pages/ArticleExcerpt.svelte';
+  import { foreign } from '#i18n/format';
+  import type { Excerpt } from '#site/excerpt';
+  import AnswerLayout from '#site/pages/AnswerLayout.svelte';
+  import ArticleExcerpt from '#site/pages/ArticleExcerpt.svelte';
   import { messagePages as t } from './messages/message-pages';
 
   /** One known message with its answer. */

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import BreakableName from '../../../app/ui/BreakableName.svelte';
-  import { contentTitle } from '../../../app/ui/routes/content-pages';
+  import BreakableName from '#app/ui/BreakableName.svelte';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import { allAnswers } from '../known-messages/answer';
   import { messagePath } from '../known-messages/path';
   import { MESSAGE_GROUPS } from '../known-messages/table';
-  import { foreign } from '../../../i18n/format';
-  import AnswerLayout from '../../../site/pages/AnswerLayout.svelte';
+  import { foreign } from '#i18n/format';
+  import AnswerLayout from '#site/pages/AnswerLayout.svelte';
   import { messagePages as t } from './messages/message-pages';
 
   /** Every known message, by where people meet it. */

@@ -1,6 +1,6 @@
-import type { StepInfo, QuestionInfo } from '../../../worker/protocol';
+import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
 import type { VideoScript } from '../script';
-import { IMPORTANCE } from '../../../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 
 const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,

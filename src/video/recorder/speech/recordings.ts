@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import type { Line } from '../../layout/script';
-import { fileNameOf } from '../../../i18n/file-name';
+import { fileNameOf } from '#i18n/file-name';
 
 /** In the order of preference. A file with any other extension comes last, and its content decides. */
 const EXTENSIONS = ['.wav', '.flac', '.m4a', '.mp3', '.ogg', '.opus', '.webm', '.aac'];

@@ -1,11 +1,11 @@
 /** Seeded runs with one to three overlapping faults. A run can be built from any subset of them, without `vary`. */
-import type { Command } from '../../../core/command';
-import type { ClusterConfig } from '../../../core/config';
-import type { Ms } from '../../../core/ids';
-import { chance } from '../../../models/kafka/chance';
-import { newRunSettings } from '../../../models/kafka/defaults';
-import { kafkaDefinition } from '../../../models/kafka/definition';
-import { keysOfPartitions } from '../../../models/kafka/topics/key-partition';
+import type { Command } from '#core/command';
+import type { ClusterConfig } from '#core/config';
+import type { Ms } from '#core/ids';
+import { chance } from '#models/kafka/chance';
+import { newRunSettings } from '#models/kafka/defaults';
+import { kafkaDefinition } from '#models/kafka/definition';
+import { keysOfPartitions } from '#models/kafka/topics/key-partition';
 
 const SHORT_MS = 60_000;
 /** Past the automatic rebalance of leaders, and the age at which clients renew their metadata. */

@@ -1,6 +1,6 @@
-import { finish } from '../../../engine/finish';
-import type { TrackHandle } from '../../../engine/track-handle';
-import { loadModel } from '../../../models/load';
+import { finish } from '#engine/finish';
+import type { TrackHandle } from '#engine/track-handle';
+import { loadModel } from '#models/load';
 import type { DebriefQuery } from '../../protocol';
 import { DebriefCase } from '../debrief-case';
 

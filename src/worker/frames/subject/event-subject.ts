@@ -1,8 +1,8 @@
 /** What every event adds to the subject in its model's entry, by its error and by the brokers that it names. */
-import type { SimulationEvent } from '../../../core/event';
-import type { BrokerId } from '../../../core/ids';
-import type { Topic } from '../../../core/subject';
-import type { ClusterView } from '../../../core/view';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { Topic } from '#core/subject';
+import type { ClusterView } from '#core/view';
 
 export function errorTopics(event: SimulationEvent): readonly Topic[] {
   if (!('error' in event) || event.error === null) return [];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { jmxNamesOf } from '../../../core/metric-name';
-import type { Command } from '../../../core/command';
-import { openTrackOf } from '../../../engine/track-handle';
-import { modelOf } from '../../../models';
-import { kafka } from '../../../models/kafka/model';
-import { clock, produce } from '../../../models/kafka/testing/play';
-import { kafkaCluster } from '../../../models/kafka/scenario-config';
+import { jmxNamesOf } from '#core/metric-name';
+import type { Command } from '#core/command';
+import { openTrackOf } from '#engine/track-handle';
+import { modelOf } from '#models/index';
+import { kafka } from '#models/kafka/model';
+import { clock, produce } from '#models/kafka/testing/play';
+import { kafkaCluster } from '#models/kafka/scenario-config';
 import { metricNamesIn, metricTiles } from './metric-tiles';
 
 const FOLLOWER_FENCED: readonly Command[] = [{ type: 'crash', node: 3 }, clock(12_000)];

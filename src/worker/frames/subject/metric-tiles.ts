@@ -1,17 +1,11 @@
-import type { FrameIndex } from '../../../core/ids';
-import {
-  listMetrics,
-  readingOf,
-  type Metric,
-  type MetricValue,
-  type Reading,
-} from '../../../core/metric';
-import { jmxNameOf, metricTitle } from '../../../core/metric-name';
-import { METRIC_TILES_MAX } from '../../../core/subject';
-import type { Frame } from '../../../engine/frame';
-import { lastMetricChanges, metricTotalsAt } from '../../../engine/partitions/metric-totals';
-import type { TrackHandle } from '../../../engine/track-handle';
-import { modelOf } from '../../../models';
+import type { FrameIndex } from '#core/ids';
+import { listMetrics, readingOf, type Metric, type MetricValue, type Reading } from '#core/metric';
+import { jmxNameOf, metricTitle } from '#core/metric-name';
+import { METRIC_TILES_MAX } from '#core/subject';
+import type { Frame } from '#engine/frame';
+import { lastMetricChanges, metricTotalsAt } from '#engine/partitions/metric-totals';
+import type { TrackHandle } from '#engine/track-handle';
+import { modelOf } from '#models/index';
 import type { MetricTile } from '../../protocol';
 
 /** A metric of one broker, or of the controller, at a frame. */

@@ -1,14 +1,14 @@
 /** What a run's scenario says about the picture of each frame. */
-import { isFigureLesson } from '../../../content/essay/figure-lessons';
-import type { EventType } from '../../../core/event';
-import { errorIn, isFetch, type Flight } from '../../../core/flight';
-import type { FrameIndex } from '../../../core/ids';
-import { jmxNamesOf } from '../../../core/metric-name';
-import { topicOfMessage, TOPICS, type NamedSubject, type Topic } from '../../../core/subject';
-import { DEFAULT_PLAN, type PlaybackPlan } from '../../../engine/playback/transition';
-import type { TrackHandle } from '../../../engine/track-handle';
-import type { Scenario } from '../../../lessons/scenario';
-import { modelOf } from '../../../models';
+import { isFigureLesson } from '#content/essay/figure-lessons';
+import type { EventType } from '#core/event';
+import { errorIn, isFetch, type Flight } from '#core/flight';
+import type { FrameIndex } from '#core/ids';
+import { jmxNamesOf } from '#core/metric-name';
+import { topicOfMessage, TOPICS, type NamedSubject, type Topic } from '#core/subject';
+import { DEFAULT_PLAN, type PlaybackPlan } from '#engine/playback/transition';
+import type { TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
+import { modelOf } from '#models/index';
 import type { CardName, Staging } from '../../protocol';
 import { progressOf } from '../../scenarios/conclusion';
 import { metricNamesIn } from './metric-tiles';

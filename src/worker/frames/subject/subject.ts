@@ -2,16 +2,16 @@
  * Finds the subject of a frame's still. A frame in the middle of a command is about its own event. The last frame of a
  * command, and one that only moves the clock, are about the most important event that led to them.
  */
-import type { SimulationEvent } from '../../../core/event';
-import type { FrameIndex } from '../../../core/ids';
-import type { NamedSubject, Topic } from '../../../core/subject';
-import type { ClusterView } from '../../../core/view';
-import type { Frame } from '../../../engine/frame';
-import type { TrackHandle } from '../../../engine/track-handle';
+import type { SimulationEvent } from '#core/event';
+import type { FrameIndex } from '#core/ids';
+import type { NamedSubject, Topic } from '#core/subject';
+import type { ClusterView } from '#core/view';
+import type { Frame } from '#engine/frame';
+import type { TrackHandle } from '#engine/track-handle';
 import type { Subject } from '../../protocol';
 import { brokersOf, errorTopics } from './event-subject';
-import { IMPORTANCE, mostImportant } from '../../../engine/importance';
-import { stretchTo } from '../../../engine/stretch';
+import { IMPORTANCE, mostImportant } from '#engine/importance';
+import { stretchTo } from '#engine/stretch';
 
 /** Looking further back would replay more than a jump may cost. */
 const FRAMES_BACK_MAX = 60;

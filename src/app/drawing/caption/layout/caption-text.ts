@@ -1,4 +1,4 @@
-import { firstSentence } from '../../../../i18n/words';
+import { firstSentence } from '#i18n/words';
 
 export interface CaptionText {
   readonly headline: string;

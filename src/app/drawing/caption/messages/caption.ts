@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The caption under the stage. */
 export const caption = messages('caption', {

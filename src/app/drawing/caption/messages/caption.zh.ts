@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { caption as english } from './caption';
 
 export const caption: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 /** A broker's row: its name, its state, its disks, its faults, and the load of the partitions that it leads. */
-import type { BrokerId } from '../../../../core/ids';
-import { hasHalted } from '../../../../core/log-dir-view';
-import type { FrameData, PartitionSummary } from '../../../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import { hasHalted } from '#core/log-dir-view';
+import type { FrameData, PartitionSummary } from '#worker/protocol/index';
 import { clamp, middleOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
 import { fitted, fontOf, widthOf, type Line, type Text } from '../../stage/layout/labels';

@@ -1,10 +1,10 @@
 /** The cards of the cluster view. The clients' are those of the stage, with each record's partition. */
-import type { PartitionHealth } from '../../../../core/partition-health';
-import { splitPartitionName } from '../../../../core/partition-name';
-import { isOutpaced } from '../../../../core/throttle-view';
-import { silencesOf } from '../../../../core/timeouts';
-import { byteRate, capitalized, ended, paragraph } from '../../../../i18n/words';
-import type { FrameData, PartitionSummary } from '../../../../worker/protocol';
+import type { PartitionHealth } from '#core/partition-health';
+import { splitPartitionName } from '#core/partition-name';
+import { isOutpaced } from '#core/throttle-view';
+import { silencesOf } from '#core/timeouts';
+import { byteRate, capitalized, ended, paragraph } from '#i18n/words';
+import type { FrameData, PartitionSummary } from '#worker/protocol/index';
 import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from '../../stage/layout/applications';
 import {

@@ -1,7 +1,7 @@
 /** The clients of all partitions, in the shapes that the stage's cards expect of one. */
-import type { ProducedRecordView, ProducerClientView } from '../../../../core/clients-view';
-import type { SimulationEvent } from '../../../../core/event';
-import type { FrameData, PartitionSummary } from '../../../../worker/protocol';
+import type { ProducedRecordView, ProducerClientView } from '#core/clients-view';
+import type { SimulationEvent } from '#core/event';
+import type { FrameData, PartitionSummary } from '#worker/protocol/index';
 
 type RecordKey = Pick<ProducedRecordView, 'partition' | 'id'>;
 

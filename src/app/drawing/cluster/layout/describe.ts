@@ -1,8 +1,8 @@
 /** The cluster view in sentences, for screen readers and tooltips. */
-import { zoneOfBroker } from '../../../../core/zone-view';
-import { ended, paragraph, series } from '../../../../i18n/words';
-import { processStates } from '../../../../models/common/messages/process-state';
-import type { FrameData, PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
+import { zoneOfBroker } from '#core/zone-view';
+import { ended, paragraph, series } from '#i18n/words';
+import { processStates } from '#models/common/messages/process-state';
+import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
 import { describeApplications } from '../../stage/layout/applications';
 import type { Broker, View } from '../../stage/layout/replicas';
 import { descriptions } from '../../stage/messages/descriptions';

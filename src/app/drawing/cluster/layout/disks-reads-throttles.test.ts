@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../../core/command';
-import { defined } from '../../../../core/testing/defined';
-import type { Topic } from '../../../../core/subject';
-import { sampled } from '../../../../testing/sweep';
-import type { FrameData } from '../../../../worker/protocol';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import type { Topic } from '#core/subject';
+import { sampled } from '#testing/sweep';
+import type { FrameData } from '#worker/protocol/index';
 import { describeFrame } from '../../stage/layout/describe';
 import { DESKTOP, pictureOf } from '../../stage/layout/testing/pictures';
 import { problemsOf } from '../../stage/layout/testing/problems';

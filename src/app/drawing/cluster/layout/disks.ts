@@ -1,8 +1,8 @@
 /** Each log directory of a broker as a disk, which holds the names of its replicas. */
 import { groups, range } from 'd3';
-import { splitPartitionName } from '../../../../core/partition-name';
-import { series } from '../../../../i18n/words';
-import type { PartitionSummary } from '../../../../worker/protocol';
+import { splitPartitionName } from '#core/partition-name';
+import { series } from '#i18n/words';
+import type { PartitionSummary } from '#worker/protocol/index';
 import { middleOf, type Box } from '../../../ui/layout/geometry';
 import { fitted, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { troubleIn } from '../../stage/layout/log-dirs';

@@ -11,7 +11,7 @@
  * A `bare` view is too small for cards. Lengths are in the stage's units, in which the smallest type is 14.
  */
 import { sum } from 'd3';
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { widthOf } from '../../stage/layout/labels';
 import { READABLE_SCALE, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';

@@ -1,9 +1,9 @@
 /** A column's heading has the partition's name and what a client would experience. Narrow columns share their topic's name. */
 import { groups } from 'd3';
-import type { ClientExperience } from '../../../../core/client-experience';
-import { splitPartitionName } from '../../../../core/partition-name';
-import { series } from '../../../../i18n/words';
-import type { PartitionSummary } from '../../../../worker/protocol';
+import type { ClientExperience } from '#core/client-experience';
+import { splitPartitionName } from '#core/partition-name';
+import { series } from '#i18n/words';
+import type { PartitionSummary } from '#worker/protocol/index';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { shortenValue } from '../../stage/layout/shorten-value';

@@ -1,8 +1,8 @@
 import { range } from 'd3';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { defined } from '../../../../core/testing/defined';
-import { sampled } from '../../../../testing/sweep';
-import type { FrameData } from '../../../../worker/protocol';
+import { defined } from '#core/testing/defined';
+import { sampled } from '#testing/sweep';
+import type { FrameData } from '#worker/protocol/index';
 import { otherRows } from '../../stage/layout/backdrop';
 import { boxAt } from '../../stage/layout/free-space';
 import { centerOf, intersects } from '../../stage/layout/labels';

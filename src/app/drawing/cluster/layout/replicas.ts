@@ -1,8 +1,8 @@
 /** A replica as a small log with its role. The replicas of a partition show the same offsets, so a lag is a gap. */
-import type { BrokerId } from '../../../../core/ids';
-import { isOutpaced } from '../../../../core/throttle-view';
-import { brokerOf } from '../../../../core/view';
-import type { PartitionSummary, ReplicaSummary } from '../../../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import { isOutpaced } from '#core/throttle-view';
+import { brokerOf } from '#core/view';
+import type { PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
 import {
   bottomOf,
   clamp,

@@ -4,10 +4,10 @@
  */
 import { interpolateObject } from 'd3';
 import { bottomOf, clamp, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
-import { errorIn, isFetch, type Flight } from '../../../../core/flight';
-import type { EndPoint } from '../../../../core/ids';
-import type { MessageView } from '../../../../core/view';
-import { series } from '../../../../i18n/words';
+import { errorIn, isFetch, type Flight } from '#core/flight';
+import type { EndPoint } from '#core/ids';
+import type { MessageView } from '#core/view';
+import { series } from '#i18n/words';
 import { requestLabels } from '../../stage/layout/checks';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { boxAt, FreeSpace } from '../../stage/layout/free-space';

@@ -1,7 +1,7 @@
 /** What the cluster view shows of one frame. It is computed once per frame; transitions.ts and requests.ts have what moves. */
-import { EMPTY_SCOREBOARD } from '../../../../core/scoreboard';
-import type { BrokerId } from '../../../../core/ids';
-import type { FrameData, PartitionSummary, WholeCluster } from '../../../../worker/protocol';
+import { EMPTY_SCOREBOARD } from '#core/scoreboard';
+import type { BrokerId } from '#core/ids';
+import type { FrameData, PartitionSummary, WholeCluster } from '#worker/protocol/index';
 import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import type { Emphasis } from '../../stage/layout/emphasis';

@@ -1,5 +1,5 @@
 /** Zones as bands behind the rows. Brokers keep their order, so a zone whose brokers are not neighbours has several bands. */
-import { zoneOfBroker } from '../../../../core/zone-view';
+import { zoneOfBroker } from '#core/zone-view';
 import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
 import { SMALLEST_TYPE, widthOf, type Line } from '../../stage/layout/labels';
 import type { View } from '../../stage/layout/replicas';

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The cluster view, and the way back to it from an open partition. */
 export const cluster = messages('cluster', {

@@ -1,5 +1,5 @@
 import type { cluster as english } from './cluster';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of cluster.ts. */
 export const cluster: Translation<typeof english> = {

@@ -2,10 +2,10 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
-import type { Command } from '../../../../core/command';
-import { defined } from '../../../../core/testing/defined';
-import { modelOf } from '../../../../models';
-import type { FrameData } from '../../../../worker/protocol';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { modelOf } from '#models/index';
+import type { FrameData } from '#worker/protocol/index';
 import { boundaryX } from './columns';
 import { boxAt } from './free-space';
 import { centerOf, intersects } from './labels';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../../core/testing/defined';
-import type { ClientConfig } from '../../../../core/clients-view';
-import type { Command } from '../../../../core/command';
-import type { FrameData } from '../../../../worker/protocol';
+import { defined } from '#core/testing/defined';
+import type { ClientConfig } from '#core/clients-view';
+import type { Command } from '#core/command';
+import type { FrameData } from '#worker/protocol/index';
 import { describeFrame } from './describe';
 import { framesOf, momentAt, pictureOf } from './testing/pictures';
 

@@ -3,10 +3,10 @@ import type {
   ConsumerClientView,
   ProducedRecordView,
   ProducerClientView,
-} from '../../../../core/clients-view';
-import type { SimulationEvent } from '../../../../core/event';
-import type { PartitionIndex } from '../../../../core/ids';
-import { ended, paragraph, series } from '../../../../i18n/words';
+} from '#core/clients-view';
+import type { SimulationEvent } from '#core/event';
+import type { PartitionIndex } from '#core/ids';
+import { ended, paragraph, series } from '#i18n/words';
 import { applications as t } from '../messages/applications';
 import { cards } from '../messages/cards';
 import { stage } from '../messages/stage';

@@ -7,9 +7,9 @@ import {
   type Box,
   type Point,
 } from '../../../ui/layout/geometry';
-import type { EndPoint } from '../../../../core/ids';
-import { brokerOf, type MessageView } from '../../../../core/view';
-import type { CardName } from '../../../../worker/protocol';
+import type { EndPoint } from '#core/ids';
+import { brokerOf, type MessageView } from '#core/view';
+import type { CardName } from '#worker/protocol/index';
 import type { Card } from './cards';
 import { cellBox, type Columns } from './columns';
 import type { Emphasis } from './emphasis';

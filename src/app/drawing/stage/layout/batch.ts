@@ -1,6 +1,6 @@
 /** The records in a message. Several are a stack that names their range. */
 import { clamp } from '../../../ui/layout/geometry';
-import type { MessageView } from '../../../../core/view';
+import type { MessageView } from '#core/view';
 import type { Emphasis } from './emphasis';
 import { boxAt } from './free-space';
 import { widthOf } from './labels';

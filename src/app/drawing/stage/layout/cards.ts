@@ -1,4 +1,4 @@
-import type { Selection } from '../../../../core/model';
+import type { Selection } from '#core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
 import { cards as t } from '../messages/cards';

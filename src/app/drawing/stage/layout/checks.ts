@@ -7,12 +7,12 @@
  *      [AlterPartition  <0>]   ┃ Controller  <1>
  */
 import { sort } from 'd3';
-import type { MessageView } from '../../../../core/view';
+import type { MessageView } from '#core/view';
 import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { wrapError, wrapText } from '../../../ui/layout/text';
-import { endsOf, errorIn, isFetch, type Flight } from '../../../../core/flight';
-import { topicOfMessage } from '../../../../core/subject';
-import { operandName } from '../../../../models/common/operand-name';
+import { endsOf, errorIn, isFetch, type Flight } from '#core/flight';
+import { topicOfMessage } from '#core/subject';
+import { operandName } from '#models/common/operand-name';
 import { traffic as t } from '../messages/traffic';
 import { isAbout } from './emphasis';
 import { boxAt } from './free-space';

@@ -1,9 +1,9 @@
 /** What the producer's and the consumer's cards say about hand-made requests. */
-import type { Internal } from '../../../../core/internals';
-import type { RecordValue } from '../../../../core/log';
-import { brokerOf, type TrackedProduce } from '../../../../core/view';
-import { series } from '../../../../i18n/words';
-import type { FrameData } from '../../../../worker/protocol';
+import type { Internal } from '#core/internals';
+import type { RecordValue } from '#core/log';
+import { brokerOf, type TrackedProduce } from '#core/view';
+import { series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
 import { cards as t } from '../messages/cards';
 import { conditions } from '../messages/conditions';
 import type { CardContent, Row } from './cards';

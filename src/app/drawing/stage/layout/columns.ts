@@ -1,5 +1,5 @@
-import type { Offset } from '../../../../core/ids';
-import type { FrameData } from '../../../../worker/protocol';
+import type { Offset } from '#core/ids';
+import type { FrameData } from '#worker/protocol/index';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import {

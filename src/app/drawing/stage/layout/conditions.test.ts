@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isRefresh } from '../../../../engine/playback/implied-transition';
+import { isRefresh } from '#engine/playback/implied-transition';
 import { framesOf, momentAt, pictureOf, picturesIn } from './testing/pictures';
 
 test.each(['three-predicates', 'acked-and-lost', 'half-done-round'])(

@@ -6,12 +6,12 @@
  *     ✓ Recent enough             0 s ≤ 10 s    or    2 > 1     0 ≤ 10 s     0 ≥ 0
  *     ✓ Has committed records   LEO 0 ≥ HW 0
  */
-import type { SimulationEvent } from '../../../../core/event';
-import { ISR_CONDITIONS, isrConditionsOf } from '../../../../core/isr-conditions';
-import type { Comparison } from '../../../../core/why';
-import { isRefresh } from '../../../../engine/playback/implied-transition';
-import { quoted, series } from '../../../../i18n/words';
-import type { FrameData } from '../../../../worker/protocol';
+import type { SimulationEvent } from '#core/event';
+import { ISR_CONDITIONS, isrConditionsOf } from '#core/isr-conditions';
+import type { Comparison } from '#core/why';
+import { isRefresh } from '#engine/playback/implied-transition';
+import { quoted, series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { conditions as t } from '../messages/conditions';
 import type { Keyframe } from './keyframe';

@@ -1,13 +1,13 @@
 // Plays runs through the layout. Nothing may jump between neighbouring positions, and no whole frame may have covered text.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../../../../content/catalogue';
-import { INTERNALS } from '../../../../core/internals';
-import { anyWalk, anyZoneWalk, walk } from '../../../../models/kafka/testing/walk';
-import { anyRun } from '../../../../models/minikafka/testing/arbitrary';
-import { defined } from '../../../../core/testing/defined';
-import { IS_FULL, sampled, sampleSize } from '../../../../testing/sweep';
-import type { FrameData } from '../../../../worker/protocol';
+import { scenarios } from '#content/catalogue';
+import { INTERNALS } from '#core/internals';
+import { anyWalk, anyZoneWalk, walk } from '#models/kafka/testing/walk';
+import { anyRun } from '#models/minikafka/testing/arbitrary';
+import { defined } from '#core/testing/defined';
+import { IS_FULL, sampled, sampleSize } from '#testing/sweep';
+import type { FrameData } from '#worker/protocol/index';
 import { phoneStageHeight } from './layout';
 import { jumpsBetween, objectsIn, type Objects } from './testing/jumps';
 import {

@@ -1,10 +1,10 @@
 /** What the controller's card says, or MiniKafka's saved state in its place. */
-import type { ControllerView, MetadataRecord } from '../../../../core/controller-view';
-import type { BrokerId, Ms } from '../../../../core/ids';
-import type { Internal } from '../../../../core/internals';
-import type { Topic } from '../../../../core/subject';
-import { lacksQuorum } from '../../../../core/zone-view';
-import { series } from '../../../../i18n/words';
+import type { ControllerView, MetadataRecord } from '#core/controller-view';
+import type { BrokerId, Ms } from '#core/ids';
+import type { Internal } from '#core/internals';
+import type { Topic } from '#core/subject';
+import { lacksQuorum } from '#core/zone-view';
+import { series } from '#i18n/words';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
 import type { CardContent, Row } from './cards';

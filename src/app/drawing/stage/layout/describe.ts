@@ -1,10 +1,10 @@
 /** The picture in sentences, for screen readers and tooltips. */
-import { hasHalted } from '../../../../core/log-dir-view';
-import { effectiveMinIsrOf } from '../../../../core/view';
-import { lacksQuorum, zoneOfBroker } from '../../../../core/zone-view';
-import { ended, paragraph, series } from '../../../../i18n/words';
-import { processStates } from '../../../../models/common/messages/process-state';
-import type { FrameData } from '../../../../worker/protocol';
+import { hasHalted } from '#core/log-dir-view';
+import { effectiveMinIsrOf } from '#core/view';
+import { lacksQuorum, zoneOfBroker } from '#core/zone-view';
+import { ended, paragraph, series } from '#i18n/words';
+import { processStates } from '#models/common/messages/process-state';
+import type { FrameData } from '#worker/protocol/index';
 import { describeCluster } from '../../cluster/layout/describe';
 import { cluster as clusterWords } from '../../cluster/messages/cluster';
 import { descriptions as t } from '../messages/descriptions';

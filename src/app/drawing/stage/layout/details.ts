@@ -1,5 +1,5 @@
-import { INTERNALS, type Internal } from '../../../../core/internals';
-import { series } from '../../../../i18n/words';
+import { INTERNALS, type Internal } from '#core/internals';
+import { series } from '#i18n/words';
 import { details as t } from '../messages/details';
 import type { Line } from './labels';
 import { followersOf, isDown, seconds, type Broker, type View } from './replicas';

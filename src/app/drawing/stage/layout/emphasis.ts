@@ -1,7 +1,7 @@
 /** What a keyframe is about. The subject adds notes and a halo. It never changes how anything else looks. */
-import { INTERNALS, type Internal } from '../../../../core/internals';
-import type { Topic } from '../../../../core/subject';
-import type { FrameData } from '../../../../worker/protocol';
+import { INTERNALS, type Internal } from '#core/internals';
+import type { Topic } from '#core/subject';
+import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from './keyframe';
 
 export interface Emphasis

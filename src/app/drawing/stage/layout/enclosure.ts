@@ -11,7 +11,7 @@
  *   ╰──────────╯
  */
 import { pathRound } from 'd3';
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from './between';
 import type { StageLayout } from './layout';

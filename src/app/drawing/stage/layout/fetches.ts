@@ -11,12 +11,12 @@
  *     cut off       o--|?|(x)         a faulty link has its sign in the follower's own row
  */
 import { range, sort } from 'd3';
-import { isOnSlowLink, stateOf } from '../../../../engine/playback/route';
+import { isOnSlowLink, stateOf } from '#engine/playback/route';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
-import type { BrokerId, EndPoint, Offset } from '../../../../core/ids';
-import type { Selection } from '../../../../core/model';
-import { brokerOf } from '../../../../core/view';
+import { endsOf, errorIn, isResponse, type Flight } from '#core/flight';
+import type { BrokerId, EndPoint, Offset } from '#core/ids';
+import type { Selection } from '#core/model';
+import { brokerOf } from '#core/view';
 import { batchOf, type Batch } from './batch';
 import { placedGate, type Placed } from './checks';
 import { boundaryX, cellBox } from './columns';

@@ -1,6 +1,6 @@
 /** At rest, the subject gets one halo: the first thing in the picture that one of its topics stands for. */
 import type { Box } from '../../../ui/layout/geometry';
-import { topicOfMessage, type Topic } from '../../../../core/subject';
+import { topicOfMessage, type Topic } from '#core/subject';
 import type { Placed } from './checks';
 import type { Backdrop } from './backdrop';
 import type { Outline, Picture } from './picture';

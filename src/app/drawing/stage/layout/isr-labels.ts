@@ -1,6 +1,6 @@
 /** The name of the ISR's enclosure, and the minimum that it is compared with. */
-import { effectiveMinIsrOf } from '../../../../core/view';
-import { braces, series } from '../../../../i18n/words';
+import { effectiveMinIsrOf } from '#core/view';
+import { braces, series } from '#i18n/words';
 import { rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';

@@ -2,11 +2,11 @@
  * A keyframe is a moment at which everything has a place: a frame, or the end of a phase on the way to one. Only keyframes
  * are laid out. The last phase of a transition ends in the frame itself, and the next transition begins there.
  */
-import type { Flight } from '../../../../core/flight';
-import type { Ms } from '../../../../core/ids';
-import { flightAt } from '../../../../engine/playback/route';
-import type { Phase } from '../../../../engine/playback/transition';
-import type { FrameData } from '../../../../worker/protocol';
+import type { Flight } from '#core/flight';
+import type { Ms } from '#core/ids';
+import { flightAt } from '#engine/playback/route';
+import type { Phase } from '#engine/playback/transition';
+import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 import type { View } from './replicas';
 

@@ -1,8 +1,8 @@
 import { range } from 'd3';
-import type { BrokerId, LeaderEpoch, Offset } from '../../../../core/ids';
-import type { LogRecord, RecordValue } from '../../../../core/log';
-import { hasHalted } from '../../../../core/log-dir-view';
-import type { FrameData } from '../../../../worker/protocol';
+import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
+import type { LogRecord, RecordValue } from '#core/log';
+import { hasHalted } from '#core/log-dir-view';
+import type { FrameData } from '#worker/protocol/index';
 import { epochLook } from '../../../ui/layout/epoch-look';
 import { grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';

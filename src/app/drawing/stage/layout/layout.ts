@@ -10,9 +10,9 @@
  * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
  */
 import { scaleBand } from 'd3';
-import type { BrokerId } from '../../../../core/ids';
-import type { Internal } from '../../../../core/internals';
-import type { RunInfo } from '../../../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import type { Internal } from '#core/internals';
+import type { RunInfo } from '#worker/protocol/index';
 import { clamp, grow, type Box } from '../../../ui/layout/geometry';
 import { TILE_ROW } from './tiles';
 

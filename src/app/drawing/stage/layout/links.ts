@@ -1,10 +1,10 @@
 /** Faults of the network. Each is one sign on the path that is broken, where its messages stop. */
 import { groups } from 'd3';
 import { rightOf, type Point } from '../../../ui/layout/geometry';
-import type { BrokerId, EndPoint } from '../../../../core/ids';
-import { silencesOf } from '../../../../core/timeouts';
-import type { LinkView } from '../../../../core/view';
-import { capitalized, listed, nodeNamed, paragraph } from '../../../../i18n/words';
+import type { BrokerId, EndPoint } from '#core/ids';
+import { silencesOf } from '#core/timeouts';
+import type { LinkView } from '#core/view';
+import { capitalized, listed, nodeNamed, paragraph } from '#i18n/words';
 import { traffic as t } from '../messages/traffic';
 import type { FetchPath } from './fetches';
 import { boxAt, square } from './free-space';

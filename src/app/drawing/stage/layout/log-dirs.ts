@@ -1,10 +1,5 @@
 /** What a broker's row says about its disks. A broker with one healthy log directory gets nothing from this file. */
-import {
-  hasHalted,
-  logDirOf,
-  type LogDirView,
-  type SlowIoView,
-} from '../../../../core/log-dir-view';
+import { hasHalted, logDirOf, type LogDirView, type SlowIoView } from '#core/log-dir-view';
 import { logDirs as t } from '../messages/log-dirs';
 import type { Tone } from './labels';
 import { note, type Note } from './note';

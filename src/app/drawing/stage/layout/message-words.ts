@@ -1,8 +1,8 @@
 /** What is said about a message: its meaning, not its number. */
-import type { MetadataRecord } from '../../../../core/controller-view';
-import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '../../../../core/flight';
-import type { Selection } from '../../../../core/model';
-import type { MessageView } from '../../../../core/view';
+import type { MetadataRecord } from '#core/controller-view';
+import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
+import type { Selection } from '#core/model';
+import type { MessageView } from '#core/view';
 import {
   capitalized,
   ended,
@@ -11,8 +11,8 @@ import {
   nodeNamed,
   quoted,
   series,
-} from '../../../../i18n/words';
-import { labelText } from '../../../../models/kafka/narration/message-label';
+} from '#i18n/words';
+import { labelText } from '#models/kafka/narration/message-label';
 import { stage } from '../messages/stage';
 import { traffic as t } from '../messages/traffic';
 import { isAbout, type Emphasis } from './emphasis';

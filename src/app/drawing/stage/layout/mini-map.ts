@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3';
-import type { Offset } from '../../../../core/ids';
+import type { Offset } from '#core/ids';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';

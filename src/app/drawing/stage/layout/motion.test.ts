@@ -1,8 +1,8 @@
 import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
-import { scenarios } from '../../../../content/catalogue';
-import { defined } from '../../../../core/testing/defined';
-import type { FrameData } from '../../../../worker/protocol';
+import { scenarios } from '#content/catalogue';
+import { defined } from '#core/testing/defined';
+import type { FrameData } from '#worker/protocol/index';
 import { centerOf } from './labels';
 import { DESKTOP, framesOf, momentAt, pictureOf, picturesIn, type Size } from './testing/pictures';
 

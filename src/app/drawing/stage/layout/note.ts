@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../../core/ids';
-import type { Topic } from '../../../../core/subject';
+import type { BrokerId } from '#core/ids';
+import type { Topic } from '#core/subject';
 import type { Tone } from './labels';
 
 /** Something that a broker's row can say. */

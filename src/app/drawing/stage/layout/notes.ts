@@ -1,10 +1,10 @@
 /** What can be said about each broker: what has just changed, and what is the case for a while. row-notes.ts places it. */
-import type { SimulationEvent } from '../../../../core/event';
-import type { BrokerId } from '../../../../core/ids';
-import { lagsOf } from '../../../../core/timeouts';
-import { brokerOf } from '../../../../core/view';
-import { quoted, series } from '../../../../i18n/words';
-import type { FrameData } from '../../../../worker/protocol';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import { lagsOf } from '#core/timeouts';
+import { brokerOf } from '#core/view';
+import { quoted, series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { traffic } from '../messages/traffic';

@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../../core/ids';
-import type { FrameData } from '../../../../worker/protocol';
+import type { BrokerId } from '#core/ids';
+import type { FrameData } from '#worker/protocol/index';
 import type { Box } from '../../../ui/layout/geometry';
 import type { Columns } from './columns';
 

@@ -1,5 +1,5 @@
 /** The stage for a reader who knows no Kafka term: the lanes fill it, and nothing is labelled but the brokers. */
-import type { FrameData } from '../../../../worker/protocol';
+import type { FrameData } from '#worker/protocol/index';
 import { columnsOf } from './columns';
 import { crownOf } from './crown';
 import { emphasisOf } from './emphasis';

@@ -1,9 +1,9 @@
 /** Where consumers with a client.rack read, and how far that replica's high watermark is behind the leader's. */
-import type { ConsumerClientView } from '../../../../core/clients-view';
-import type { BrokerId } from '../../../../core/ids';
-import { brokerOf } from '../../../../core/view';
-import { listed, nodeNamed, series } from '../../../../i18n/words';
-import type { FrameData } from '../../../../worker/protocol';
+import type { ConsumerClientView } from '#core/clients-view';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
+import { listed, nodeNamed, series } from '#i18n/words';
+import type { FrameData } from '#worker/protocol/index';
 import { applications as t } from '../messages/applications';
 import type { Row } from './cards';
 import { plainRow } from './clients';

@@ -1,8 +1,8 @@
 /** What a view says about each replica, in the same terms for both models. No geometry. */
-import type { BrokerId, LeaderEpoch, Ms, Offset } from '../../../../core/ids';
-import { NOTICEABLE_LAG_MS } from '../../../../core/timeouts';
-import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '../../../../core/view';
-import { isReplicaOffline } from '../../../../core/log-dir-view';
+import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
+import { NOTICEABLE_LAG_MS } from '#core/timeouts';
+import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '#core/view';
+import { isReplicaOffline } from '#core/log-dir-view';
 
 export type View = ClusterView<LogWindow>;
 export type Broker = BrokerView<LogWindow>;

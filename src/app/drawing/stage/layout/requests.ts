@@ -5,13 +5,13 @@
  *     sender |[sent]  [held](x)        [bounced]  [arrived]| receiver
  */
 import { interpolateObject } from 'd3';
-import { stateOf } from '../../../../engine/playback/route';
+import { stateOf } from '#engine/playback/route';
 import { rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { endsOf, errorIn, isResponse, type Flight } from '../../../../core/flight';
-import type { Selection } from '../../../../core/model';
-import { topicOfMessage } from '../../../../core/subject';
-import type { MessageView } from '../../../../core/view';
-import { series } from '../../../../i18n/words';
+import { endsOf, errorIn, isResponse, type Flight } from '#core/flight';
+import type { Selection } from '#core/model';
+import { topicOfMessage } from '#core/subject';
+import type { MessageView } from '#core/view';
+import { series } from '#i18n/words';
 import { batchOf, type Batch } from './batch';
 import { controllerGate, placedGate, type Placed } from './checks';
 import { valuesText } from './clients';

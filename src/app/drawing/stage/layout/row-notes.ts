@@ -4,7 +4,7 @@
  */
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapText } from '../../../ui/layout/text';
-import { series } from '../../../../i18n/words';
+import { series } from '#i18n/words';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Backdrop } from './backdrop';
 import { fontOf, labelPadding, labelSize, LINE_HEIGHT, type Label, type Line } from './labels';

@@ -10,7 +10,7 @@
  *   [ 3    a  _    ]
  */
 import { sum } from 'd3';
-import { brokerOf } from '../../../../core/view';
+import { brokerOf } from '#core/view';
 import { ROW_GAP, type Lane, type StageLayout } from './layout';
 import { roleOf, type View } from './replicas';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { defined } from '../../../../core/testing/defined';
-import type { EventType } from '../../../../core/event';
-import { INTERNALS } from '../../../../core/internals';
-import type { FrameData } from '../../../../worker/protocol';
+import { defined } from '#core/testing/defined';
+import type { EventType } from '#core/event';
+import { INTERNALS } from '#core/internals';
+import type { FrameData } from '#worker/protocol/index';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { boundaryX } from './columns';
 import { pointAlong } from './paths';

@@ -3,10 +3,10 @@
  * the signs of faults, fetches, rings, other requests, their checks and names, and last the notes.
  */
 import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
-import { isFetch } from '../../../../core/flight';
-import type { BrokerId } from '../../../../core/ids';
-import type { Internal } from '../../../../core/internals';
-import type { FrameData } from '../../../../worker/protocol';
+import { isFetch } from '#core/flight';
+import type { BrokerId } from '#core/ids';
+import type { Internal } from '#core/internals';
+import type { FrameData } from '#worker/protocol/index';
 import { stage as t } from '../messages/stage';
 import { comparisonsOf, controllerGate, gateBox, gatesOf, requestLabels } from './checks';
 import { columnsOf, columnX, type Columns } from './columns';

@@ -1,6 +1,6 @@
 /** Beside the controller, a ring for each broker whose session is expiring. */
 import { bottomOf } from '../../../ui/layout/geometry';
-import { silencesOf } from '../../../../core/timeouts';
+import { silencesOf } from '#core/timeouts';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
 import { cardBox, type Backdrop } from './backdrop';

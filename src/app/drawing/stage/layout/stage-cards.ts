@@ -1,7 +1,7 @@
 /** Chooses the cards and tiles of a picture. */
-import type { Flight } from '../../../../core/flight';
-import type { Topic } from '../../../../core/subject';
-import type { CardName, FrameData } from '../../../../worker/protocol';
+import type { Flight } from '#core/flight';
+import type { Topic } from '#core/subject';
+import type { CardName, FrameData } from '#worker/protocol/index';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { scenarios } from '../../../../content/catalogue';
-import { INTERNALS } from '../../../../core/internals';
-import { defined } from '../../../../core/testing/defined';
+import { scenarios } from '#content/catalogue';
+import { INTERNALS } from '#core/internals';
+import { defined } from '#core/testing/defined';
 import { centerOf, intersects } from './labels';
 import { phoneStageHeight } from './layout';
 import { faultWordings } from './links';

@@ -1,5 +1,5 @@
 /** Metrics as tiles, with their JMX name and their old and new value. */
-import type { MetricTile } from '../../../../worker/protocol';
+import type { MetricTile } from '#worker/protocol/index';
 import { bottomOf, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
 import { cards as t } from '../messages/cards';

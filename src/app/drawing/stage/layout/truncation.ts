@@ -1,5 +1,5 @@
-import type { LogRecord } from '../../../../core/log';
-import type { FrameData } from '../../../../worker/protocol';
+import type { LogRecord } from '#core/log';
+import type { FrameData } from '#worker/protocol/index';
 import { bottomOf, type Box } from '../../../ui/layout/geometry';
 import type { Lane, StageLayout } from './layout';
 import type { Broker } from './replicas';

@@ -7,10 +7,10 @@
  *     broker 2 ====|=====
  *     broker 3 ====|
  */
-import { leaderMinIsrOf } from '../../../../core/view';
+import { leaderMinIsrOf } from '#core/view';
 import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
-import type { BrokerId } from '../../../../core/ids';
-import { paragraph } from '../../../../i18n/words';
+import type { BrokerId } from '#core/ids';
+import { paragraph } from '#i18n/words';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
 import { boundaryX } from './columns';

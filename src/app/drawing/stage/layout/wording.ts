@@ -1,4 +1,4 @@
-import type { FrameData } from '../../../../worker/protocol';
+import type { FrameData } from '#worker/protocol/index';
 import type { CardContent } from './cards';
 import type { Note } from './note';
 

@@ -1,8 +1,8 @@
 /** Zones and the controller's voters. A run without them gets nothing from this file. */
-import type { BrokerId } from '../../../../core/ids';
-import { lacksQuorum, zoneOfBroker, type ZoneView } from '../../../../core/zone-view';
-import { series } from '../../../../i18n/words';
-import { zoneName } from '../../../../i18n/zone-name';
+import type { BrokerId } from '#core/ids';
+import { lacksQuorum, zoneOfBroker, type ZoneView } from '#core/zone-view';
+import { series } from '#i18n/words';
+import { zoneName } from '#i18n/zone-name';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';

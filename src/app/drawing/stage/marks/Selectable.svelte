@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Selection } from '../../../../core/model';
+  import type { Selection } from '#core/model';
   import { grow, type Box } from '../../../ui/layout/geometry';
   import { getStage } from './context';
   import { walk } from './focus';

@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import type { Selection } from '../../../../core/model';
+import type { Selection } from '#core/model';
 import type { Point } from '../../../ui/layout/geometry';
 
 /** What every mark of one stage shares. */

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The notes on the stage about the ISR, lag and what has just changed. */
 export const annotations = messages('annotations', {

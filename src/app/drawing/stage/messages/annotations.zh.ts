@@ -1,5 +1,5 @@
 import type { annotations as english } from './annotations';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of annotations.ts. */
 export const annotations: Translation<typeof english> = {

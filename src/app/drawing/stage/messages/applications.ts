@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The cards of a run’s producers and consumers. */
 export const applications = messages('applications', {

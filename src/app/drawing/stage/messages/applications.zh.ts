@@ -1,5 +1,5 @@
 import type { applications as english } from './applications';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of applications.ts. */
 export const applications: Translation<typeof english> = {

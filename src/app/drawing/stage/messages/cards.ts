@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The producer’s, the consumer’s and the controller’s cards. */
 export const cards = messages('cards', {

@@ -1,5 +1,5 @@
 import type { cards as english } from './cards';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of cards.ts. */
 export const cards: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** MiniKafka's three conditions for the ISR, and the replicas that a write has captured. */
 export const conditions = messages('conditions', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { conditions as english } from './conditions';
 
 export const conditions: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Accessible names and tooltips of the stage. */
 export const descriptions = messages('descriptions', {

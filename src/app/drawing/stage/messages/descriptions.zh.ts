@@ -1,5 +1,5 @@
 import type { descriptions as english } from './descriptions';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of descriptions.ts. */
 export const descriptions: Translation<typeof english> = {

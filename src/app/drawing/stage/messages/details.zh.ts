@@ -1,5 +1,5 @@
 import type { details as english } from './details';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of details.ts. */
 export const details: Translation<typeof english> = {

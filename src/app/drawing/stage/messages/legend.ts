@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What the marks of the stage mean. */
 export const legend = messages('legend', {

@@ -1,5 +1,5 @@
 import type { legend as english } from './legend';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of legend.ts. */
 export const legend: Translation<typeof english> = {

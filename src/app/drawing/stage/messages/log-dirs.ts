@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What the stage says about disks and log directories. */
 export const logDirs = messages('log-dirs', {

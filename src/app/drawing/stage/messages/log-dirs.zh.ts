@@ -1,5 +1,5 @@
 import type { logDirs as english } from './log-dirs';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of log-dirs.ts. */
 export const logDirs: Translation<typeof english> = {

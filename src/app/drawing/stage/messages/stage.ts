@@ -1,5 +1,5 @@
-import { messages } from '../../../../i18n/messages';
-import { zoneName } from '../../../../i18n/zone-name';
+import { messages } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The words in a broker’s lane. */
 export const stage = messages('stage', {

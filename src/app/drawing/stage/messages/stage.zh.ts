@@ -1,6 +1,6 @@
 import type { stage as english } from './stage';
-import type { Translation } from '../../../../i18n/messages';
-import { zoneName } from '../../../../i18n/zone-name';
+import type { Translation } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** Chinese of stage.ts. */
 export const stage: Translation<typeof english> = {

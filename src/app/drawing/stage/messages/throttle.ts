@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What the stage says about a throttled reassignment. A rate is a text such as “2 MB/s”. */
 export const throttle = messages('throttle', {

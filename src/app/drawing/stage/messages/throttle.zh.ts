@@ -1,5 +1,5 @@
 import type { throttle as english } from './throttle';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of throttle.ts. */
 export const throttle: Translation<typeof english> = {

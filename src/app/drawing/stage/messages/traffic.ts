@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Messages, rejections and network faults on the stage. */
 export const traffic = messages('traffic', {

@@ -1,5 +1,5 @@
 import type { traffic as english } from './traffic';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of traffic.ts. */
 export const traffic: Translation<typeof english> = {

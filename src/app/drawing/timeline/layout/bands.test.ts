@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Overview } from '../../../../worker/protocol';
-import { openScenario } from '../../../../worker/testing/opened';
+import type { Overview } from '#worker/protocol/index';
+import { openScenario } from '#worker/testing/opened';
 import { bandOf, type Segment } from './bands';
 import { hideFuture } from './hide-future';
 import { frameScale } from './scale';

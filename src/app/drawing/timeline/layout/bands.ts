@@ -1,6 +1,6 @@
 import { bisector } from 'd3';
-import type { BrokerId, FrameIndex, LeaderEpoch } from '../../../../core/ids';
-import type { Overview } from '../../../../worker/protocol';
+import type { BrokerId, FrameIndex, LeaderEpoch } from '#core/ids';
+import type { Overview } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits } from './layout';

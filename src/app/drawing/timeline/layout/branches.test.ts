@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunBranch } from '../../../../worker/protocol';
+import type { RunBranch } from '#worker/protocol/index';
 import { branchPoints, branchButtons } from './branches';
 import { frameScale } from './scale';
 

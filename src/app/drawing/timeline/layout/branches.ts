@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { RunBranch } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { RunBranch } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits } from './layout';
 import type { FrameScale } from './scale';

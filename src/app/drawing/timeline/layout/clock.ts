@@ -1,4 +1,4 @@
-import type { Ms } from '../../../../core/ids';
+import type { Ms } from '#core/ids';
 import type { Motion } from '../../../run/motion';
 
 /** The time since the start of the run. From 100 s on it is rounded to tenths, unless it must be `exact`. */

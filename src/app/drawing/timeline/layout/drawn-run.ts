@@ -1,5 +1,5 @@
-import type { FrameTimes, TimeRange } from '../../../../engine/frame-times';
-import type { Overview, QuestionInfo, RunInfo } from '../../../../worker/protocol';
+import type { FrameTimes, TimeRange } from '#engine/frame-times';
+import type { Overview, QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
 import { bandOf } from './bands';
 import { fastForwardMarks } from './fast-forwards';

@@ -1,4 +1,4 @@
-import type { PlayingAxis } from '../../../../engine/frame-times';
+import type { PlayingAxis } from '#engine/frame-times';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits } from './layout';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FaultBar } from '../../../../worker/protocol';
+import type { FaultBar } from '#worker/protocol/index';
 import { draggedBar, placeBars, placeFixedBars, stripOf } from './fault-bars';
 import { layoutOf } from './layout';
 import { timeScale } from './time-axis';

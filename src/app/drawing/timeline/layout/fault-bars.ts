@@ -7,8 +7,8 @@
  * Bars that cannot be edited need no targets, so two thin lanes fit into that row and the timeline keeps its height.
  */
 import { greatest, groups } from 'd3';
-import type { Ms } from '../../../../core/ids';
-import type { FaultBar, FrameTimes } from '../../../../worker/protocol';
+import type { Ms } from '#core/ids';
+import type { FaultBar, FrameTimes } from '#worker/protocol/index';
 import { clamp } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { FONT_SIZE, type Layout } from './layout';

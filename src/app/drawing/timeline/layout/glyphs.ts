@@ -1,7 +1,7 @@
 import { crownPath } from '../../../ui/layout/crown-path';
 import { glyphs as t } from '../messages/glyphs';
-import type { Mark } from '../../../../worker/protocol';
-import { IMPORTANCE, type Importance } from '../../../../engine/importance';
+import type { Mark } from '#worker/protocol/index';
+import { IMPORTANCE, type Importance } from '#engine/importance';
 
 /** How a kind of event is drawn: a path around 0,0 in a box of 12 px, filled or as a line, its tone and its words. */
 export interface Glyph {

@@ -1,4 +1,4 @@
-import type { Overview } from '../../../../worker/protocol';
+import type { Overview } from '#worker/protocol/index';
 
 /** The overview up to frame `until` (exclusive), so that it does not give away the answer to a question. */
 export function hideFuture(overview: Overview, until: number): Overview {

@@ -1,4 +1,4 @@
-import type { Gap } from '../../../../worker/protocol';
+import type { Gap } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits } from './layout';

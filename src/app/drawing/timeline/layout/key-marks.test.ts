@@ -1,7 +1,7 @@
 import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
-import { IMPORTANCE } from '../../../../engine/importance';
-import type { Mark } from '../../../../engine/mark';
+import { IMPORTANCE } from '#engine/importance';
+import type { Mark } from '#engine/mark';
 import { keyMarksOf } from './key-marks';
 import { frameScale } from './scale';
 

@@ -1,8 +1,8 @@
 /** The few events that tell a run's story, in a row above the bands. */
 import { groups } from 'd3';
-import { byImportance, IMPORTANCE } from '../../../../engine/importance';
-import type { Mark } from '../../../../engine/mark';
-import type { Overview } from '../../../../worker/protocol';
+import { byImportance, IMPORTANCE } from '#engine/importance';
+import type { Mark } from '#engine/mark';
+import type { Overview } from '#worker/protocol/index';
 import { MARK_SPACING, placeMarks, type PlacedMark } from './marks';
 import type { FrameScale } from './scale';
 

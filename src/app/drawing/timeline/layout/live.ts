@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { Gap } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { Gap } from '#worker/protocol/index';
 
 const FIRST_ROOM = 120;
 const ROOM_GROWTH = 1.5;

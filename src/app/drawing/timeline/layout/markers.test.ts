@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Command } from '../../../../core/command';
-import { overviewOf } from '../../../../engine/overview';
-import { modelOf } from '../../../../models';
-import { openTrack } from '../../../../models/load';
+import type { Command } from '#core/command';
+import { overviewOf } from '#engine/overview';
+import { modelOf } from '#models/index';
+import { openTrack } from '#models/load';
 import { bandOf } from './bands';
 import { frameScale } from './scale';
 import { markersOf } from './steps';

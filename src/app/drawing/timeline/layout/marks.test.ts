@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { InvariantInfo, Mark } from '../../../../worker/protocol';
+import type { InvariantInfo, Mark } from '#worker/protocol/index';
 import { emphasisOf } from './glyphs';
 import { violationMarks, MARK_SPACING, placeMarks } from './marks';
 import { frameScale } from './scale';
 import { marked, chapterOverview } from './testing/chapter';
-import { IMPORTANCE } from '../../../../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 
 const wide = frameScale({ left: 134, width: 1100, frames: 11 });
 

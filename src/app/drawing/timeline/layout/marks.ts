@@ -1,7 +1,7 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { InvariantInfo, Overview } from '../../../../worker/protocol';
-import { violationsIn } from '../../../../engine/violations-in';
-import { byImportance } from '../../../../engine/importance';
+import type { FrameIndex } from '#core/ids';
+import type { InvariantInfo, Overview } from '#worker/protocol/index';
+import { violationsIn } from '#engine/violations-in';
+import { byImportance } from '#engine/importance';
 import type { FrameScale } from './scale';
 
 /** Least distance of two marks. */

@@ -1,6 +1,6 @@
 import { bisector, line, max, scaleLinear } from 'd3';
-import type { FrameIndex, Offset } from '../../../../core/ids';
-import type { Overview } from '../../../../worker/protocol';
+import type { FrameIndex, Offset } from '#core/ids';
+import type { Overview } from '#worker/protocol/index';
 import { textWidth } from '../../../ui/layout/text';
 import { FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';

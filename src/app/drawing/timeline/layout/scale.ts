@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3';
-import type { FrameIndex } from '../../../../core/ids';
+import type { FrameIndex } from '#core/ids';
 import { clamp } from '../../../ui/layout/geometry';
 
 /** Maps frames to px. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { QuestionInfo, StepInfo } from '../../../../worker/protocol';
+import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
 import { labelWidth } from './layout';
 import { frameScale } from './scale';
 import { chooseLabels, markerAt, markersOf, withCurrent, type Marker } from './steps';

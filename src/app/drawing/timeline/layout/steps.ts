@@ -1,14 +1,14 @@
 import { groups, least } from 'd3';
-import type { FrameIndex } from '../../../../core/ids';
-import type { Overview, RunInfo } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { Overview, RunInfo } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
 import { isKey } from './key-marks';
 import { labelWidth } from './layout';
 import type { FrameScale } from './scale';
 import { isHalt } from './bands';
-import { IMPORTANCE } from '../../../../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 import { GLYPHS, type Glyph } from './glyphs';
-import { nameOfMark } from '../../../../engine/mark';
+import { nameOfMark } from '#engine/mark';
 
 /** A frame that the row of steps offers to jump to. */
 export interface Marker {

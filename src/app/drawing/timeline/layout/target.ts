@@ -1,6 +1,6 @@
 import { least } from 'd3';
-import type { FrameIndex } from '../../../../core/ids';
-import type { Overview } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { Overview } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
 import type { Segment } from './bands';
 import type { FastForwardMark } from './fast-forwards';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { timeAt } from '../../../../engine/frame-times';
-import { withTimeSamples } from '../../../../engine/time-samples';
+import { timeAt } from '#engine/frame-times';
+import { withTimeSamples } from '#engine/time-samples';
 import { showsTime, spanOf, timeScale } from './time-axis';
 
 const times = [0, 0, 100, 100, 900, 1_000].map((ms, frame) => ({ frame, ms }));

@@ -1,7 +1,7 @@
 /** The axes that are linear in time: a lesson's playing time, or cluster time. */
-import type { Ms } from '../../../../core/ids';
-import { positionAt, timeAt } from '../../../../engine/frame-times';
-import type { FrameTimes, RunInfo } from '../../../../worker/protocol';
+import type { Ms } from '#core/ids';
+import { positionAt, timeAt } from '#engine/frame-times';
+import type { FrameTimes, RunInfo } from '#worker/protocol/index';
 import { clamp } from '../../../ui/layout/geometry';
 import { roomFor } from './live';
 import { DRAGGABLE_WIDTH, type FrameScale } from './scale';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../../core/testing/defined';
-import type { Overview } from '../../../../worker/protocol';
+import { defined } from '#core/testing/defined';
+import type { Overview } from '#worker/protocol/index';
 import { hideFuture } from './hide-future';
 import { layoutOf } from './layout';
 import { frameScale } from './scale';

@@ -1,7 +1,7 @@
 /** The number of under-replicated partitions over time, as a stepped area. */
 import { area, max, scaleLinear } from 'd3';
-import type { FrameIndex } from '../../../../core/ids';
-import type { Overview } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { Overview } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
 import { firstThatFits, FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';

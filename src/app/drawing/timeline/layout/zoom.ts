@@ -1,8 +1,8 @@
 import { least } from 'd3';
 import { clamp } from '../../../ui/layout/geometry';
-import type { FrameIndex, Ms } from '../../../../core/ids';
-import { timeAt, type FrameTimes, type TimeRange } from '../../../../engine/frame-times';
-import type { Overview } from '../../../../worker/protocol';
+import type { FrameIndex, Ms } from '#core/ids';
+import { timeAt, type FrameTimes, type TimeRange } from '#engine/frame-times';
+import type { Overview } from '#worker/protocol/index';
 
 /** A fetch and its response take 4 ms. */
 export const LEAST_SPAN_MS = 8;

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 export const faultBars = messages('faultBars', {
   faults: 'Faults',

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { faultBars as english } from './fault-bars';
 
 export const faultBars: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What the glyphs of the timeline mean, by the kinds of events. */
 export const glyphs = messages('glyphs', {

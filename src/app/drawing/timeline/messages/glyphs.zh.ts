@@ -1,5 +1,5 @@
 import type { glyphs as english } from './glyphs';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of glyphs.ts. */
 export const glyphs: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The timeline and its playback controls. */
 export const timeline = messages('timeline', {

@@ -1,5 +1,5 @@
 import type { timeline as english } from './timeline';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of timeline.ts. */
 export const timeline: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { counted } from '../../../../i18n/counted';
-import { messages } from '../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { messages } from '#i18n/messages';
 
 /** The file with all of a person's work. */
 export const allWork = messages('all-work', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { allWork as english } from './all-work';
 
 export const allWork: Translation<typeof english> = {

@@ -1,9 +1,9 @@
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
-import { IndexedDbKeyValue } from '../../../../worker/storage/indexed-db';
-import { contents } from '../../../../worker/testing/stored';
-import { openTab, type Tab } from '../../../../worker/testing/worlds';
+import { IndexedDbKeyValue } from '#worker/storage/indexed-db';
+import { contents } from '#worker/testing/stored';
+import { openTab, type Tab } from '#worker/testing/worlds';
 import type { WorkKind } from '../../../run/work-kind';
 import { transact } from '../../../ui/saved-work/database';
 import { SavedWork } from '../../../ui/saved-work/store.svelte';

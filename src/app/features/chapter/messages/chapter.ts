@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The page about chapter 6 of the MiniKafka book. */
 export const chapter = messages('chapter', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { chapter as english } from './chapter';
 
 export const chapter: Translation<typeof english> = {

@@ -1,8 +1,8 @@
-import type { BrokerId, LeaderEpoch, Offset } from '../../../../core/ids';
-import type { ErrorCode } from '../../../../core/error-codes';
-import { isReplicaOffline } from '../../../../core/log-dir-view';
-import type { LogEnd } from '../../../../core/metric';
-import type { BrokerView, ClusterView } from '../../../../core/view';
+import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
+import type { ErrorCode } from '#core/error-codes';
+import { isReplicaOffline } from '#core/log-dir-view';
+import type { LogEnd } from '#core/metric';
+import type { BrokerView, ClusterView } from '#core/view';
 import { client as t } from '../messages/client';
 
 /** A consumer's request: where it reads, and the leader epoch it has from metadata; null: it sends none. */

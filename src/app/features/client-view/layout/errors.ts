@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../../../../core/error-codes';
+import type { ErrorCode } from '#core/error-codes';
 
 /** What a client makes of an error (org.apache.kafka.common.protocol.Errors and its exceptions, Kafka 4.4). */
 export interface ClientError {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { FrameData } from '../../../../worker/protocol';
+import type { FrameData } from '#worker/protocol/index';
 import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { hiddenFacts } from './hidden';
-import { modelOf } from '../../../../models';
+import { modelOf } from '#models/index';
 
 const LEVEL: KafkaSnapshot = {
   logs: { 1: 'a0', 2: 'a0', 3: 'a0' },

@@ -1,7 +1,7 @@
-import { milliseconds, paragraph, series } from '../../../../i18n/words';
-import type { BrokerId } from '../../../../core/ids';
-import { brokerOf } from '../../../../core/view';
-import type { FrameData } from '../../../../worker/protocol';
+import { milliseconds, paragraph, series } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import { brokerOf } from '#core/view';
+import type { FrameData } from '#worker/protocol/index';
 import { client as t } from '../messages/client';
 
 /** Something true at this frame that neither tools nor MBeans show. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { link } from '../../../../models/kafka/testing/play';
-import { failAndNotice, withTwoLogDirs } from '../../../../models/kafka/testing/storage';
-import { view } from '../../../../models/kafka/view';
+import { link } from '#models/kafka/testing/play';
+import { failAndNotice, withTwoLogDirs } from '#models/kafka/testing/storage';
+import { view } from '#models/kafka/view';
 import { consumerLines } from './consumer';
 import { describeTopic } from './describe';
 

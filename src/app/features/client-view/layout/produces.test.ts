@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { TrackedProduce } from '../../../../core/view';
+import type { TrackedProduce } from '#core/view';
 import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { produceLines, type ProduceLine } from './produces';
-import { modelOf } from '../../../../models';
+import { modelOf } from '#models/index';
 
 const LOGS: KafkaSnapshot = { logs: { 1: 'a0 b0', 2: 'a0', 3: 'a0' }, leader: 1, isr: [1, 2] };
 

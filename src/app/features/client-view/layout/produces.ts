@@ -1,7 +1,7 @@
-import { brokersNamed, inQuotes } from '../../../../i18n/words';
-import type { BrokerId, StepNumber } from '../../../../core/ids';
-import type { TrackedProduce } from '../../../../core/view';
-import type { FrameData } from '../../../../worker/protocol';
+import { brokersNamed, inQuotes } from '#i18n/words';
+import type { BrokerId, StepNumber } from '#core/ids';
+import type { TrackedProduce } from '#core/view';
+import type { FrameData } from '#worker/protocol/index';
 import { clientError } from './errors';
 import { client as t } from '../messages/client';
 

@@ -1,5 +1,5 @@
 import type { client as english } from './client';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of client.ts. */
 export const client: Translation<typeof english> = {

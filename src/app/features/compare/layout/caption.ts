@@ -1,5 +1,5 @@
-import type { Difference } from '../../../../engine/comparison/difference';
-import type { ComparisonInfo } from '../../../../worker/protocol';
+import type { Difference } from '#engine/comparison/difference';
+import type { ComparisonInfo } from '#worker/protocol/index';
 import { clockText } from '../../../drawing/layout';
 import { compare as t } from '../messages/compare';
 import { differenceSentence } from './sentence';

@@ -1,5 +1,5 @@
-import type { Difference } from '../../../../engine/comparison/difference';
-import type { PartitionView } from '../../../../core/view';
+import type { Difference } from '#engine/comparison/difference';
+import type { PartitionView } from '#core/view';
 import { grow, type Box } from '../../../ui/layout/geometry';
 import { boundaryX, cardBox, cellBox, laneOf, type Scene } from '../../../drawing/layout';
 import type { Card } from '../../../drawing/parts';

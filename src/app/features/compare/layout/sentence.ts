@@ -1,8 +1,8 @@
-import { mapPair, type Pair, type SideIndex } from '../../../../engine/comparison/axis';
-import type { Difference } from '../../../../engine/comparison/difference';
-import type { ConsumerResponse, ProduceOutcome } from '../../../../engine/comparison/facts';
-import { braces, quoted } from '../../../../i18n/words';
-import type { ComparedSide } from '../../../../worker/protocol';
+import { mapPair, type Pair, type SideIndex } from '#engine/comparison/axis';
+import type { Difference } from '#engine/comparison/difference';
+import type { ConsumerResponse, ProduceOutcome } from '#engine/comparison/facts';
+import { braces, quoted } from '#i18n/words';
+import type { ComparedSide } from '#worker/protocol/index';
 import { differences as t } from '../messages/differences';
 
 export const SIDE_LETTERS = ['A', 'B'] as const;

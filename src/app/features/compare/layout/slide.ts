@@ -1,4 +1,4 @@
-import type { ComparisonInfo } from '../../../../worker/protocol';
+import type { ComparisonInfo } from '#worker/protocol/index';
 import { stageColumns } from '../../../drawing/layout';
 
 /** Heights in the units of a 1280x720 screen. */

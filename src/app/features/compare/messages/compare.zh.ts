@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { compare as english } from './compare';
 
 export const compare: Translation<typeof english> = {

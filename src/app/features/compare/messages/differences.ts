@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** A difference between two runs, in one sentence. `a` and `b` name the runs, and `inA` and `inB` are their values. */
 export const differences = messages('differences', {

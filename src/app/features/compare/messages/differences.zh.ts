@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { differences as english } from './differences';
 
 export const differences: Translation<typeof english> = {

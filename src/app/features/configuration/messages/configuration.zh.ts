@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { configuration as english } from './configuration';
 
 export const configuration: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What error messages call the fields of a run file. */
 export const fieldNames = messages('field-names', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { fieldNames as english } from './field-names';
 
 export const fieldNames: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The debrief's controls. The worker words what it says. */
 export const debrief = messages('debrief', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { debrief as english } from './debrief';
 
 export const debrief: Translation<typeof english> = {

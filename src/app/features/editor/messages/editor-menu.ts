@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The few texts of the editor that the page needs before the editor is loaded. */
 export const editorMenu = messages('editor-menu', {

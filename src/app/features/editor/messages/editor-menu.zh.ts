@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { editorMenu as english } from './editor-menu';
 
 export const editorMenu: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { editor as english } from './editor';
 
 export const editor: Translation<typeof english> = {

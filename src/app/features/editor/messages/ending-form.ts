@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The end of a lesson, in the lesson editor. */
 export const endingForm = messages('ending-form', {

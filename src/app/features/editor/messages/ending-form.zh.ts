@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { endingForm as english } from './ending-form';
 
 export const endingForm: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The subject of a step, in the lesson editor. */
 export const subjectForm = messages('subject-form', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { subjectForm as english } from './subject-form';
 
 export const subjectForm: Translation<typeof english> = {

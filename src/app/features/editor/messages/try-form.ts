@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The form of a lesson’s Try it. */
 export const tryForm = messages('try-form', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { tryForm as english } from './try-form';
 
 export const tryForm: Translation<typeof english> = {

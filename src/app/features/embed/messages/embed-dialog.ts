@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The dialog that makes the text with which a page embeds a scenario. */
 export const embedDialog = messages('embed-dialog', {

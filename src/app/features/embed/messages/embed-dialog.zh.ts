@@ -1,5 +1,5 @@
 import type { embedDialog as english } from './embed-dialog';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of embed-dialog.ts. */
 export const embedDialog: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** A scenario shown in another page, and what is wrong with its address. */
 export const embed = messages('embed', {

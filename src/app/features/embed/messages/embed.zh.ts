@@ -1,5 +1,5 @@
 import type { embed as english } from './embed';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of embed.ts. */
 export const embed: Translation<typeof english> = {

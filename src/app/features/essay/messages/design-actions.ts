@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a reader of the essay can do with a design. */
 export const designActions = messages('design-actions', {

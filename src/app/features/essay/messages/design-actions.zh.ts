@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { designActions as english } from './design-actions';
 
 export const designActions: Translation<typeof english> = {

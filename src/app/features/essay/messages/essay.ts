@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The controls of the essay's figures. Its prose is in content/essay. */
 export const essay = messages('essay', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { essay as english } from './essay';
 
 export const essay: Translation<typeof english> = {

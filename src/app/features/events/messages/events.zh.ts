@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { events as english } from './events';
 
 export const events: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { home as english } from './home';
 
 export const home: Translation<typeof english> = {

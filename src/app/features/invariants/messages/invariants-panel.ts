@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The inspector's Invariants panel. */
 export const invariantsPanel = messages('invariants-panel', {

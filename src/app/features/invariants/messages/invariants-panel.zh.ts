@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { invariantsPanel as english } from './invariants-panel';
 
 export const invariantsPanel: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { lesson as english } from './lesson';
 
 export const lesson: Translation<typeof english> = {

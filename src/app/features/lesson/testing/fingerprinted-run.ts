@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { openTrackOf, type TrackHandle } from '../../../../engine/track-handle';
-import type { Scenario } from '../../../../lessons/scenario';
-import { kafka } from '../../../../models/kafka/model';
-import type { KafkaState } from '../../../../models/kafka/state';
-import { progressOf } from '../../../../worker/scenarios/conclusion';
-import type { Command } from '../../../../core/command';
+import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import type { Scenario } from '#lessons/scenario';
+import { kafka } from '#models/kafka/model';
+import type { KafkaState } from '#models/kafka/state';
+import { progressOf } from '#worker/scenarios/conclusion';
+import type { Command } from '#core/command';
 
 interface FingerprintedRun {
   readonly track: TrackHandle;

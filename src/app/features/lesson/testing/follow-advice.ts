@@ -1,6 +1,6 @@
-import type { Command } from '../../../../core/command';
-import type { NodeId } from '../../../../core/ids';
-import type { ClusterView } from '../../../../core/view';
+import type { Command } from '#core/command';
+import type { NodeId } from '#core/ids';
+import type { ClusterView } from '#core/view';
 
 const produce = (acks: string, more = {}): Command => ({
   type: 'produce',

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The titles of the course's parts. */
 export const courseParts = messages('course-parts', {

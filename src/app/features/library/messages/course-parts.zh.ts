@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { courseParts as english } from './course-parts';
 
 export const courseParts: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The library of scenarios, its search, and the list of the user's runs. */
 export const library = messages('library', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { library as english } from './library';
 
 export const library: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The user’s own lessons in the library. */
 export const myLessons = messages('my-lessons', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { myLessons as english } from './my-lessons';
 
 export const myLessons: Translation<typeof english> = {

@@ -1,6 +1,6 @@
-import { commentaryOf } from '../../../../content/commentary';
-import type { AskedQuestion, QuestionGroup } from '../../../../content/questions/entry';
-import type { LibraryEntry } from '../../../../worker/protocol/library';
+import { commentaryOf } from '#content/commentary';
+import type { AskedQuestion, QuestionGroup } from '#content/questions/entry';
+import type { LibraryEntry } from '#worker/protocol/library';
 import type { AdvicePage } from '../../../run/page-tool';
 import { plainText } from '../../../ui/documents/document';
 import type { Term, TermPart } from '../../../ui/glossary/glossary';

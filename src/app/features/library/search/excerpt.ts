@@ -1,4 +1,4 @@
-import type { LibraryEntry } from '../../../../worker/protocol/library';
+import type { LibraryEntry } from '#worker/protocol/library';
 import { tokensOf } from './tokens';
 
 /** The keyword or sentence that shows why a scenario was found, or null if its title and summary show that. */

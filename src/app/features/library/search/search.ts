@@ -1,6 +1,6 @@
-import type { QuestionGroup } from '../../../../content/questions/entry';
-import { METHOD_QUESTION } from '../../../../core/method-question';
-import type { LibraryEntry } from '../../../../worker/protocol/library';
+import type { QuestionGroup } from '#content/questions/entry';
+import { METHOD_QUESTION } from '#core/method-question';
+import type { LibraryEntry } from '#worker/protocol/library';
 import type { AdvicePage } from '../../../run/page-tool';
 import type { Document } from '../../../ui/documents/document';
 import type { TermPart } from '../../../ui/glossary/glossary';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { noProduceRequests } from '../../../../core/produce-requests';
-import type { ClusterView, BrokerInternals, LogWindow } from '../../../../core/view';
-import type { FrameData } from '../../../../worker/protocol';
+import { noProduceRequests } from '#core/produce-requests';
+import type { ClusterView, BrokerInternals, LogWindow } from '#core/view';
+import type { FrameData } from '#worker/protocol/index';
 import { kafkaMoment, type KafkaSnapshot } from '../../../run/testing/kafka-frames';
 import { changesOf, metricGroups, type MetricGroup, type MetricLine } from './groups';
-import { modelOf } from '../../../../models';
+import { modelOf } from '#models/index';
 
 const log = (endOffset: number): LogWindow => ({ from: 0, records: [], endOffset, batchEnds: [] });
 

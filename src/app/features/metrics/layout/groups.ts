@@ -1,5 +1,5 @@
-import { series } from '../../../../i18n/words';
-import type { BrokerId, FrameIndex } from '../../../../core/ids';
+import { series } from '#i18n/words';
+import type { BrokerId, FrameIndex } from '#core/ids';
 import {
   isOfOnePartition,
   listMetrics,
@@ -8,17 +8,17 @@ import {
   type Metric,
   type MetricValue,
   type Reading,
-} from '../../../../core/metric';
-import { jmxNameOf } from '../../../../core/metric-name';
-import { NUMBERS } from '../../../../models/common/metrics';
-import { splitPartitionName } from '../../../../core/partition-name';
-import { brokerOf } from '../../../../core/view';
-import type { FrameData } from '../../../../worker/protocol';
+} from '#core/metric';
+import { jmxNameOf } from '#core/metric-name';
+import { NUMBERS } from '#models/common/metrics';
+import { splitPartitionName } from '#core/partition-name';
+import { brokerOf } from '#core/view';
+import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 import { meaningOf } from './meanings';
 import { metrics as t } from '../messages/metrics';
-import { nameIn } from '../../../../i18n/messages';
-import { modelOf } from '../../../../models';
+import { nameIn } from '#i18n/messages';
+import { modelOf } from '#models/index';
 
 /** A value before and after the frame. Brokers whose numbers are the same in every column share a line. */
 export interface MetricLine {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { IsrCommitted } from '../../../../models/kafka/controller-events';
-import { because } from '../../../../core/why';
+import type { IsrCommitted } from '#models/kafka/controller-events';
+import { because } from '#core/why';
 import { kafkaMoment } from '../../../run/testing/kafka-frames';
 import { metricNotes } from './notes';
 

@@ -1,6 +1,6 @@
-import { brokersNamed } from '../../../../i18n/words';
-import type { BrokerId } from '../../../../core/ids';
-import type { FrameData } from '../../../../worker/protocol';
+import { brokersNamed } from '#i18n/words';
+import type { BrokerId } from '#core/ids';
+import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 import { metrics as t } from '../messages/metrics';
 

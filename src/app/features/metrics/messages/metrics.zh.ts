@@ -1,5 +1,5 @@
 import type { metrics as english } from './metrics';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of metrics.ts. */
 export const metrics: Translation<typeof english> = {

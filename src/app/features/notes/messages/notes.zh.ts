@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { notes as english } from './notes';
 
 export const notes: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Opening files. Why a file cannot be opened is in files/messages. */
 export const openFiles = messages('open-files', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { openFiles as english } from './open-files';
 
 /** Chinese of open-files.ts. */

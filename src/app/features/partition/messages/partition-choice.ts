@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The choice of one of several partitions. */
 export const partitionChoice = messages('partition-choice', {

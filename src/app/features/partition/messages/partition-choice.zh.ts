@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { partitionChoice as english } from './partition-choice';
 
 export const partitionChoice: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { RunInfo, StepInfo } from '../../../../worker/protocol';
+import type { FrameIndex } from '#core/ids';
+import type { RunInfo, StepInfo } from '#worker/protocol/index';
 
 export interface HandoutFigure {
   readonly frame: FrameIndex;

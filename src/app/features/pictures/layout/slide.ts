@@ -1,7 +1,7 @@
 import { wrapText } from '../../../ui/layout/text';
 import { captionText } from '../../../drawing/layout';
-import { PROJECTOR_STAGE } from '../../../../present/layout/audience-view';
-import { CAPTION_STYLE } from '../../../../present/layout/caption';
+import { PROJECTOR_STAGE } from '#present/layout/audience-view';
+import { CAPTION_STYLE } from '#present/layout/caption';
 
 interface CaptionLine {
   readonly text: string;

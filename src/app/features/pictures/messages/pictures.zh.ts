@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { pictures as english } from './pictures';
 
 export const pictures: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { recap as english } from './recap';
 
 export const recap: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The pages on KIPs, questions and fidelity. */
 export const reference = messages('reference', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { reference as english } from './reference';
 
 export const reference: Translation<typeof english> = {

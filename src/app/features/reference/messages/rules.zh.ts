@@ -1,5 +1,5 @@
 import type { rules as english } from './rules';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of rules.ts. */
 export const rules: Translation<typeof english> = {

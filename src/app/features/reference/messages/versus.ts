@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The page "MiniKafka versus Kafka". */
 export const versus = messages('versus', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { versus as english } from './versus';
 
 export const versus: Translation<typeof english> = {

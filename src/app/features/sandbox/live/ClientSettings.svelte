@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClientConfig } from '../../../../core/clients-view';
-  import { ZONE_NAME_MAX } from '../../../../core/limits';
-  import { problemText, type Resolved } from '../../../../models/kafka/commands/client-settings';
+  import type { ClientConfig } from '#core/clients-view';
+  import { ZONE_NAME_MAX } from '#core/limits';
+  import { problemText, type Resolved } from '#models/kafka/commands/client-settings';
   import BreakableName from '../../../ui/BreakableName.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
 

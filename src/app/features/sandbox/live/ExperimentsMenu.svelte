@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { experimentsOf, obstacleTo, type Experiment } from '../../../../core/experiment';
-  import type { RunInfo, SettingChanges } from '../../../../worker/protocol';
+  import { experimentsOf, obstacleTo, type Experiment } from '#core/experiment';
+  import type { RunInfo, SettingChanges } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { getUiContext } from '../../../ui/context';
   import { openComparison } from '../../../ui/routes/comparison-route';

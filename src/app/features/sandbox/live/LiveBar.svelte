@@ -1,11 +1,8 @@
 <script lang="ts">
-  import { scoreboardOf, showsScoreboard } from '../../../../core/scoreboard-of';
-  import { modelOf } from '../../../../models';
-  import {
-    problemText,
-    resolveProducerSettings,
-  } from '../../../../models/kafka/commands/client-settings';
-  import type { RunInfo } from '../../../../worker/protocol';
+  import { scoreboardOf, showsScoreboard } from '#core/scoreboard-of';
+  import { modelOf } from '#models/index';
+  import { problemText, resolveProducerSettings } from '#models/kafka/commands/client-settings';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { shownFrame } from '../../../run/motion';
   import { keepFocus } from '../../../ui/keep-focus';

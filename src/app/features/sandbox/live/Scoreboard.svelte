@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Harm } from '../../../../core/harms';
-  import type { Ms } from '../../../../core/ids';
-  import type { Scoreboard } from '../../../../core/scoreboard';
-  import type { ClusterView } from '../../../../core/view';
-  import { grouped, paragraph, roundedDuration } from '../../../../i18n/words';
+  import type { Harm } from '#core/harms';
+  import type { Ms } from '#core/ids';
+  import type { Scoreboard } from '#core/scoreboard';
+  import type { ClusterView } from '#core/view';
+  import { grouped, paragraph, roundedDuration } from '#i18n/words';
   import { getRunContext } from '../../../run/context';
   import { liveSandbox as t } from '../messages/live-sandbox';
 

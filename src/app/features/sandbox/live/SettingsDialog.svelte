@@ -1,11 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ClusterConfig } from '../../../../core/model';
+  import type { ClusterConfig } from '#core/model';
   import {
     resolveConsumerSettings,
     resolveProducerSettings,
-  } from '../../../../models/kafka/commands/client-settings';
-  import type { RunInfo } from '../../../../worker/protocol';
+  } from '#models/kafka/commands/client-settings';
+  import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import Dialog from '../../../ui/Dialog.svelte';
   import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';

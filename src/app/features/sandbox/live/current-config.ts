@@ -1,10 +1,10 @@
 /** The settings that are in effect at a frame, as a configuration for a new cluster. */
-import type { ClusterConfig } from '../../../../core/model';
-import { splitPartitionName } from '../../../../core/partition-name';
-import type { ClusterView } from '../../../../core/view';
-import type { FieldValues } from '../../../../models/common/command-definition';
-import { configFormOf } from '../../../../models/config-forms';
-import type { LiveTopic } from '../../../../worker/protocol';
+import type { ClusterConfig } from '#core/model';
+import { splitPartitionName } from '#core/partition-name';
+import type { ClusterView } from '#core/view';
+import type { FieldValues } from '#models/common/command-definition';
+import { configFormOf } from '#models/config-forms';
+import type { LiveTopic } from '#worker/protocol/index';
 import { withKeys } from '../new-sandbox';
 
 export type View = ClusterView<unknown>;

@@ -1,8 +1,8 @@
 /** Where the consumer reads: from the leader, or from a replica in its zone (KIP-392). */
-import type { ClientConfig } from '../../../../core/clients-view';
-import type { BrokerId } from '../../../../core/ids';
-import type { ClusterConfig } from '../../../../core/model';
-import { listed } from '../../../../i18n/words';
+import type { ClientConfig } from '#core/clients-view';
+import type { BrokerId } from '#core/ids';
+import type { ClusterConfig } from '#core/model';
+import { listed } from '#i18n/words';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import type { Cluster, View } from './current-config';
 import { ZONE_NAMES, type Restart, type Setting } from './setting';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { scenario as twoTopics } from '../../../../content/course/11-topic-across-brokers/lesson';
-import { eachPartition } from '../../../../engine/partitions/each-partition';
-import type { TrackHandle } from '../../../../engine/track-handle';
-import { newRunSettings } from '../../../../models/kafka/defaults';
-import { openTrack } from '../../../../models/load';
-import { frameData } from '../../../../worker/frames/frame-data';
+import { scenario as twoTopics } from '#content/course/11-topic-across-brokers/lesson';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+import { newRunSettings } from '#models/kafka/defaults';
+import { openTrack } from '#models/load';
+import { frameData } from '#worker/frames/frame-data';
 import { newClusterSandbox, newSandbox } from '../new-sandbox';
 import { currentConfig, parseChanges } from './current-config';
 import { rackWarning } from './read-setting';

@@ -1,7 +1,7 @@
-import type { Command, CommandOf } from '../../../../core/command';
-import { modelOf } from '../../../../models';
-import type { FieldValues } from '../../../../models/common/command-definition';
-import { configFormOf } from '../../../../models/config-forms';
+import type { Command, CommandOf } from '#core/command';
+import { modelOf } from '#models/index';
+import type { FieldValues } from '#models/common/command-definition';
+import { configFormOf } from '#models/config-forms';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import { newSandbox } from '../new-sandbox';
 import {

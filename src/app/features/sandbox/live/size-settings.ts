@@ -1,5 +1,5 @@
 /** The buttons for the numbers of partitions, brokers and replicas. */
-import { configFormOf } from '../../../../models/config-forms';
+import { configFormOf } from '#models/config-forms';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import {
   currentConfig,

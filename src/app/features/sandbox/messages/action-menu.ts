@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../../i18n/messages';
-import { zoneName } from '../../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The menu that opens on a broker, link, message, client or the controller. */
 export const actionMenu = messages('action-menu', {

@@ -1,6 +1,6 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { actionMenu as english } from './action-menu';
-import { zoneName } from '../../../../i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 
 export const actionMenu: Translation<typeof english> = {
   controller: 'Controller',

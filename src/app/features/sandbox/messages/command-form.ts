@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** Texts that all command forms share. */
 export const commandForm = messages('command-form', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { commandForm as english } from './command-form';
 
 export const commandForm: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../../i18n/messages';
-import { zoneName } from '../../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The settings, experiments and scoreboard of the sandbox. */
 export const liveSandbox = messages('live-sandbox', {

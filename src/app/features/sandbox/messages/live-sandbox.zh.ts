@@ -1,6 +1,6 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { liveSandbox as english } from './live-sandbox';
-import { zoneName } from '../../../../i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 
 export const liveSandbox: Translation<typeof english> = {
   settings: '设置',

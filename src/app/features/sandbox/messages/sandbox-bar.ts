@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The sandbox bar and the notice on a branch. */
 export const sandboxBar = messages('sandbox-bar', {

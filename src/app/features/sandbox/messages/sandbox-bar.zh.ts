@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { sandboxBar as english } from './sandbox-bar';
 
 export const sandboxBar: Translation<typeof english> = {

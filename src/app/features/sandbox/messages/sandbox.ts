@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The command dialog and the preview of a command. */
 export const sandbox = messages('sandbox', {

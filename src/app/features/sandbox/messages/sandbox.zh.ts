@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { sandbox as english } from './sandbox';
 
 export const sandbox: Translation<typeof english> = {

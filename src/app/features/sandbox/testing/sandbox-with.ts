@@ -1,7 +1,7 @@
-import type { Command } from '../../../../core/command';
-import type { TrackHandle } from '../../../../engine/track-handle';
-import type { FieldValues } from '../../../../models/common/command-definition';
-import { openTrack } from '../../../../models/load';
+import type { Command } from '#core/command';
+import type { TrackHandle } from '#engine/track-handle';
+import type { FieldValues } from '#models/common/command-definition';
+import { openTrack } from '#models/load';
 import { parseChanges, type Cluster } from '../live/current-config';
 import { newSandbox } from '../new-sandbox';
 

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Sharing a run, a lesson or a comparison as a link. */
 export const share = messages('share', {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../testing/sweep';
-import { scenarioIds } from '../../../../worker/testing/opened';
-import type { FrameData, SpaceTime } from '../../../../worker/protocol';
+import { sampled } from '#testing/sweep';
+import { scenarioIds } from '#worker/testing/opened';
+import type { FrameData, SpaceTime } from '#worker/protocol/index';
 import { isShown } from './message-words';
-import { isDelayed } from '../../../../engine/is-delayed';
+import { isDelayed } from '#engine/is-delayed';
 import { arrowState, isDelayedAt } from './arrows';
 import { frameSpacing, spaceTimeLayout } from './layout';
 import { pageAround } from './pages';

@@ -1,4 +1,4 @@
-import { summaryKey } from '../../../../core/message-summary';
+import { summaryKey } from '#core/message-summary';
 import { messageWords } from './message-words';
 import type { ArrowMark } from './arrows';
 import type { SpaceTimeLayout } from './layout';

@@ -1,7 +1,7 @@
-import { paragraph } from '../../../../i18n/words';
-import { labelText } from '../../../../models/kafka/narration/message-label';
-import type { EndPoint, FrameIndex } from '../../../../core/ids';
-import type { SpaceTime } from '../../../../engine/space-time';
+import { paragraph } from '#i18n/words';
+import { labelText } from '#models/kafka/narration/message-label';
+import type { EndPoint, FrameIndex } from '#core/ids';
+import type { SpaceTime } from '#engine/space-time';
 import { isRejection, isShown } from './message-words';
 import type { Point } from '../../../ui/layout/geometry';
 import { alongOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';

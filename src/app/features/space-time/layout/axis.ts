@@ -1,6 +1,6 @@
-import type { FrameIndex } from '../../../../core/ids';
-import { LONG_WAIT_MS } from '../../../../engine/overview';
-import type { SpaceTime } from '../../../../engine/space-time';
+import type { FrameIndex } from '#core/ids';
+import { LONG_WAIT_MS } from '#engine/overview';
+import type { SpaceTime } from '#engine/space-time';
 import type { Point } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
 import { secondsText, textWidth } from '../../../ui/layout/text';

@@ -1,5 +1,5 @@
-import type { BrokerId, FrameIndex } from '../../../../core/ids';
-import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
 import { secondsText, textWidth } from '../../../ui/layout/text';

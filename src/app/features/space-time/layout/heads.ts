@@ -1,7 +1,7 @@
-import type { BrokerId, EndPoint } from '../../../../core/ids';
-import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
+import type { BrokerId, EndPoint } from '#core/ids';
+import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import type { Box, Point } from '../../../ui/layout/geometry';
-import { processStates } from '../../../../models/common/messages/process-state';
+import { processStates } from '#models/common/messages/process-state';
 import { textWidth } from '../../../ui/layout/text';
 import { brokerState } from './bands';
 import type { SpaceTimeLayout } from './layout';

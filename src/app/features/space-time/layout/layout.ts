@@ -1,5 +1,5 @@
 import { range, scaleLinear, scalePoint, type ScaleLinear } from 'd3';
-import type { BrokerId, EndPoint } from '../../../../core/ids';
+import type { BrokerId, EndPoint } from '#core/ids';
 import { clamp, type Box, type Point } from '../../../ui/layout/geometry';
 import type { Page } from './pages';
 

@@ -1,5 +1,5 @@
-import type { BrokerId, FrameIndex, LeaderEpoch, Offset } from '../../../../core/ids';
-import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
+import type { BrokerId, FrameIndex, LeaderEpoch, Offset } from '#core/ids';
+import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import type { Box, Point } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { alongOf, boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';

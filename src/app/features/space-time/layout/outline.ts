@@ -1,5 +1,5 @@
-import type { BrokerId, FrameIndex } from '../../../../core/ids';
-import type { SpaceTime } from '../../../../engine/space-time';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import type { SpaceTime } from '#engine/space-time';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';

@@ -1,4 +1,4 @@
-import type { FrameIndex } from '../../../../core/ids';
+import type { FrameIndex } from '#core/ids';
 
 /** Frames that are shown together: `from` inclusive, `to` exclusive. */
 export interface Page {

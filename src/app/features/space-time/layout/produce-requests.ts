@@ -1,5 +1,5 @@
-import type { FrameIndex, StepNumber } from '../../../../core/ids';
-import type { SpaceTime } from '../../../../engine/space-time';
+import type { FrameIndex, StepNumber } from '#core/ids';
+import type { SpaceTime } from '#engine/space-time';
 import type { Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { alongOf, type SpaceTimeLayout } from './layout';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadLanguage } from '../../../../i18n/load';
-import { choose, ENGLISH } from '../../../../i18n/messages';
-import { sampled } from '../../../../testing/sweep';
+import { loadLanguage } from '#i18n/load';
+import { choose, ENGLISH } from '#i18n/messages';
+import { sampled } from '#testing/sweep';
 import { rightOf, bottomOf, type Box } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';
 import { headMarks } from './heads';

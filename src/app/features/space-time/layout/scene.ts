@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { SpaceTime } from '../../../../engine/space-time';
+import type { FrameIndex } from '#core/ids';
+import type { SpaceTime } from '#engine/space-time';
 import { arrowLabels } from './arrow-labels';
 import { arrowMarks, legsOf, type ArrowMark } from './arrows';
 import { axisMark, type AxisMark } from './axis';

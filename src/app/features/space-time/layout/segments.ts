@@ -1,5 +1,5 @@
-import type { FrameIndex } from '../../../../core/ids';
-import type { SpaceTime, SpaceTimeRow } from '../../../../engine/space-time';
+import type { FrameIndex } from '#core/ids';
+import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import { alongOf, type SpaceTimeLayout } from './layout';
 
 /** A stretch of time in which something stays as it is. */

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { Selection } from '../../../../core/model';
+  import type { Selection } from '#core/model';
   import type { HeadMark } from '../layout/heads';
   import Crown from './Crown.svelte';
   import Pick from './Pick.svelte';

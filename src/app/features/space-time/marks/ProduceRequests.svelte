@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { spaceTime as t } from '../messages/space-time';
-  import type { Selection } from '../../../../core/model';
+  import type { Selection } from '#core/model';
   import type { ProduceMark } from '../layout/produce-requests';
   import Pick from './Pick.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { linePath } from '../../../drawing/parts';
   import { spaceTime as t } from '../messages/space-time';
-  import type { Selection } from '../../../../core/model';
+  import type { Selection } from '#core/model';
   import { arrowState, type ArrowMark } from '../layout/arrows';
   import { timeText } from '../layout/axis';
   import { headMarks } from '../layout/heads';
@@ -9,7 +9,7 @@
   import { sceneOf } from '../layout/scene';
   import { epochLook } from '../../../ui/layout/epoch-look';
   import Hatches from './Hatches.svelte';
-  import type { SpaceTime } from '../../../../worker/protocol';
+  import type { SpaceTime } from '#worker/protocol/index';
   import ArrowLine from './ArrowLine.svelte';
   import Axis from './Axis.svelte';
   import Background from './Background.svelte';

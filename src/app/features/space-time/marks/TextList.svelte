@@ -3,7 +3,7 @@
   import { isDrawn, sentenceOf } from '../layout/arrows';
   import { timeText } from '../layout/axis';
   import { knownUntil } from '../layout/segments';
-  import type { SpaceTime } from '../../../../worker/protocol';
+  import type { SpaceTime } from '#worker/protocol/index';
 
   interface Props {
     readonly data: SpaceTime;

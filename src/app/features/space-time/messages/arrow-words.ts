@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The short names of messages beside their arrows. */
 export const arrowWords = messages('arrow-words', {

@@ -1,5 +1,5 @@
 import type { arrowWords as english } from './arrow-words';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of arrow-words.ts. */
 export const arrowWords: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 import type { spaceTime as english } from './space-time';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of space-time.ts. */
 export const spaceTime: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { teach as english } from './teach';
 
 export const teach: Translation<typeof english> = {

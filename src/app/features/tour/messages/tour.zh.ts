@@ -1,5 +1,5 @@
 import type { tour as english } from './tour';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of tour.ts. */
 export const tour: Translation<typeof english> = {

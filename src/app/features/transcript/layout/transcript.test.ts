@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { StepInfo, FrameSentence } from '../../../../worker/protocol';
+import type { StepInfo, FrameSentence } from '#worker/protocol/index';
 import { transcriptParts, transcriptText } from './transcript';
-import { IMPORTANCE } from '../../../../engine/importance';
+import { IMPORTANCE } from '#engine/importance';
 
 const line = (index: number, nowMs = 0): FrameSentence => ({
   index,

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { transcript as english } from './transcript';
 
 export const transcript: Translation<typeof english> = {

@@ -1,6 +1,6 @@
 import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
-import { valueText } from '../../../../lessons/try-it/words';
+import { valueText } from '#lessons/try-it/words';
 import { textWidth } from '../../../ui/layout/text';
 import { CHART_FONT, chartLayout, questionMarksOf } from './chart';
 

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** A Try it in a picture or a video. */
 export const tryFigure = messages('try-figure', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { tryFigure as english } from './try-figure';
 
 export const tryFigure: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The chart of a Try it. */
 export const tryPanel = messages('try-panel', {

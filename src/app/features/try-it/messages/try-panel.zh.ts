@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { tryPanel as english } from './try-panel';
 
 export const tryPanel: Translation<typeof english> = {

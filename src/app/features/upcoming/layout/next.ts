@@ -1,9 +1,9 @@
-import { holdsMessages } from '../../../../core/link';
-import type { Ms, NodeId } from '../../../../core/ids';
-import { upcomingSentence } from '../../../../models/kafka/narration/timers';
-import { labelText } from '../../../../models/kafka/narration/message-label';
-import { nodeNamed } from '../../../../i18n/words';
-import { brokerOf, type ClusterView, type LogWindow } from '../../../../core/view';
+import { holdsMessages } from '#core/link';
+import type { Ms, NodeId } from '#core/ids';
+import { upcomingSentence } from '#models/kafka/narration/timers';
+import { labelText } from '#models/kafka/narration/message-label';
+import { nodeNamed } from '#i18n/words';
+import { brokerOf, type ClusterView, type LogWindow } from '#core/view';
 import { nextPanel as t } from '../messages/next-panel';
 
 /** Something that is due; what happens before it may call it off. */

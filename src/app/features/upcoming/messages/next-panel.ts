@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The Next panel and the line beside the clock. */
 export const nextPanel = messages('next-panel', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { nextPanel as english } from './next-panel';
 
 export const nextPanel: Translation<typeof english> = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { about, compare, compareKnown, condition } from '../../../../core/why';
+import { about, compare, compareKnown, condition } from '#core/why';
 import { whyTable } from './why-table';
 
 test('a comparison that failed is written the way it is true', () => {

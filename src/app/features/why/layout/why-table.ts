@@ -1,5 +1,5 @@
-import { grouped } from '../../../../i18n/words';
-import type { Comparison, Operator } from '../../../../core/why';
+import { grouped } from '#i18n/words';
+import type { Comparison, Operator } from '#core/why';
 
 /** A reason's comparisons as a table: a row each; where several subjects share them, with a column per subject. */
 export interface WhyTable {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The lines that a real broker would write for an event. */
 export const brokerLog = messages('broker-log', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { brokerLog as english } from './broker-log';
 
 /** Chinese of broker-log.ts. */

@@ -1,5 +1,5 @@
 import type { why as english } from './why';
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of why.ts. */
 export const why: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { glossary as english } from './glossary';
 
 export const glossary: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The words of this lesson's guide. */
 export const texts = messages('how-a-record-is-committed', {

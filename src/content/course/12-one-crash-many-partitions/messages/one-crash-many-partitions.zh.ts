@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { texts as english } from './one-crash-many-partitions';
 
 export const texts: Translation<typeof english> = {

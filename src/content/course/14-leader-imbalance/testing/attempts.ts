@@ -1,4 +1,4 @@
-import type { Command } from '../../../../core/command';
+import type { Command } from '#core/command';
 import { act, type Attempts } from '../../testing/attempts';
 
 const ELECT_PREFERRED: Command = { type: 'electLeader', election: 'preferred' };

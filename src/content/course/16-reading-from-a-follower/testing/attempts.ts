@@ -1,4 +1,4 @@
-import type { Command } from '../../../../core/command';
+import type { Command } from '#core/command';
 import { act, produce, shutDown, type Attempts } from '../../testing/attempts';
 
 const DISCONNECT_3_FROM_1: Command = { type: 'disconnect', node: 3, peer: 1, holds: true };

@@ -1,4 +1,4 @@
-import type { Command } from '../../../../core/command';
+import type { Command } from '#core/command';
 import { act, produce, type Attempts } from '../../testing/attempts';
 
 const VERIFY: Command = { type: 'verifyReassignment' };

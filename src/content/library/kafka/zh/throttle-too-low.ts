@@ -1,5 +1,5 @@
-import type { ScenarioTexts } from '../../../../i18n/lesson-texts';
-import type { LabelOf } from '../../../../lessons/scenario';
+import type { ScenarioTexts } from '#i18n/lesson-texts';
+import type { LabelOf } from '#lessons/scenario';
 import type { scenario } from '../k9-08-throttle-too-low';
 
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {

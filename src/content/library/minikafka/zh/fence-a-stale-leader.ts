@@ -1,5 +1,5 @@
-import type { ScenarioTexts } from '../../../../i18n/lesson-texts';
-import type { LabelOf } from '../../../../lessons/scenario';
+import type { ScenarioTexts } from '#i18n/lesson-texts';
+import type { LabelOf } from '#lessons/scenario';
 import type { scenario } from '../07-fence-a-stale-leader';
 
 /** Scenario 6.7 in Chinese. */

@@ -1,6 +1,6 @@
 import type { scenario } from '../05-min-insync';
-import type { LabelOf } from '../../../../lessons/scenario';
-import type { ScenarioTexts } from '../../../../i18n/lesson-texts';
+import type { LabelOf } from '#lessons/scenario';
+import type { ScenarioTexts } from '#i18n/lesson-texts';
 
 /** Scenario 6.5 in Chinese. */
 export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {

@@ -1,5 +1,5 @@
-import type { ScenarioTexts } from '../../../../i18n/lesson-texts';
-import type { LabelOf } from '../../../../lessons/scenario';
+import type { ScenarioTexts } from '#i18n/lesson-texts';
+import type { LabelOf } from '#lessons/scenario';
 import type { scenario } from '../12-restart-and-promote';
 
 /** Scenario 6.12 in Chinese. */

@@ -1,5 +1,5 @@
-import type { BlockedConnection } from '../../../../core/clients-view';
-import type { BrokerId } from '../../../../core/ids';
+import type { BlockedConnection } from '#core/clients-view';
+import type { BrokerId } from '#core/ids';
 import { replicasOn, type KafkaState } from '../../state';
 import { inScope } from '../../topics/scope';
 import { findWaiting } from '../../waiting-requests';

@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../../core/ids';
-import { recordsBetween } from '../../../../core/log';
+import type { BrokerId } from '#core/ids';
+import { recordsBetween } from '#core/log';
 import type { ClientRequestContent, ClientResponseContent } from '../../protocol';
 import { clientResponse } from '../../rules/consumer';
 import type { Sim } from '../../sim';

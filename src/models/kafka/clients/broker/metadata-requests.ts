@@ -1,4 +1,4 @@
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import type { ClientMetadataContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import { isInOfflineLogDir, registrationOf, type MetadataImage } from '../../metadata-image';

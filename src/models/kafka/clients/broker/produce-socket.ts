@@ -1,7 +1,7 @@
 // When a client closes a connection, the broker drops the requests that waited behind an acks=all request. A real
 // broker may still read one of them.
 
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { serveProduce } from '../../rules/produce';
 import type { Sim } from '../../sim';
 import { isAlive, replicasOn } from '../../state';

@@ -2,8 +2,8 @@
 // - FF-20 The leader chooses a read replica (ReplicaManager.findPreferredReadReplica)
 // - FF-21 A replica in the consumer’s rack (RackAwareReplicaSelector.select)
 
-import type { BrokerId } from '../../../../core/ids';
-import { about, because, compare, condition, type Why } from '../../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { about, because, compare, condition, type Why } from '#core/why';
 import { registrationOf } from '../../metadata-image';
 import type { ClientRequestContent } from '../../protocol';
 import { RULES } from '../../rule-catalogue';

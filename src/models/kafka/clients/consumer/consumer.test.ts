@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../core/command';
+import type { Command } from '#core/command';
 import { explain } from '../../explain';
 import { kafka } from '../../model';
 import { clock, produce, Run } from '../../testing/play';

@@ -1,6 +1,6 @@
-import type { ConsumerClientState } from '../../../../core/clients-view';
-import type { Offset } from '../../../../core/ids';
-import { because, type Why } from '../../../../core/why';
+import type { ConsumerClientState } from '#core/clients-view';
+import type { Offset } from '#core/ids';
+import { because, type Why } from '#core/why';
 import type { Sim } from '../../sim';
 import type { ClientEventOf } from '../events';
 import { CLIENT_RULES } from '../rule-catalogue';

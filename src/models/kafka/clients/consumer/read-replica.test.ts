@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../core/command';
+import type { Command } from '#core/command';
 import { clock, link, produce, Run } from '../../testing/play';
 import { clusterOf, failAndNotice, isrsOf, withConsumerIn, writes } from '../../testing/storage';
 

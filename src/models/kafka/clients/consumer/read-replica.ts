@@ -2,8 +2,8 @@
 // - FF-22 Returning to the leader (SubscriptionState.preferredReadReplica)
 // - FF-25 A read replica leaves the ISR (Cluster.nodeIfOnline)
 
-import type { BrokerId } from '../../../../core/ids';
-import { because, compare, compareKnown, type Comparison, type Why } from '../../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare, compareKnown, type Comparison, type Why } from '#core/why';
 import { RULES } from '../../rule-catalogue';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';

@@ -1,5 +1,5 @@
-import { CLIENT_RECORDS_SHOWN } from '../../../../core/limits';
-import { because } from '../../../../core/why';
+import { CLIENT_RECORDS_SHOWN } from '#core/limits';
+import { because } from '#core/why';
 import type { ClientResponseContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import { backoffMs } from '../network/backoff';

@@ -1,7 +1,7 @@
 // An application stops polling when poll() throws. `seek`, `poll` or `configureConsumer` starts it again.
 
-import { CLUSTER_INTERVAL_MIN_MS } from '../../../../core/limits';
-import { because } from '../../../../core/why';
+import { CLUSTER_INTERVAL_MIN_MS } from '#core/limits';
+import { because } from '#core/why';
 import type { ClientRequestContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';

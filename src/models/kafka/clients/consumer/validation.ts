@@ -1,4 +1,4 @@
-import { because, compareKnown, knownOrNull } from '../../../../core/why';
+import { because, compareKnown, knownOrNull } from '#core/why';
 import type { ClientResponseContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import { CLIENT_RULES } from '../rule-catalogue';

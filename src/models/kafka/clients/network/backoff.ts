@@ -1,5 +1,5 @@
-import type { Ms } from '../../../../core/ids';
-import { CLUSTER_INTERVAL_MIN_MS } from '../../../../core/limits';
+import type { Ms } from '#core/ids';
+import { CLUSTER_INTERVAL_MIN_MS } from '#core/limits';
 import type { Client } from '../state';
 
 /** PC-11: the wait after `failures` failures in a row. Kafka's random 20% are left out. */

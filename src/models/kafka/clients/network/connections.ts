@@ -1,9 +1,9 @@
 // Connecting takes no time, and fails at once if the broker is down, paused or behind a faulty link. A producer gets
 // its id without a request.
 
-import type { BrokerId } from '../../../../core/ids';
+import type { BrokerId } from '#core/ids';
 import { mapped } from '../../copy-state';
-import { because, compare, type Why } from '../../../../core/why';
+import { because, compare, type Why } from '#core/why';
 import type { Content } from '../../protocol';
 import { linkOf } from '../../rules/links';
 import type { Sim } from '../../sim';

@@ -1,8 +1,8 @@
 // A response describes every topic, but a client asks again only about those that it has used. A real client names its
 // topics in the request.
 
-import type { BrokerId, PartitionIndex } from '../../../../core/ids';
-import { because, compare } from '../../../../core/why';
+import type { BrokerId, PartitionIndex } from '#core/ids';
+import { because, compare } from '#core/why';
 import type { ClientMetadataResponseContent, CurrentLeader } from '../../protocol';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientConfig } from '../../../../core/clients-view';
-import type { Command } from '../../../../core/command';
-import { defined } from '../../../../core/testing/defined';
+import type { ClientConfig } from '#core/clients-view';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
 import { kafkaDefaults, newRunSettings } from '../../defaults';
 import { explainMessage } from '../../explain/message';
 import { lostRequest } from '../../explain/why-not/obstacles';

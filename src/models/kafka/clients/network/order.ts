@@ -4,7 +4,7 @@
 // TCP retransmits for as long as a connection lives, which the model shows as a delay or an outage. A lost message
 // therefore stands for a stream that never recovers.
 
-import { because, compare, type Why } from '../../../../core/why';
+import { because, compare, type Why } from '#core/why';
 import { messagesIn } from '../../in-flight';
 import { clientNameOf, type Content, type Message } from '../../protocol';
 import type { KafkaState } from '../../state';

@@ -1,7 +1,7 @@
-import type { RecordValue } from '../../../../core/log';
-import { countSend } from '../../../../core/tally';
-import { append, at } from '../../../../core/vector';
-import { because, compare } from '../../../../core/why';
+import type { RecordValue } from '#core/log';
+import { countSend } from '#core/tally';
+import { append, at } from '#core/vector';
+import { because, compare } from '#core/why';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import { CLIENT_RULES } from '../rule-catalogue';

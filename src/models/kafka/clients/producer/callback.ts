@@ -1,6 +1,6 @@
-import type { BrokerId, Offset } from '../../../../core/ids';
-import { countAcknowledgement, countFailure } from '../../../../core/tally';
-import type { Why } from '../../../../core/why';
+import type { BrokerId, Offset } from '#core/ids';
+import { countAcknowledgement, countFailure } from '#core/tally';
+import type { Why } from '#core/why';
 import type { Sim } from '../../sim';
 import type { ClientEventOf } from '../events';
 import { producerOf, recordOf, setTally, tallyOf, updateProducer, updateRecord } from '../store';

@@ -1,4 +1,4 @@
-import { because, compare } from '../../../../core/why';
+import { because, compare } from '#core/why';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import { CLIENT_RULES } from '../rule-catalogue';

@@ -1,5 +1,5 @@
-import type { PartitionIndex } from '../../../../core/ids';
-import type { RecordValue } from '../../../../core/log';
+import type { PartitionIndex } from '#core/ids';
+import type { RecordValue } from '#core/log';
 import type { Target } from '../../../common/target';
 import { chance } from '../../chance';
 import { sizeOf } from '../../rules/produce';

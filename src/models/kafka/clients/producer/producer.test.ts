@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientConfig } from '../../../../core/clients-view';
-import type { Command } from '../../../../core/command';
+import type { ClientConfig } from '#core/clients-view';
+import type { Command } from '#core/command';
 import { explain } from '../../explain';
 import { kafka } from '../../model';
 import { clock, Run } from '../../testing/play';

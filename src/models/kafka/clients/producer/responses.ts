@@ -1,5 +1,5 @@
-import type { BrokerId } from '../../../../core/ids';
-import { because, compare, type Why } from '../../../../core/why';
+import type { BrokerId } from '#core/ids';
+import { because, compare, type Why } from '#core/why';
 import type { ProduceResponseContent } from '../../protocol';
 import { changedBatch } from '../../copy-state';
 import type { Sim } from '../../sim';

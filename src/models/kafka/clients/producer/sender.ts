@@ -1,5 +1,5 @@
-import type { PartitionIndex } from '../../../../core/ids';
-import { because, compare } from '../../../../core/why';
+import type { PartitionIndex } from '#core/ids';
+import { because, compare } from '#core/why';
 import { changedBatch } from '../../copy-state';
 import type { ProduceContent } from '../../protocol';
 import type { Sim } from '../../sim';

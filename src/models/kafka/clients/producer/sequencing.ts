@@ -1,4 +1,4 @@
-import { because, compareKnown, knownOrNull, type Why } from '../../../../core/why';
+import { because, compareKnown, knownOrNull, type Why } from '#core/why';
 import { changedBatch } from '../../copy-state';
 import type { Sim } from '../../sim';
 import { CLIENT_RULES } from '../rule-catalogue';

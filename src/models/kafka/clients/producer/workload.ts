@@ -1,5 +1,5 @@
-import type { Ms } from '../../../../core/ids';
-import { SEND_INTERVAL_MIN_MS } from '../../../../core/limits';
+import type { Ms } from '#core/ids';
+import { SEND_INTERVAL_MIN_MS } from '#core/limits';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import { isReachable } from '../network/connections';

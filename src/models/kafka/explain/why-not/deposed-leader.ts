@@ -1,8 +1,8 @@
 /** Why a broker is not a deposed leader, or has not met the fate of one. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import { firstDifference } from '../../../../core/log';
-import type { WhyNot } from '../../../../core/why-not';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { firstDifference } from '#core/log';
+import type { WhyNot } from '#core/why-not';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { minIsrOf } from '../../rules/high-watermark';
 import { brokerState, isAlive, replicaState, type KafkaState } from '../../state';

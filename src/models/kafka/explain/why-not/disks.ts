@@ -1,9 +1,9 @@
 /** How disks, failed partitions and throttles can be in the way. Each function gives what it finds, or null. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import { isOutpaced } from '../../../../core/throttle-view';
-import type { WhyNot } from '../../../../core/why-not';
-import { byteRate, roundedDuration } from '../../../../i18n/words';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { isOutpaced } from '#core/throttle-view';
+import type { WhyNot } from '#core/why-not';
+import { byteRate, roundedDuration } from '#i18n/words';
 import { isReassigning } from '../../assignment';
 import { replicaDir, storageOf } from '../../disks/log-dirs';
 import { diskWhyNot as t } from '../../messages/disk-why-not';

@@ -1,7 +1,7 @@
-import type { Registration } from '../../../../core/controller-view';
-import type { StepNumber } from '../../../../core/ids';
-import type { Selection } from '../../../../core/model';
-import type { Aim, WhyNot } from '../../../../core/why-not';
+import type { Registration } from '#core/controller-view';
+import type { StepNumber } from '#core/ids';
+import type { Selection } from '#core/model';
+import type { Aim, WhyNot } from '#core/why-not';
 import { oldestBuffered } from '../../clients/producer/delivery-timeout';
 import { messagesIn } from '../../in-flight';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';

@@ -1,8 +1,8 @@
 /** Why a partition has no leader, or not the wanted one. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import type { WhyNot } from '../../../../core/why-not';
-import { brokersNamed } from '../../../../i18n/words';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import type { WhyNot } from '#core/why-not';
+import { brokersNamed } from '#i18n/words';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../../state';
 import { logDirObstacle } from './disks';

@@ -1,7 +1,7 @@
 /** Why a controlled shutdown or a preferred leader election has not happened. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import type { WhyNot } from '../../../../core/why-not';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import type { WhyNot } from '#core/why-not';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
 import { brokerState, type KafkaState } from '../../state';
 import { whyNotLeader } from './membership';

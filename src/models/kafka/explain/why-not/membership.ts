@@ -1,8 +1,8 @@
 /** Why a replica does not join the ISR, leave it, fall behind or get elected. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import type { Aim, WhyNot } from '../../../../core/why-not';
-import { roundedDuration } from '../../../../i18n/words';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import type { Aim, WhyNot } from '#core/why-not';
+import { roundedDuration } from '#i18n/words';
 import { isReassigning, without } from '../../assignment';
 import { replicaDir } from '../../disks/log-dirs';
 import { diskWhyNot } from '../../messages/disk-why-not';

@@ -1,7 +1,7 @@
 /** The faults and delays that can be in the way of anything. Each function gives the first that it finds, or null. */
-import type { BrokerId, EndPoint } from '../../../../core/ids';
-import type { WhyNot } from '../../../../core/why-not';
-import { nodeNamed, roundedDuration } from '../../../../i18n/words';
+import type { BrokerId, EndPoint } from '#core/ids';
+import type { WhyNot } from '#core/why-not';
+import { nodeNamed, roundedDuration } from '#i18n/words';
 import { missingBefore } from '../../clients/network/order';
 import { messagesIn } from '../../in-flight';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';

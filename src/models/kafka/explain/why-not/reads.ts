@@ -1,8 +1,8 @@
 /** Why a consumer does not get the records in the log. */
-import type { Registration } from '../../../../core/controller-view';
-import type { WhyNot } from '../../../../core/why-not';
-import { nodeNamed } from '../../../../i18n/words';
-import type { BrokerId, Offset } from '../../../../core/ids';
+import type { Registration } from '#core/controller-view';
+import type { WhyNot } from '#core/why-not';
+import { nodeNamed } from '#i18n/words';
+import type { BrokerId, Offset } from '#core/ids';
 import { isPolling } from '../../clients/consumer/position';
 import type { Consumer } from '../../clients/state';
 import { knownLeader } from '../../clients/store';

@@ -1,8 +1,8 @@
 /** Why the high watermark does not advance, and what becomes of writes with acks=all. */
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import { EMPTY_TALLY } from '../../../../core/tally';
-import type { WhyNot } from '../../../../core/why-not';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { EMPTY_TALLY } from '#core/tally';
+import type { WhyNot } from '#core/why-not';
 import { blockedConnection } from '../../clients/broker/blocked-connection';
 import { messagesIn } from '../../in-flight';
 import { kafkaWhyNot as t } from '../../messages/kafka-why-not';

@@ -1,9 +1,9 @@
-import type { Command } from '../../../../core/command';
-import type { Registration } from '../../../../core/controller-view';
-import { viewOfPartition } from '../../../../core/model';
-import { takeStep } from '../../../../core/step';
-import { defined } from '../../../../core/testing/defined';
-import { concerns } from '../../../../engine/situations';
+import type { Command } from '#core/command';
+import type { Registration } from '#core/controller-view';
+import { viewOfPartition } from '#core/model';
+import { takeStep } from '#core/step';
+import { defined } from '#core/testing/defined';
+import { concerns } from '#engine/situations';
 import type { KafkaConfig } from '../../config-schema';
 import { SETTLE_MS } from '../../create';
 import { kafka } from '../../model';

@@ -1,6 +1,6 @@
-import type { CommandOf } from '../../../../core/command';
-import type { ErrorCode } from '../../../../core/error-codes';
-import type { Offset } from '../../../../core/ids';
+import type { CommandOf } from '#core/command';
+import type { ErrorCode } from '#core/error-codes';
+import type { Offset } from '#core/ids';
 import type { Driver } from '../driver';
 import { eventsOf } from './observe';
 import { give, waitUntil } from './waiting';

@@ -1,6 +1,6 @@
-import type { Registration } from '../../../../core/controller-view';
-import type { SimulationEvent } from '../../../../core/event';
-import { batchAt, recordsBetween } from '../../../../core/log';
+import type { Registration } from '#core/controller-view';
+import type { SimulationEvent } from '#core/event';
+import { batchAt, recordsBetween } from '#core/log';
 import { logStartOf, replicaState, type BrokerState, type KafkaState } from '../../state';
 import type { TimedEvent } from '../driver';
 import { partitionOf } from '../../topics/scope';

@@ -1,4 +1,4 @@
-import type { ClientConfig } from '../../../../core/clients-view';
+import type { ClientConfig } from '#core/clients-view';
 import { phaseOf } from '../../clients/consumer/position';
 import type { Client } from '../../clients/state';
 import { CONSUMER_DEFAULTS, exceptionOf, PRODUCER_DEFAULTS } from '../../commands/client-settings';

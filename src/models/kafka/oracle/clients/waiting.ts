@@ -1,4 +1,4 @@
-import type { SimulationEvent } from '../../../../core/event';
+import type { SimulationEvent } from '#core/event';
 import { sameSet } from '../../state';
 import type { TargetedCommand } from '../../topics/target';
 import type { Driver, TimedEvent } from '../driver';

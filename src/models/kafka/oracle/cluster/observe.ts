@@ -1,9 +1,9 @@
 // The state and events of a cluster with several partitions, in the format of the recordings.
 
-import type { Registration } from '../../../../core/controller-view';
-import type { BrokerId } from '../../../../core/ids';
-import { recordsBetween } from '../../../../core/log';
-import { listMetrics, readingOf, totalsOf } from '../../../../core/metric';
+import type { Registration } from '#core/controller-view';
+import type { BrokerId } from '#core/ids';
+import { recordsBetween } from '#core/log';
+import { listMetrics, readingOf, totalsOf } from '#core/metric';
 import { replicaDir } from '../../disks/log-dirs';
 import { isInOfflineLogDir, registrationOf as brokerRegistration } from '../../metadata-image';
 import { KAFKA_METRICS } from '../../metrics/metrics';

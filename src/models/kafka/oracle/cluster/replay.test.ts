@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { main } from '../../../../cli/oracle';
-import { listRecordings, recordingsFolder } from '../../../../cli/recordings';
+import { main } from '#cli/oracle';
+import { listRecordings, recordingsFolder } from '#cli/recordings';
 import { parseClusterRecording } from './recording';
 import { replayClusterRun } from './replay';
 

@@ -1,4 +1,4 @@
-import type { SimulationEvent } from '../../../../core/event';
+import type { SimulationEvent } from '#core/event';
 import type { KafkaConfig } from '../../config-schema';
 import { create, settle } from '../../create';
 import { Sim } from '../../sim';

@@ -1,5 +1,5 @@
-import { messages, type Value } from '../../../../i18n/messages';
-import { zoneName } from '../../../../i18n/zone-name';
+import { messages, type Value } from '#i18n/messages';
+import { zoneName } from '#i18n/zone-name';
 
 /** The captions of a run that the configuration check has found. A `Step` is the short name on the timeline. */
 export const checkCaptions = messages('check-captions', {

@@ -1,6 +1,6 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkCaptions as english } from './check-captions';
-import { zoneName } from '../../../../i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 
 export const checkCaptions: Translation<typeof english> = {
   runTitle: (failure, settings) => `${failure}（${settings}）`,

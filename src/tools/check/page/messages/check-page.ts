@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The configuration check: its URL, its progress and its bounds. */
 export const checkPage = messages('check-page', {

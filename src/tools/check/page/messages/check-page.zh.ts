@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkPage as english } from './check-page';
 
 export const checkPage: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What a pasted text leaves open. */
 export const checkQuestions = messages('check-questions', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkQuestions as english } from './check-questions';
 
 export const checkQuestions: Translation<typeof english> = {

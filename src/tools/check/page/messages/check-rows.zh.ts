@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkRows as english } from './check-rows';
 
 export const checkRows: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The settings of the configuration check, and the dialog that reads them from a text. */
 export const checkSettings = messages('check-settings', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { checkSettings as english } from './check-settings';
 
 export const checkSettings: Translation<typeof english> = {

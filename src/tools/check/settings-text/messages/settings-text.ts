@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** What is wrong with pasted settings, and what was chosen where they leave a doubt. */
 export const settingsText = messages('settings-text', {

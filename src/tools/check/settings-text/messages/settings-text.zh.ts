@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { settingsText as english } from './settings-text';
 
 export const settingsText: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The slide with which a talk ends on a drill. */
 export const drillSlide = messages('drill-slide', {

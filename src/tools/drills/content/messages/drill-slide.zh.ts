@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillSlide as english } from './drill-slide';
 
 export const drillSlide: Translation<typeof english> = {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** For each drill: its title and the alert's note, which name only symptoms, and for the reveal its clue and its fix. */
 export const drillTexts = messages('drill-texts', {

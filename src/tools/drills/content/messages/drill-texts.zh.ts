@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillTexts as english } from './drill-texts';
 
 export const drillTexts: Translation<typeof english> = {

@@ -1,5 +1,5 @@
-import { counted } from '../../../../i18n/counted';
-import { messages } from '../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { messages } from '#i18n/messages';
 
 /** What grading has understood of a class's files, and what the teacher should do about the rest. */
 export const classReport = messages('class-report', {

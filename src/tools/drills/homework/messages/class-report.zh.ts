@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { classReport as english } from './class-report';
 
 export const classReport: Translation<typeof english> = {

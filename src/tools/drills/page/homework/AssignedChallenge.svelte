@@ -1,13 +1,13 @@
 <script lang="ts" module>
-  import { Chunk } from '../../../../app/ui/chunk.svelte';
+  import { Chunk } from '#app/ui/chunk.svelte.ts';
 
   const homeworkBanner = new Chunk(() => import('./HomeworkBanner.svelte'));
 </script>
 
 <script lang="ts">
-  import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
-  import { getRunContext } from '../../../../app/run/context';
-  import ChunkOutlet from '../../../../app/ui/ChunkOutlet.svelte';
+  import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
+  import { getRunContext } from '#app/run/context';
+  import ChunkOutlet from '#app/ui/ChunkOutlet.svelte';
   import { homeworkOf } from './assignments';
 
   /** Loads the banner if the open challenge counts for some homework. */

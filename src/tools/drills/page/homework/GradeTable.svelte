@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { libraryEntries } from '../../../../app/features/library/entries.svelte';
-  import { getRunContext } from '../../../../app/run/context';
-  import { saveFile } from '../../../../app/run/run-files';
-  import { inQuotes, paragraph } from '../../../../i18n/words';
+  import { libraryEntries } from '#app/features/library/entries.svelte.ts';
+  import { getRunContext } from '#app/run/context';
+  import { saveFile } from '#app/run/run-files';
+  import { inQuotes, paragraph } from '#i18n/words';
   import { drillById } from '../../content/drills';
   import { drillTexts } from '../../content/messages/drill-texts';
   import { csvByStudent, csvByTask, tableOf, type Results } from '../../homework/grades';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { getRunContext } from '../../../../app/run/context';
-  import { contentTitle } from '../../../../app/ui/routes/content-pages';
+  import { getRunContext } from '#app/run/context';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import { countsOf, filesOf, placeOf, unusedByProblem } from '../../homework/class-report';
   import { classReport } from '../../homework/messages/class-report';
   import type { Source } from '../../worker/protocol';
@@ -9,7 +9,7 @@
   import GradeTable from './GradeTable.svelte';
   import { gradePage as t } from './messages/grade-page';
   import { homework } from './messages/homework';
-  import { tabTitle } from '../../../../i18n/user-text';
+  import { tabTitle } from '#i18n/user-text';
 
   const { session, clearInputFailure } = getRunContext();
   onDestroy(clearInputFailure);

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { HOMEWORK_LIMITS } from '../../homework/homework-format';
-  import { getRunContext } from '../../../../app/run/context';
-  import type { ActiveExercise } from '../../../../app/run/active-exercise.svelte';
-  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+  import { getRunContext } from '#app/run/context';
+  import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { homework as t } from './messages/homework';
   import { Student } from './student';
 

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type * as v from 'valibot';
-  import { COURSE } from '../../../../content/course/order';
+  import { COURSE } from '#content/course/order';
   import { DRILLS } from '../../content/drills';
   import { drillTexts } from '../../content/messages/drill-texts';
-  import { TITLE_LENGTH_MAX } from '../../../../core/limits';
+  import { TITLE_LENGTH_MAX } from '#core/limits';
   import { codeOf, type Task } from '../../homework/homework-format';
-  import { getRunContext } from '../../../../app/run/context';
-  import { parseSaved } from '../../../../app/ui/saved-work/parse';
-  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
-  import { libraryEntries } from '../../../../app/features/library/entries.svelte';
+  import { getRunContext } from '#app/run/context';
+  import { parseSaved } from '#app/ui/saved-work/parse';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+  import { libraryEntries } from '#app/features/library/entries.svelte.ts';
   import { DRAFT_KEY, draftSchema } from './draft';
   import { limitedReachOf } from './link-reach';
   import LinkField from './LinkField.svelte';

@@ -1,17 +1,17 @@
 <script lang="ts">
   import { readHomework } from '../../homework/homework-format';
-  import { LinkError } from '../../../../files/share-code';
+  import { LinkError } from '#files/share-code';
   import Grading from './Grading.svelte';
   import HomeworkEditor from './HomeworkEditor.svelte';
   import StudentHomework from './StudentHomework.svelte';
   import Submission from './Submission.svelte';
   import TextPage from './TextPage.svelte';
-  import { getRunContext } from '../../../../app/run/context';
-  import { contentTitle } from '../../../../app/ui/routes/content-pages';
-  import type { ToolPageProps } from '../../../../app/run/page-tool';
-  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+  import { getRunContext } from '#app/run/context';
+  import { contentTitle } from '#app/ui/routes/content-pages';
+  import type { ToolPageProps } from '#app/run/page-tool';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { homework as t } from './messages/homework';
-  import SitePage from '../../../../app/shell/SitePage.svelte';
+  import SitePage from '#app/shell/SitePage.svelte';
 
   const { route, router, exercise }: ToolPageProps = $props();
   const { session } = getRunContext();

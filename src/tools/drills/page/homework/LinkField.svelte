@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { copyToClipboard } from '../../../../app/ui/clipboard';
-  import { getUiContext } from '../../../../app/ui/context';
+  import { copyToClipboard } from '#app/ui/clipboard';
+  import { getUiContext } from '#app/ui/context';
   import { homework as t } from './messages/homework';
 
   /** `hash` is null until a task has been chosen. */

@@ -2,9 +2,9 @@
   import { onDestroy } from 'svelte';
   import { drillById } from '../../content/drills';
   import { partsOf } from '../../homework/grades';
-  import { paragraph } from '../../../../i18n/words';
-  import { getRunContext } from '../../../../app/run/context';
-  import { contentTitle } from '../../../../app/ui/routes/content-pages';
+  import { paragraph } from '#i18n/words';
+  import { getRunContext } from '#app/run/context';
+  import { contentTitle } from '#app/ui/routes/content-pages';
   import { defaultMetrics } from '../default-metrics';
   import { diagnosisText } from '../diagnosis-text';
   import DrillFrame from '../DrillFrame.svelte';
@@ -16,7 +16,7 @@
   import { homework as t } from './messages/homework';
   import ResultMarks from './ResultMarks.svelte';
   import TextPage from './TextPage.svelte';
-  import { isolate } from '../../../../i18n/user-text';
+  import { isolate } from '#i18n/user-text';
 
   /** What one student handed in. `number` is the task whose replay is open, from 1. Another code needs a new instance. */
   const { code, number }: { code: string; number: number | null } = $props();

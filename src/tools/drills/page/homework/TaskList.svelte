@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { codeOf, type Submission } from '../../homework/homework-format';
-  import { getRunContext } from '../../../../app/run/context';
+  import { getRunContext } from '#app/run/context';
   import type { GradedWork } from '../../worker/protocol';
   import { graded } from './graded.svelte';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
-  import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+  import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
   /** A student's tasks, judged as the teacher's page will judge them, and the link to hand in. */
   interface Props {

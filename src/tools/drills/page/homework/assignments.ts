@@ -1,5 +1,5 @@
-import { joinWords } from '../../../../app/ui/saved-work/parse';
-import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+import { joinWords } from '#app/ui/saved-work/parse';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
 export const ASSIGNMENT_KEY = 'isrscope.exercise-homework';
 

@@ -4,8 +4,8 @@ import { countSchema, nameSchema } from '../../attempt';
 import { normalizedName } from '../../variant';
 import type { Homework, Submission, Task, Work } from '../../homework/homework-format';
 import { DrillRecord } from '../drill-record';
-import { parseSaved } from '../../../../app/ui/saved-work/parse';
-import { savedWork } from '../../../../app/ui/saved-work/store.svelte';
+import { parseSaved } from '#app/ui/saved-work/parse';
+import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
 export const HOMEWORK_FORMAT = 'isrscope.homework/1';
 

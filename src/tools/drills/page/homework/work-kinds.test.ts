@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import { reportOf } from '../../../../app/features/all-work/report';
-import { Browser } from '../../../../app/features/all-work/testing/browser';
-import { profileWith } from '../../../../app/ui/saved-work/testing/tabs';
+import { reportOf } from '#app/features/all-work/report';
+import { Browser } from '#app/features/all-work/testing/browser';
+import { profileWith } from '#app/ui/saved-work/testing/tabs';
 import { WORK_KINDS } from './work-kinds';
 
 const DRILL = 'isrscope.drill/1 ae501777 paged-again zoë 李';

@@ -1,6 +1,6 @@
 import type * as v from 'valibot';
-import type { WorkKind } from '../../../../app/run/work-kind';
-import { joinWords, parseSaved } from '../../../../app/ui/saved-work/parse';
+import type { WorkKind } from '#app/run/work-kind';
+import { joinWords, parseSaved } from '#app/ui/saved-work/parse';
 import { nameSchema } from '../../attempt';
 import { combineDrills, DRILL_FORMAT, drillSchema } from '../drill-record';
 import { ASSIGNMENT_KEY } from './assignments';

@@ -1,5 +1,5 @@
-import { counted } from '../../../../i18n/counted';
-import { messages } from '../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { messages } from '#i18n/messages';
 
 /** What a drill shows after the answer. */
 export const drillReveal = messages('drill-reveal', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillReveal as english } from './drill-reveal';
 
 export const drillReveal: Translation<typeof english> = {

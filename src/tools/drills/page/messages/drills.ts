@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The list of drills, and a drill before its reveal. */
 export const drills = messages('drills', {

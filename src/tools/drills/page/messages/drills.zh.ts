@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drills as english } from './drills';
 
 export const drills: Translation<typeof english> = {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { IS_FULL } from '../../../../testing/sweep';
+import { IS_FULL } from '#testing/sweep';
 import { grep } from './grep';
 import type { Host } from './program';
 import { runLine } from './shell';

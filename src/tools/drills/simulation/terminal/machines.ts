@@ -1,7 +1,7 @@
 /** What an operator does to the brokers' machines: systemctl, and a request for a repair. */
-import type { Command } from '../../../../core/command';
-import type { BrokerId } from '../../../../core/ids';
-import { series } from '../../../../i18n/words';
+import type { Command } from '#core/command';
+import type { BrokerId } from '#core/ids';
+import { series } from '#i18n/words';
 import { drillTerminal as t } from '../../messages/drill-terminal';
 import { ZONES } from '../../variant';
 import { faultyDirectoriesOf, type BrokerSnapshot, type Snapshot } from '../snapshot';

@@ -1,8 +1,8 @@
 /** What every program in a drill's terminal has. */
-import type { Command } from '../../../../core/command';
-import type { SimulationEvent } from '../../../../core/event';
-import type { BrokerId, Ms } from '../../../../core/ids';
-import { series } from '../../../../i18n/words';
+import type { Command } from '#core/command';
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId, Ms } from '#core/ids';
+import { series } from '#i18n/words';
 import { drillTerminal as t } from '../../messages/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { PartitionSnapshot, Snapshot } from '../snapshot';

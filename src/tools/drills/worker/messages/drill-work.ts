@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 export const drillWork = messages('drill-work', {
   unknownDrill: (id: string) => `There is no drill “${id}”. Choose one from the list of drills`,

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { drillWork as english } from './drill-work';
 
 export const drillWork: Translation<typeof english> = {

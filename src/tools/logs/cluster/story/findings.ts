@@ -1,6 +1,6 @@
 /** What is wrong in the last known state, the worst first. */
-import { groupBy } from '../../../../core/group-by';
-import { capitalized, inQuotes } from '../../../../i18n/words';
+import { groupBy } from '#core/group-by';
+import { capitalized, inQuotes } from '#i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
 import { logSummary } from '../../explain/messages/log-summary';

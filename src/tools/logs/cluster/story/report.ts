@@ -1,6 +1,6 @@
 /** The story as a Markdown document for a post-mortem. Everything that comes from the input stays text. */
-import { oneLine } from '../../../../i18n/user-text';
-import { brokersNamed, ended, paragraph, series } from '../../../../i18n/words';
+import { oneLine } from '#i18n/user-text';
+import { brokersNamed, ended, paragraph, series } from '#i18n/words';
 import { lessonHash } from '../../explain/lessons';
 import { partitionName } from '../../explain/partition';
 import { openQuestions } from '../../explain/restart';

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logBrokers as english } from './log-brokers';
 
 /** Chinese of log-brokers.ts. */

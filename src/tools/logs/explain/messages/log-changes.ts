@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The states of a real partition, and the changes between them. */
 export const logChanges = messages('log-changes', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logChanges as english } from './log-changes';
 
 /** Chinese of log-changes.ts. */

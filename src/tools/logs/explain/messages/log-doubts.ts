@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What the input lacks, and which of its lines are damaged. */
 export const logDoubts = messages('log-doubts', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logDoubts as english } from './log-doubts';
 
 /** Chinese of log-doubts.ts. */

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What real logs say about a partition beside its states. */
 export const logFacts = messages('log-facts', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logFacts as english } from './log-facts';
 
 /** Chinese of log-facts.ts. */

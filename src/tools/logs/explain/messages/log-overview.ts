@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The advice on restarts. */
 export const logOverview = messages('log-overview', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logOverview as english } from './log-overview';
 
 /** Chinese of log-overview.ts. */

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 const times = (count: number): string => (count === 2 ? 'twice' : `${count} times`);
 

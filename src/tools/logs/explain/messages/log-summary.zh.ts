@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logSummary as english } from './log-summary';
 
 /** Chinese of log-summary.ts. */

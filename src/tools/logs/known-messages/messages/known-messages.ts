@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 const START_CANDIDATES =
   'Run kafka-topics.sh --describe --unavailable-partitions. After crashes, back up the partition’s directory of every replica, because the last leader can be elected even if it has lost records. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.';

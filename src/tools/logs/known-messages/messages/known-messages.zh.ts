@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { knownMessages as english } from './known-messages';
 
 const START_CANDIDATES =

@@ -3,9 +3,9 @@
   import { reportOf } from '../../cluster/story/report';
   import { storyOf } from '../../cluster/story/story';
   import { adviceOn } from '../../explain/restart';
-  import { ended, paragraph } from '../../../../i18n/words';
-  import { saveFile } from '../../../../app/run/run-files';
-  import SegmentedSwitch from '../../../../app/ui/SegmentedSwitch.svelte';
+  import { ended, paragraph } from '#i18n/words';
+  import { saveFile } from '#app/run/run-files';
+  import SegmentedSwitch from '#app/ui/SegmentedSwitch.svelte';
   import type { Incident } from '../incident.svelte';
   import IncidentActions from '../IncidentActions.svelte';
   import { matching } from '../layout/partition-rows';

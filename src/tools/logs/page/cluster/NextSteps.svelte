@@ -1,8 +1,8 @@
 <script lang="ts">
   import { nextSteps } from '../../cluster/story/messages/next-steps';
   import type { Step } from '../../cluster/story/steps';
-  import { getRunContext } from '../../../../app/run/context';
-  import { copyToClipboard } from '../../../../app/ui/clipboard';
+  import { getRunContext } from '#app/run/context';
+  import { copyToClipboard } from '#app/ui/clipboard';
   import { clusterPage as t } from './messages/cluster-page';
 
   /** Commands to copy. The page never runs one. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { whenOf, type Item } from '../../cluster/story/item';
   import { partitionName } from '../../explain/partition';
-  import { number } from '../../../../i18n/format';
-  import { paragraph } from '../../../../i18n/words';
+  import { number } from '#i18n/format';
+  import { paragraph } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import LessonLink from '../LessonLink.svelte';
   import { incidentPage } from '../messages/incident-page';

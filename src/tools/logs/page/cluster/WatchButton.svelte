@@ -4,8 +4,8 @@
   import { clusterStops } from '../../cluster/story/messages/cluster-stops';
   import { partitionName } from '../../explain/partition';
   import { sampleRun, type Sample } from '../../reproduce/sample';
-  import { brokersNamed, inQuotes, paragraph, series } from '../../../../i18n/words';
-  import { getRunContext } from '../../../../app/run/context';
+  import { brokersNamed, inQuotes, paragraph, series } from '#i18n/words';
+  import { getRunContext } from '#app/run/context';
   import type { Incident } from '../incident.svelte';
   import { openAsRun } from '../reproduce/open-as-run';
   import { clusterSample as t } from './messages/cluster-sample';

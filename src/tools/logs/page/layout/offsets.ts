@@ -1,8 +1,8 @@
 /** Logs print offsets but no records, so a replica's log is a plain bar. Bars keep the order of offsets, not their scale. */
 import { scalePoint } from 'd3';
 import type { ExplainedEvent } from '../../explain/explanation';
-import { clamp, middleOf, type Box } from '../../../../app/ui/layout/geometry';
-import { laneOf, type StageLayout } from '../../../../app/drawing/layout';
+import { clamp, middleOf, type Box } from '#app/ui/layout/geometry';
+import { laneOf, type StageLayout } from '#app/drawing/layout';
 import {
   labelSize,
   widthOf,
@@ -10,7 +10,7 @@ import {
   stageMessages as stage,
   type Text,
   type Watermark,
-} from '../../../../app/drawing/parts';
+} from '#app/drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 
 export interface OffsetBar {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { defined } from '../../../../core/testing/defined';
+import { defined } from '#core/testing/defined';
 import { explainPartition } from '../../explain/explain';
 import { brokersOf } from '../../explain/partition';
 import { readEvidence } from '../../read-evidence';
 import { filesOfSample, SAMPLE_NAMES } from '../../testing/sample-files';
 import { at, leads, updated } from '../../testing/short-states';
-import { sampled } from '../../../../testing/sweep';
-import { overlapArea, textBox } from '../../../../app/drawing/stage/layout/labels';
+import { sampled } from '#testing/sweep';
+import { overlapArea, textBox } from '#app/drawing/stage/layout/labels';
 import { incidentLayout, leastStageHeight, movingScene, sceneOf } from './scene';
 import { tracksOf } from './tracks';
 

@@ -1,9 +1,9 @@
 /** Lays out an event of a real partition as the stage's own shapes. What the lines do not prove says “unknown”. */
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { lacksReplica, type ExplainedEvent, type Situation } from '../../explain/explanation';
-import { ended, paragraph, series } from '../../../../i18n/words';
-import { grow, middleOf, phase, rightOf, bottomOf } from '../../../../app/ui/layout/geometry';
-import { stageLayout, type StageLayout } from '../../../../app/drawing/layout';
+import { ended, paragraph, series } from '#i18n/words';
+import { grow, middleOf, phase, rightOf, bottomOf } from '#app/ui/layout/geometry';
+import { stageLayout, type StageLayout } from '#app/drawing/layout';
 import {
   listCard,
   stripCard,
@@ -27,7 +27,7 @@ import {
   type LaneMark,
   type Lane,
   type Picture,
-} from '../../../../app/drawing/parts';
+} from '#app/drawing/parts';
 import { incidentStage as t } from '../messages/incident-stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 

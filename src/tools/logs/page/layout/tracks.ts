@@ -7,7 +7,7 @@ import {
   type Situation,
 } from '../../explain/explanation';
 import { lengthText, msBetween } from '../../explain/time';
-import { timelineMessages as timeline } from '../../../../app/drawing/layout';
+import { timelineMessages as timeline } from '#app/drawing/layout';
 import {
   PADDING,
   thinned,
@@ -19,7 +19,7 @@ import {
   type FrameScale,
   type Marker,
   type Drawn,
-} from '../../../../app/drawing/parts';
+} from '#app/drawing/parts';
 import { eventLabels } from '../messages/event-labels';
 import { incidentStage as t } from '../messages/incident-stage';
 

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The names of a real partition’s events on the timeline. */
 export const eventLabels = messages('event-labels', {

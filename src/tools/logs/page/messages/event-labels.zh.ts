@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { eventLabels as english } from './event-labels';
 
 /** Chinese of event-labels.ts. */

@@ -1,5 +1,5 @@
-import { number } from '../../../../i18n/format';
-import { messages } from '../../../../i18n/messages';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** The screens that show what logs prove. */
 export const incidentPage = messages('incident-page', {

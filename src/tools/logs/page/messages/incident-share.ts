@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Sharing what logs prove. */
 export const incidentShare = messages('incident-share', {

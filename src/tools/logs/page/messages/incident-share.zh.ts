@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { incidentShare as english } from './incident-share';
 
 /** Chinese of incident-share.ts. */

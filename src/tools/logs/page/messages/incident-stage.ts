@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The stage and the timeline of a real partition. */
 export const incidentStage = messages('incident-stage', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { incidentStage as english } from './incident-stage';
 
 /** Chinese of incident-stage.ts. */

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Giving logs to the page, and what became of them. */
 export const logInput = messages('log-input', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { logInput as english } from './log-input';
 
 /** Chinese of log-input.ts. */

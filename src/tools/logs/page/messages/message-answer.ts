@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The labels in the answer to a known message. */
 export const messageAnswer = messages('message-answer', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { messageAnswer as english } from './message-answer';
 
 export const messageAnswer: Translation<typeof english> = {

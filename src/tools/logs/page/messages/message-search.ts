@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The known messages in the library's search. */
 export const messageSearch = messages('message-search', {

@@ -1,4 +1,4 @@
-import { messages } from '../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The list of the partitions that logs mention. */
 export const partitionList = messages('partition-list', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { partitionList as english } from './partition-list';
 
 /** Chinese of partition-list.ts. */

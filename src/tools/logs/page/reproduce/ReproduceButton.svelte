@@ -2,8 +2,8 @@
   import type { ClusterEvidence, PartitionEvidence } from '../../evidence';
   import { goalOf, type Goal } from '../../reproduce/goal';
   import type { Obstacle, ReproducedRun } from '../../reproduce/reproduction';
-  import { getRunContext } from '../../../../app/run/context';
-  import { loadFailure } from '../../../../app/ui/ChunkOutlet.svelte';
+  import { getRunContext } from '#app/run/context';
+  import { loadFailure } from '#app/ui/ChunkOutlet.svelte';
   import { reproduce as t } from './messages/reproduce';
   import { openAsRun } from './open-as-run';
   import { search } from './search';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { getRunContext } from '../../../../app/run/context';
+  import { getRunContext } from '#app/run/context';
   import { reproductionNotice as t } from './messages/reproduction-notice';
-  import { reproducedRuns } from '../../../../app/run/reproduced-runs.svelte';
+  import { reproducedRuns } from '#app/run/reproduced-runs.svelte.ts';
 
   /** Says how a run that was made from the user's logs relates to them. Shows nothing for any other run. */
   const { session } = getRunContext();

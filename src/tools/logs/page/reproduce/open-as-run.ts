@@ -1,5 +1,5 @@
-import type { RunContext } from '../../../../app/run/context';
-import { reproducedRuns, type Reproduced } from '../../../../app/run/reproduced-runs.svelte';
+import type { RunContext } from '#app/run/context';
+import { reproducedRuns, type Reproduced } from '#app/run/reproduced-runs.svelte.ts';
 
 /** Opens a Kafka run that was made from logs, under a notice that says so. Resolves with whether it opened. */
 export async function openAsRun(

@@ -1,8 +1,8 @@
-import { BROKERS_MAX } from '../../../../core/limits';
+import { BROKERS_MAX } from '#core/limits';
 import { NO_LEADER } from '../../evidence';
 import type { Goal, Target } from '../../reproduce/goal';
 import type { Obstacle, ReproducedRun } from '../../reproduce/reproduction';
-import { braces, series } from '../../../../i18n/words';
+import { braces, series } from '#i18n/words';
 import { reproduce as t } from './messages/reproduce';
 
 export function obstacleText(obstacle: Obstacle, { states }: Goal): string {

@@ -1,11 +1,11 @@
 import { expect } from 'vitest';
-import type { Registration } from '../../../../core/controller-view';
-import { takeStep } from '../../../../core/step';
-import { defined } from '../../../../core/testing/defined';
-import { readAs } from '../../../../files/read-file';
-import { kafka } from '../../../../models/kafka/model';
-import type { KafkaState } from '../../../../models/kafka/state';
-import { everyPartition, partitionOf, topicConfigOf } from '../../../../models/kafka/topics/scope';
+import type { Registration } from '#core/controller-view';
+import { takeStep } from '#core/step';
+import { defined } from '#core/testing/defined';
+import { readAs } from '#files/read-file';
+import { kafka } from '#models/kafka/model';
+import type { KafkaState } from '#models/kafka/state';
+import { everyPartition, partitionOf, topicConfigOf } from '#models/kafka/topics/scope';
 import type { Cluster } from '../../cluster/cluster';
 import { whatIf } from '../../cluster/what-if';
 import type { Brokers } from '../../evidence';

@@ -1,4 +1,4 @@
-import { messages, type Value } from '../../../../i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
 /** The static pages of the known messages. */
 export const messagePages = messages('message-pages', {

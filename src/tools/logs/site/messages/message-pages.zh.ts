@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { messagePages as english } from './message-pages';
 
 export const messagePages: Translation<typeof english> = {

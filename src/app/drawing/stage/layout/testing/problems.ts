@@ -1,6 +1,6 @@
 /** What makes a still hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
-import { endsOf, isFetch } from '../../../../../core/flight';
-import type { FrameData } from '../../../../../worker/protocol';
+import { endsOf, isFetch } from '#core/flight';
+import type { FrameData } from '#worker/protocol/index';
 import { grow, type Box } from '../../../../ui/layout/geometry';
 import { boxAt, square } from '../free-space';
 import { intersects, overlapArea, textBox, type Label, type Text } from '../labels';

@@ -1,5 +1,5 @@
-import type { StepInfo, Mark, Overview } from '../../../../../worker/protocol';
-import { IMPORTANCE, type Importance } from '../../../../../engine/importance';
+import type { StepInfo, Mark, Overview } from '#worker/protocol/index';
+import { IMPORTANCE, type Importance } from '#engine/importance';
 
 const IMPORTANCE_OF: Partial<Record<Mark, Importance>> = {
   elected: IMPORTANCE.leadership,

@@ -1,10 +1,10 @@
 import essay from 'virtual:essay';
 import fidelity from 'virtual:fidelity';
 import glossary from 'virtual:glossary';
-import { scenarios } from '../../../../../content/catalogue';
-import { questionGroups } from '../../../../../content/questions';
-import { waitUntil } from '../../../../../testing/wait-until';
-import { libraryEntryOf } from '../../../../../worker/library/library';
+import { scenarios } from '#content/catalogue';
+import { questionGroups } from '#content/questions/index';
+import { waitUntil } from '#testing/wait-until';
+import { libraryEntryOf } from '#worker/library/library';
 import { PAGE_TOOLS } from '../../../../tools';
 import { glossaryParts } from '../../../../ui/glossary/glossary';
 import { leftOutSubjects } from '../left-out';

@@ -1,5 +1,5 @@
-import { openScenario } from '../../../../../worker/testing/opened';
-import type { FrameData, SpaceTime } from '../../../../../worker/protocol';
+import { openScenario } from '#worker/testing/opened';
+import type { FrameData, SpaceTime } from '#worker/protocol/index';
 import { frameSpacing, spaceTimeLayout, type SpaceTimeLayout, type SpaceTimeSize } from '../layout';
 import { pageAround } from '../pages';
 

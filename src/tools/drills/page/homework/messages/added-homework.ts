@@ -1,5 +1,5 @@
-import { counted } from '../../../../../i18n/counted';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { messages } from '#i18n/messages';
 
 /** Items in the list of what a work file has added. */
 export const addedHomework = messages('added-homework', {

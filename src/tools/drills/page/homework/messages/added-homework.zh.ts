@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { addedHomework as english } from './added-homework';
 
 export const addedHomework: Translation<typeof english> = {

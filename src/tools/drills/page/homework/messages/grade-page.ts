@@ -1,4 +1,4 @@
-import { messages } from '../../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Grading a class. */
 export const gradePage = messages('grade-page', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { gradePage as english } from './grade-page';
 
 export const gradePage: Translation<typeof english> = {

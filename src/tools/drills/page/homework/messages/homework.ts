@@ -1,4 +1,4 @@
-import { messages } from '../../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** Setting, doing, handing in and grading homework. */
 export const homework = messages('homework', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { homework as english } from './homework';
 
 export const homework: Translation<typeof english> = {

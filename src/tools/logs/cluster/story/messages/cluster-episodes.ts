@@ -1,6 +1,6 @@
-import { counted } from '../../../../../i18n/counted';
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 const s = (size: number): string => (size === 1 ? 's' : '');
 const are = (size: number): string => (size === 1 ? 'is' : 'are');

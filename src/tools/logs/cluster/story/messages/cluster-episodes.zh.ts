@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import type { Translation } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import type { Translation } from '#i18n/messages';
 import type { clusterEpisodes as english } from './cluster-episodes';
 
 const clause = (effect: string) => (count: number) => `${number(count)} 个分区${effect}`;

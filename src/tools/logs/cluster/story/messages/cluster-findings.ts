@@ -1,6 +1,6 @@
-import { counted } from '../../../../../i18n/counted';
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 const are = (count: number, isNow: boolean): string =>
   isNow ? (count === 1 ? 'is' : 'are') : count === 1 ? 'was' : 'were';

@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import type { Translation } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import type { Translation } from '#i18n/messages';
 import type { clusterFindings as english } from './cluster-findings';
 
 const when = (isNow: boolean): string => (isNow ? '' : '最后一次看到时，');

@@ -1,6 +1,6 @@
-import { counted } from '../../../../../i18n/counted';
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** The headings and tables that the page, the report and the command line share. */
 export const clusterReport = messages('cluster-report', {

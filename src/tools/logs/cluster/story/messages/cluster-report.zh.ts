@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import type { Translation } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import type { Translation } from '#i18n/messages';
 import type { clusterReport as english } from './cluster-report';
 
 /** Chinese of cluster-report.ts. */

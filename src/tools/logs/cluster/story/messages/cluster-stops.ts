@@ -1,6 +1,6 @@
-import { counted } from '../../../../../i18n/counted';
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** What stopping brokers would do, and the plan for a rolling restart. */
 export const clusterStops = messages('cluster-stops', {

@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** What affected partitions have in common. */
 export const commonFactors = messages('common-factors', {

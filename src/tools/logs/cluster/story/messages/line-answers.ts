@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** What the rest of an input says about a line with a known message. */
 export const lineAnswers = messages('line-answers', {

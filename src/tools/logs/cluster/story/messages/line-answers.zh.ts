@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import type { Translation } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import type { Translation } from '#i18n/messages';
 import type { lineAnswers as english } from './line-answers';
 
 /** Chinese of line-answers.ts. */

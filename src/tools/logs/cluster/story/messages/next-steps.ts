@@ -1,4 +1,4 @@
-import { messages } from '../../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** What each suggested command is for. */
 export const nextSteps = messages('next-steps', {

@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { nextSteps as english } from './next-steps';
 
 /** Chinese of next-steps.ts. */

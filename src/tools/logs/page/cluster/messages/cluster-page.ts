@@ -1,6 +1,6 @@
-import { counted } from '../../../../../i18n/counted';
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** The views of a whole real cluster. */
 export const clusterPage = messages('cluster-page', {

@@ -1,5 +1,5 @@
-import { number } from '../../../../../i18n/format';
-import { messages } from '../../../../../i18n/messages';
+import { number } from '#i18n/format';
+import { messages } from '#i18n/messages';
 
 /** The run that shows a what-if. */
 export const clusterSample = messages('cluster-sample', {

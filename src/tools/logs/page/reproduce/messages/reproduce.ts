@@ -1,5 +1,5 @@
-import { counted } from '../../../../../i18n/counted';
-import { messages, type Value } from '../../../../../i18n/messages';
+import { counted } from '#i18n/counted';
+import { messages, type Value } from '#i18n/messages';
 
 /** Reproducing an incident in the sandbox. */
 export const reproduce = messages('reproduce', {

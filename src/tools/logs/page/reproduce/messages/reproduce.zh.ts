@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { reproduce as english } from './reproduce';
 
 /** Chinese of reproduce.ts. */

@@ -1,4 +1,4 @@
-import { messages } from '../../../../../i18n/messages';
+import { messages } from '#i18n/messages';
 
 /** The notice above a run that was made from logs. */
 export const reproductionNotice = messages('reproduction-notice', {

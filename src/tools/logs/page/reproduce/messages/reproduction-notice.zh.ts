@@ -1,4 +1,4 @@
-import type { Translation } from '../../../../../i18n/messages';
+import type { Translation } from '#i18n/messages';
 import type { reproductionNotice as english } from './reproduction-notice';
 
 /** Chinese of reproduction-notice.ts. */
