@@ -56,7 +56,7 @@ test.each([
 });
 
 test.each([
-  "import '../rpc/a';",
+  "import '#rpc/a';",
   "import a, * as b from '#rpc/a';",
   "import {\n  a,\n  type B as C,\n} from '#rpc/a';",
   "export * from '#rpc/a';",
@@ -76,5 +76,12 @@ test('a missing file and a circle of types are problems', () => {
   expect(importProblems(new Map(Object.entries(files)))).toEqual([
     "src/core/a.ts: './c': There is no such file.",
     'These form a circle: core/a.ts → core/b.ts → core/a.ts',
+  ]);
+});
+
+test('an import from another top-level folder starts at the root', () => {
+  const files = { 'engine/a.ts': "import '../core/ids';\nimport '#core/ids';", 'core/ids.ts': '' };
+  expect(importProblems(new Map(Object.entries(files)))).toEqual([
+    expect.stringMatching(/'\.\.\/core\/ids': .* starts at the root/),
   ]);
 });

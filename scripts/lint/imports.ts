@@ -20,6 +20,9 @@ export function importProblems(files: ReadonlyMap<string, string>): string[] {
         report('There is no such file.');
         continue;
       }
+      // A file that is imported as text has no entry in the "imports" of package.json.
+      if (/^\.[^?]*$/.test(specifier) && topFolderOf(from) !== topFolderOf(to))
+        report('An import from another top-level folder starts at the root, such as #core/ids.');
       graph.get(from)?.push(to);
       const imported: Import = { from, to, isTypeOnly: groups['type'] !== undefined };
       brokenRules(imported).forEach(report);
@@ -27,6 +30,8 @@ export function importProblems(files: ReadonlyMap<string, string>): string[] {
   }
   return [...problems, ...circlesIn(graph), ...circlesIn(FEATURE_ARROWS)];
 }
+
+const topFolderOf = (path: string) => path.split('/')[0];
 
 function targetOf(
   from: string,
@@ -38,7 +43,7 @@ function targetOf(
   const [name = ''] = specifier.split('?');
   const path = name.startsWith('#') ? name.slice(1) : posix.join(posix.dirname(from), name);
   // The compiler checks that a file outside the source exists.
-  if (/^(\.\.|compatibility|e2e|scripts|vite)\//.test(path)) return path;
+  if (/^(\.\.|compatibility|scripts)\//.test(path)) return path;
   return [path, `${path}.ts`, posix.join(path, 'index.ts')].find((file) => files.has(file));
 }
 
