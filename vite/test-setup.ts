@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { CLI_TOOLS } from '#cli/tools';
-import { choose, chosen, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/messages';
 import { registerTools } from '#input/tool';
 
 /**
@@ -22,12 +22,9 @@ registerTools(CLI_TOOLS);
 globalThis.requestAnimationFrame = () => 0;
 
 // Test files share their modules and globals (`isolate: false`), so the next file must not inherit these.
+// No test calls `vi.resetModules`: V8 would have to compile the models again, which takes some twenty seconds.
 afterAll(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
-  // Once a page has taken over the language, `choose` has no effect, and only fresh modules undo that.
-  const probe = { ...ENGLISH };
-  choose(probe);
-  if (chosen() === probe) choose(ENGLISH);
-  else vi.resetModules();
+  choose(ENGLISH);
 });

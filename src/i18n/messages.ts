@@ -24,22 +24,22 @@ export interface Chosen {
 /** English, with which everything begins. */
 export const ENGLISH: Chosen = { language: 'en', tables: null, lessons: null };
 
-let plain = ENGLISH;
-let read = (): Chosen => plain;
+let current = ENGLISH;
+let onRead: (() => unknown) | undefined;
 
 /** The language in which texts are written now. */
 export function chosen(): Chosen {
-  return read();
+  onRead?.();
+  return current;
 }
 
-/** Chooses a language for a program without a page: the worker. */
 export function choose(language: Chosen): void {
-  plain = language;
+  current = language;
 }
 
-/** Lets the page hold the language as its own state, so that what is shown follows it. */
-export function readChosenFrom(source: () => Chosen): void {
-  read = source;
+/** Tells the page whenever a text depends on the language, so that what is shown can follow a change. */
+export function watchReadsOfChosen(listener: () => unknown): void {
+  onRead = listener;
 }
 
 /** The messages of English with their kinds, but not their wording. */
@@ -68,7 +68,7 @@ export function messages<English extends Area>(
   let known: Chosen | null = null;
   let given = english as Kinds<English>;
   const inChosenLanguage = (): Kinds<English> => {
-    const now = read();
+    const now = chosen();
     if (now !== known) {
       known = now;
       given = withIsolatedValues({ ...english, ...now.tables?.[area] }) as Kinds<English>;

@@ -84,8 +84,8 @@ async function installed(version: string) {
     addEventListener: (type: string, handler: (event: object) => void) =>
       handlers.set(type, handler),
   });
-  vi.resetModules();
-  await import('./service-worker');
+  // With a query of its own, the module runs again.
+  await import(/* @vite-ignore */ `./service-worker.ts?${crypto.randomUUID()}`);
   const dispatch = (type: string, request?: object) => {
     const work: Promise<unknown>[] = [];
     const responses: Promise<Response>[] = [];

@@ -63,8 +63,8 @@ async function worker(
       handlers.set(type, handler);
     },
   });
-  vi.resetModules();
-  await import('./service-worker');
+  // With a query of its own, the module runs again.
+  await import(/* @vite-ignore */ `./service-worker.ts?${crypto.randomUUID()}`);
   return {
     names,
     unregister,

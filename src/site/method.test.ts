@@ -3,7 +3,7 @@ import { scenarios } from '#content/catalogue';
 import { METHOD_STEPS, textsOf } from '#content/questions/method';
 import { METHOD_QUESTION } from '#core/method-question';
 import { loadLanguage } from '#i18n/load';
-import { readChosenFrom } from '#i18n/messages';
+import { choose } from '#i18n/messages';
 
 /** The pages that have a figure of the same lesson as the method. Compiling the site's components is what takes long. */
 async function pagesOfLesson() {
@@ -31,7 +31,7 @@ test.each([
     ]);
     expect(page?.body).toContain(drills);
     const texts = await loadLanguage(language);
-    readChosenFrom(() => texts);
+    choose(texts);
     for (const { question, advice } of METHOD_STEPS.map(textsOf)) {
       expect(page?.body).toContain(question);
       expect(page?.body).toContain(advice);

@@ -6,9 +6,8 @@ import { sendRequest, type Simulator } from '#app/run/simulator';
 import { commentaryOf } from '#content/commentary';
 import { hasFigure } from '#content/course/guides';
 import { exercises } from '#content/exercises';
-import { loadLanguageAndLessons } from '#content/load-language';
 import { scenarioLoaders } from '#content/scenario-loaders';
-import { readChosenFrom, type Language } from '#i18n/messages';
+import type { Language } from '#i18n/messages';
 import { TRY_LABEL } from '#input/try-position';
 import { gradeQuestions } from '#lessons/grading';
 import type {
@@ -80,8 +79,6 @@ export class Reader {
 
   /** The components and the simulator share this thread, and so one language. */
   async choose(language: Language): Promise<void> {
-    const chosen = await loadLanguageAndLessons(language);
-    readChosenFrom(() => chosen);
     await this.ask({ type: 'language', language });
   }
 

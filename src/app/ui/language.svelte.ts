@@ -1,6 +1,6 @@
 import { languageTag } from '#i18n/format';
 import { loadLanguage } from '#i18n/load';
-import { ENGLISH, readChosenFrom, type Chosen, type Language } from '#i18n/messages';
+import { choose, chosen, watchReadsOfChosen, type Chosen, type Language } from '#i18n/messages';
 import { writeSaved, readSaved } from './local-storage';
 
 const KEY = 'isrscope.language';
@@ -20,16 +20,16 @@ function languageOf(tag: string | null): Language | null {
   return primary === 'en' || primary === 'zh' ? primary : null;
 }
 
-/** The page's language. The messages read it (i18n/messages.ts), so every text follows a change. */
+/** The page's language. Every text depends on `shown`, and so follows a change. */
 class PageLanguage {
-  private chosen = $state.raw<Chosen>(ENGLISH);
+  private shown = $state.raw<Chosen>(chosen());
 
   constructor() {
-    readChosenFrom(() => this.chosen);
+    watchReadsOfChosen(() => this.shown);
   }
 
   get current(): Language {
-    return this.chosen.language;
+    return chosen().language;
   }
 
   /** The tag for the document’s `lang`. */
@@ -45,7 +45,9 @@ class PageLanguage {
 
   /** Shows a language. Rejects when it cannot be fetched; then nothing changes. */
   async show(language: Language): Promise<void> {
-    this.chosen = await loadLanguage(language);
+    const loaded = await loadLanguage(language);
+    choose(loaded);
+    this.shown = loaded;
   }
 
   /** Saves the choice in this browser. */

@@ -1,8 +1,9 @@
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import type { Command } from '#core/command';
 import * as limits from '#core/limits';
 import { IS_FULL } from '#testing/sweep';
 import { busyRunFile, enlarged } from '../testing/long-runs';
+import { profile } from '../testing/profile';
 
 /** Reaching the real limits takes a minute, so only `npm run test:full` does. Otherwise limits and runs are this much smaller. */
 const SCALE = IS_FULL ? 1 : 20;
@@ -12,17 +13,20 @@ const [FRAMES, WORK] = [RUN_FRAMES_MAX.toLocaleString('en'), RUN_WORK_MAX.toLoca
 const LONG_WAIT: Command = { type: 'advanceClock', ms: 600_000 / SCALE };
 const PRODUCE: Command = { type: 'produce', acks: 'all', values: ['a'] };
 
-// Test files share their modules, so the worker is loaded anew with these limits, and again for the next file.
-vi.resetModules();
-vi.doMock('#core/limits', () => ({ ...limits, RUN_FRAMES_MAX, RUN_WORK_MAX }));
-const { profile } = await import('../testing/profile');
-afterAll(() => {
-  vi.doUnmock('#core/limits');
-  vi.resetModules();
+const REAL_LIMITS = { ...limits };
+
+beforeAll(() => {
+  const spies = [
+    vi.spyOn(limits, 'RUN_FRAMES_MAX', 'get').mockReturnValue(RUN_FRAMES_MAX as never),
+    vi.spyOn(limits, 'RUN_WORK_MAX', 'get').mockReturnValue(RUN_WORK_MAX as never),
+  ];
+  return () => {
+    for (const spy of spies) spy.mockRestore();
+  };
 });
 
 test('the real limits are the documented ones', () => {
-  expect(limits).toMatchObject({ RUN_FRAMES_MAX: 500_000, RUN_WORK_MAX: 3_000_000 });
+  expect(REAL_LIMITS).toMatchObject({ RUN_FRAMES_MAX: 500_000, RUN_WORK_MAX: 3_000_000 });
 });
 
 describe('the limits of a run', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { ENGLISH, readChosenFrom } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/messages';
 import { readHostMessage } from './host-message';
 
 describe('messages of the host', () => {
@@ -49,13 +49,13 @@ describe('messages of the host', () => {
 
   test('the reason is English on a Chinese page too', async () => {
     const chinese = await loadLanguage('zh');
-    readChosenFrom(() => chinese);
+    choose(chinese);
     try {
       for (const [data, field, reason] of WRONG) {
         expect(readHostMessage(data)).toEqual({ problem: { field, reason } });
       }
     } finally {
-      readChosenFrom(() => ENGLISH);
+      choose(ENGLISH);
     }
   });
 

@@ -3,7 +3,7 @@ import type { EmbedMessage } from '../../features/embed/host-message';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { ENGLISH, readChosenFrom } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/messages';
 import type { Request } from '#worker/protocol/index';
 import { stubPaints } from '../../run/testing/paints';
 import { realSimulator } from '../../run/testing/real-simulator';
@@ -16,7 +16,7 @@ const LAST = 7;
 stubPaints();
 
 afterEach(() => {
-  readChosenFrom(() => ENGLISH);
+  choose(ENGLISH);
 });
 
 /** An embedded page on a real simulation and what its host hears. Replies to `held` requests wait to be let go. */
@@ -78,7 +78,7 @@ describe('opening', () => {
 
   test('what is wrong with the address comes before ready, in English in a Chinese frame', async () => {
     const chinese = await loadLanguage('zh');
-    readChosenFrom(() => chinese);
+    choose(chinese);
     const frame = embedded('&frame=99&theme=blue&x=1', '#/kafka/lesson');
     await frame.embedding.start();
     const errors = frame.heard.filter((message) => message.type === 'error');
