@@ -15,6 +15,9 @@ export function excerptOf(
   return best === shown ? null : best;
 }
 
+/** Only the site's own texts get here, and each key press in the search field asks for the same ones again. */
+const tokensByText = new Map<string, ReadonlySet<string>>();
+
 /** The first of the texts that have the most of the query. */
 export function mostRelevant(
   texts: readonly string[],
@@ -23,7 +26,8 @@ export function mostRelevant(
 ): string {
   let best = { text: '', relevance: -1 };
   for (const text of texts) {
-    const tokens = new Set(tokensOf(text));
+    const tokens = tokensByText.get(text) ?? new Set(tokensOf(text));
+    tokensByText.set(text, tokens);
     const relevance = query.reduce(
       (sum, token) => sum + (tokens.has(token) ? rarityOf(token) : 0),
       0,

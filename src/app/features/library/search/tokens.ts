@@ -12,6 +12,7 @@ const TOKEN_BY_STEMS: ReadonlyMap<string, string> = new Map(
 const PROCESSES: ReadonlySet<string> = new Set(
   ['broker', 'leader', 'follower', 'replica', 'controller'].map(stemOf),
 );
+const FIRST_STEMS = new Set([...TOKEN_BY_STEMS.keys()].map((stems) => stems.split(' ')[0]));
 const SYNONYM_WORDS_MAX = Math.max(
   ...[...TOKEN_BY_STEMS.keys()].map((stems) => stems.split(' ').length),
 );
@@ -39,6 +40,7 @@ export function tokensOf(text: string): readonly string[] {
 }
 
 function synonymAt(stems: readonly string[], at: number) {
+  if (!FIRST_STEMS.has(stems[at])) return null;
   for (let length = Math.min(SYNONYM_WORDS_MAX, stems.length - at); length > 0; length--) {
     const token = TOKEN_BY_STEMS.get(stems.slice(at, at + length).join(' '));
     if (token !== undefined) return { token, length };
