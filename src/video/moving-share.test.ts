@@ -21,6 +21,15 @@ async function scriptOf(scenarioId: string, signal?: AbortSignal): Promise<Video
   return script;
 }
 
+const scripts = new Map<string, VideoScript>();
+
+/** Several tests read each lesson's script. */
+async function sharedScriptOf(scenarioId: string): Promise<VideoScript> {
+  const script = scripts.get(scenarioId) ?? (await scriptOf(scenarioId));
+  scripts.set(scenarioId, script);
+  return script;
+}
+
 function spokenShots(script: VideoScript, msPerLetter = 60) {
   const speech = new Map(
     linesOf(shotsOf(script, 1)).map(({ id, text }) => [id, { ms: text.length * msPerLetter }]),
@@ -35,7 +44,7 @@ const LESSONS = [
 test.each(LESSONS)(
   'the stage of %s is frozen for at most 35 percent of its captions',
   async (id) => {
-    const script = await scriptOf(id);
+    const script = await sharedScriptOf(id);
     const all = shotsOf(script, 1);
     expect(frozenShareOf(all)).toBeLessThanOrEqual(0.35);
     expect(frozenShareOf(spokenShots(script))).toBeLessThanOrEqual(0.35);
@@ -56,7 +65,7 @@ test.each(LESSONS)(
 test.each(LESSONS)(
   'in %s, each key event happens during its speech, at any speed of the voice',
   async (id) => {
-    const script = await scriptOf(id);
+    const script = await sharedScriptOf(id);
     for (const msPerLetter of [20, 60, 150]) {
       const shots = spokenShots(script, msPerLetter);
       let from = 1;
@@ -124,7 +133,7 @@ test('without a comparison or a truncation, the camera stays', async () => {
 });
 
 test('a lesson’s title stands below the picture of its problem', async () => {
-  const script = await scriptOf('leader-failover');
+  const script = await sharedScriptOf('leader-failover');
   expect(stillsOf(shotsOf(script, 1), 1)[0]?.shown.position).toBe(
     script.beats.find(({ label }) => label === 'unavailable')?.frame,
   );
@@ -137,7 +146,7 @@ test.each(
     5,
   ),
 )('the video of %s shows only its author’s words, and no answer early', async (id) => {
-  const script = await scriptOf(id);
+  const script = await sharedScriptOf(id);
   const shots = shotsOf(script, 1);
   const authored = [
     ...script.beats.map(({ text, name }) => text ?? name),
@@ -181,7 +190,7 @@ test('preparing a video can be cancelled after it has begun', async () => {
 test.each(['log-truncation', 'deposed-leader-is-fenced'])(
   'in %s, a comparison or a truncation that ends a step stays until its last word',
   async (id) => {
-    const script = await scriptOf(id);
+    const script = await sharedScriptOf(id);
     const framesAhead = spokenShots(script).flatMap(({ words, frame }) =>
       words.kind === 'text' && script.spans?.[words.at]?.at(-1)?.detail ? frame - words.at : [],
     );

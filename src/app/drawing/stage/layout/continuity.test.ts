@@ -16,7 +16,7 @@ import {
   framesOfRun,
   momentAt,
   pictureOf,
-  picturesIn,
+  stageOf,
   type Size,
 } from './testing/pictures';
 import { problemsOf } from './testing/problems';
@@ -40,6 +40,7 @@ function sizeFor(turn: number, [first]: readonly FrameData[]): Size {
 
 function faultsIn(frames: readonly FrameData[], turn: number): readonly string[] {
   const size = sizeFor(turn, frames);
+  const stage = stageOf(size);
   const isStepping = turn % 3 === 2;
   let last: Objects | undefined;
   return frames.slice(0, FRAMES_MAX).flatMap((frame) => {
@@ -53,7 +54,7 @@ function faultsIn(frames: readonly FrameData[], turn: number): readonly string[]
     const reach = (objects: Objects) =>
       faults.push(...jumpsBetween(last ?? objects, objects, AT_ONCE));
     phases.forEach(({ durationMs }, phase) => {
-      const pictureAt = picturesIn({ before, frame, phase }, size, { isStepping });
+      const pictureAt = stage({ before, frame, phase }, isStepping);
       const at = (share: number) => objectsIn(pictureAt(Math.min(1 - 1e-6, Math.max(1e-6, share))));
       reach(at(0));
       const half = PAINT_MS / durationMs / 2;
@@ -61,11 +62,12 @@ function faultsIn(frames: readonly FrameData[], turn: number): readonly string[]
       faults.push(...jumpsBetween(at(0.46 - 1e-5), at(0.46 + 1e-5), AT_ONCE));
       last = at(1);
     });
-    const still = pictureOf({ before, frame, progress: 1 }, size);
+    const still = stage({ before, frame, phase: phases.length })(1);
     // Playback passes the other frames without showing them at rest.
     if (isStepping || index === 0 || passage?.to.index === index) {
-      reach(objectsIn(still));
-      last = objectsIn(still);
+      const objects = objectsIn(still);
+      reach(objects);
+      last = objects;
     }
     return [...faults, ...problemsOf(still, Infinity)].map((fault) => `frame ${index}: ${fault}`);
   });

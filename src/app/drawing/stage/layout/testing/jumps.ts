@@ -10,7 +10,7 @@ interface Seen {
 export type Objects = ReadonlyMap<string, Seen>;
 
 /** These say how marks are placed and how they move. */
-const NOT_DRAWN = ['layout', 'columns', 'enters', 'leaves', 'bend'];
+const NOT_DRAWN = new Set(['layout', 'columns', 'enters', 'leaves', 'bend']);
 const GEOMETRY = ['x', 'y', 'width', 'height', 'top', 'bottom'];
 
 export function objectsIn(picture: Drawn): Objects {
@@ -31,9 +31,11 @@ export function objectsIn(picture: Drawn): Objects {
       if (objects.has(name)) throw new Error(`${name} is drawn twice`);
       objects.set(name, { numbers: GEOMETRY.map((field) => Number(fields[field] ?? 0)), opacity });
     }
-    for (const field in fields)
-      if (typeof fields[field] === 'object' && !NOT_DRAWN.includes(field))
-        visit(fields[field], `${name}.${field}`, opacity);
+    for (const field in fields) {
+      const part = fields[field];
+      if (typeof part === 'object' && part !== null && !NOT_DRAWN.has(field))
+        visit(part, `${name}.${field}`, opacity);
+    }
   };
   visit(picture, '', 1);
   const ys = Array.from(picture.enclosure.matchAll(/,([\d.]+)(?=[A-Z])/g), ([, y]) => Number(y));

@@ -13,7 +13,7 @@ import type { FrameData, Subject } from '#worker/protocol/index';
 import type { Moment } from '../../../../run/moment';
 import { motionOf, phaseOf } from '../../../../run/motion';
 import type { Attention } from '../emphasis';
-import { keyframeAt } from '../keyframe';
+import { remembering } from '../keyframe';
 import { stageLayout, type StageSize } from '../layout';
 import type { Picture } from '../picture';
 import { contentsOf, pictureBetween, sceneOf, type Scene } from '../scene';
@@ -98,26 +98,45 @@ export function momentAt(
 
 export type Drawn = Picture & Pick<Scene, 'bar' | 'layout' | 'columns'>;
 
-/** What the stage draws while a phase passes, from 0 to 1. After the last phase, the frame is at rest. */
+type Phase = Pick<Moment, 'before' | 'frame'> & { phase: number };
+
+/**
+ * A stage of one size. For a phase, it gives what is drawn while that passes, from 0 to 1. After the last phase, the frame
+ * is at rest. As on the page, a keyframe is laid out once, and a phase has one picture, which follows the latest share.
+ */
+export function stageOf(size: Size, attention: Attention = {}) {
+  const byContents = new Map<string, ReturnType<typeof remembering<Scene>>>();
+  return (moment: Phase, isStepping = false): ((share: number) => Drawn) => {
+    const { frame, phase } = moment;
+    const contents = contentsOf(frame, size.internals ?? []);
+    const regions = stageLayout({ ...size, ...contents });
+    const key = JSON.stringify(contents);
+    const sceneAt =
+      byContents.get(key) ?? remembering((keyframe) => sceneOf(keyframe, regions, attention));
+    byContents.set(key, sceneAt);
+    const kind = frame.transition.phases[phase]?.kind;
+    const to = sceneAt(moment, phase, isStepping);
+    const from = kind ? sceneAt(moment, phase - 1, isStepping) : to;
+    let now = 0;
+    let moving: Picture | undefined;
+    return (share) => {
+      now = share;
+      if (share !== 1)
+        moving ??= pictureBetween({ from, to, share: () => now, isLinear: kind === 'countdown' });
+      const picture = (share === 1 ? undefined : moving) ?? to.picture;
+      return { ...picture, bar: to.bar, layout: to.layout, columns: to.columns };
+    };
+  };
+}
+
+/** One phase, in pictures that stay as they are. */
 export function picturesIn(
-  moment: Pick<Moment, 'before' | 'frame'> & { phase: number },
+  moment: Phase,
   size: Size = DESKTOP,
   { isStepping = false, ...attention }: Attention & { isStepping?: boolean } = {},
 ): (share: number) => Drawn {
-  const { frame, phase } = moment;
-  const regions = stageLayout({ ...size, ...contentsOf(frame, size.internals ?? []) });
-  const sceneAt = (at: number) => sceneOf(keyframeAt(moment, at, isStepping), regions, attention);
-  const kind = frame.transition.phases[phase]?.kind;
-  const to = sceneAt(phase);
-  const from = kind ? sceneAt(phase - 1) : to;
-  return (share) => ({
-    ...(share === 1
-      ? to.picture
-      : pictureBetween({ from, to, share: () => share, isLinear: kind === 'countdown' })),
-    bar: to.bar,
-    layout: to.layout,
-    columns: to.columns,
-  });
+  const stage = stageOf(size, attention);
+  return (share) => stage(moment, isStepping)(share);
 }
 
 /** What the stage draws at a moment. */
