@@ -7,7 +7,8 @@ import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
 import { buildProgress } from './vite/progress.ts';
 import { showcase } from './vite/showcase.ts';
-import { site, siteOnRequest } from './vite/site.ts';
+import { site, siteAfterwards, siteOnRequest } from './vite/site.ts';
+import { optimizeLate } from './vite/v8-flags.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
 const CONTENT_SECURITY_POLICY = [
@@ -54,6 +55,8 @@ const scenariosByChapter = {
   includeDependenciesRecursively: false,
 };
 
+optimizeLate();
+
 const progress = buildProgress();
 
 export default defineConfig({
@@ -69,6 +72,7 @@ export default defineConfig({
     siteOnRequest(),
     showcase(),
     offline(),
+    siteAfterwards(CONTENT_SECURITY_POLICY),
     buildStamp(),
     progress.plugin,
   ],

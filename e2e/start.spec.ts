@@ -1,4 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 
 const START = [
@@ -10,7 +12,7 @@ const START = [
   '127.0.0.1',
 ];
 
-test.skip(({ browserName }) => browserName !== 'chromium', 'It needs no browser.');
+test.skip(({ browserName }) => browserName !== 'chromium', 'It tests the server.');
 
 test('npm start serves an unchanged build, and ends on its URL @rest', async () => {
   const server = spawn(process.execPath, START, { env: { ...process.env, PORT: '0' } });
@@ -23,6 +25,46 @@ test('npm start serves an unchanged build, and ends on its URL @rest', async () 
     expect(await response.text()).toContain('<title>How Kafka replication works');
   } finally {
     server.kill();
+  }
+});
+
+test('after a change, npm start serves the page before its articles, and all of it works offline', async ({
+  browser,
+}) => {
+  // The site's URL is among what a build is made from.
+  const env = { ...process.env, PORT: '0', SITE_URL: `https://example.org/${randomUUID()}/` };
+  const server = spawn(process.execPath, START, { env });
+  let output = '';
+  server.stdout.on('data', (data: Buffer) => (output += data.toString()));
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  try {
+    await expect.poll(() => output).toMatch(/http:\S+\n$/);
+    expect(output).toContain('The articles are still being rendered');
+    const url = output.slice(output.indexOf('http')).trim();
+    const page = await context.newPage();
+    await page.goto(`${url}#/kafka/leader-failover`);
+    await expect(page.getByTestId('stage')).toBeVisible();
+
+    const files = readdirSync('dist', { recursive: true, encoding: 'utf8' })
+      .map((file) => file.replaceAll('\\', '/'))
+      .filter((file) => /\/index\.html$|\.png$/.test(file));
+    expect(files).toContain('learn/previews/isrscope.png');
+    // The server answers an unknown path with the page itself.
+    for (const file of files)
+      expect(await (await fetch(url + file.replace('index.html', ''))).text(), file).toMatch(
+        /^.PNG|<meta name="generator"/,
+      );
+
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    server.kill();
+    await page.reload();
+    await expect(page.getByTestId('stage')).toBeVisible();
+    await page.goto(`${url}learn/invent/`);
+    await expect(page).toHaveTitle(/replication/i);
+    await expect(page.locator('html')).toHaveAttribute('data-script');
+  } finally {
+    server.kill();
+    await context.close();
   }
 });
 

@@ -48,3 +48,13 @@ test('neither a failed build nor one into another folder counts', async () => {
   await run({ build: { outDir: 'elsewhere' } });
   expect(isBuilt(root)).toBe(false);
 });
+
+test('the build of npm start is reused too, and leaves dist alone', async () => {
+  await run();
+  await run({ mode: 'start' });
+  expect([isBuilt(root), isBuilt(root, 'start')]).toEqual([true, true]);
+  write('src/main.js', 'console.log(22);');
+  expect(isBuilt(root, 'start')).toBe(false);
+  await run({ mode: 'start' });
+  expect([isBuilt(root), isBuilt(root, 'start')]).toEqual([false, true]);
+});

@@ -13,11 +13,14 @@ export function buildProgress(): { plugin: Plugin; onRendered: (share: number) =
     config: () => ({ logLevel: 'warn' }),
     buildStart() {
       isShown = true;
-      console.log('Compiling the page and its articles, which takes a minute or two ...');
+      const isPageOnly = this.environment.config.mode === 'start';
+      console.log(`Building the page${isPageOnly ? '' : ' and its articles'} ...`);
     },
     writeBundle() {
-      const { outDir } = this.environment.config.build;
-      console.log(`Built ${outDir} in ${Math.round(process.uptime())} s.`);
+      const { mode, build } = this.environment.config;
+      console.log(
+        `Built ${mode === 'start' ? 'the page' : build.outDir} in ${Math.round(process.uptime())} s.`,
+      );
     },
   };
   function onRendered(share: number): void {

@@ -6,59 +6,46 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig, type Rolldown } from 'vite';
-import type { Page, SitePart } from '#site/page';
+import type { SitePart } from '#site/page';
 import { documents } from './documents.ts';
 import { previewPainter } from './previews.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
-export interface RenderedSite {
-  readonly home: Page;
-  readonly articles: readonly Page[];
+/** The result of one job. The first part is no job's, and has the files that every page loads. */
+export interface RenderedPart extends Omit<SitePart, 'previews'> {
   readonly stylesheet: string;
   readonly pageScript: string;
-  readonly charts: SitePart['charts'];
-  /** Those two, the fonts and the previews, by their paths. */
+  /** All but the pages, by their paths. */
   readonly files: ReadonlyMap<string, string | Uint8Array>;
+  /** The share of the jobs that is done, from 0 to 1. */
+  readonly progress: number;
 }
 
 const PROCESSES_MAX = 4;
 
-/** Bundles `src/site` for Node, and runs it. */
+/** Bundles `src/site` for Node, and runs it. Jobs end in any order. */
 export async function renderSite(
   root: string,
-  onprogress?: (share: number) => void,
-): Promise<RenderedSite> {
+  onpart: (part: RenderedPart) => void,
+): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'isrscope-site-'));
   try {
-    const files = new Map<string, string | Uint8Array>();
+    const assets = new Map<string, string | Uint8Array>();
     let css = '';
     for (const file of await bundleRenderer(root, folder)) {
       if (file.type !== 'asset') continue;
       if (file.fileName.endsWith('.css'))
         css = String(file.source).replaceAll('url(/assets/', 'url(./');
-      else files.set(file.fileName, file.source);
+      else assets.set(file.fileName, file.source);
     }
-    const pages: Page[] = [];
-    const charts: [string, SitePart['charts'][string]][] = [];
     const [script, paint] = await Promise.all([bundlePageScript(root), previewPainter(css)]);
-    await runJobs(join(folder, 'site.worker.mjs'), (part, share) => {
-      onprogress?.(share);
-      pages.push(...part.pages);
-      charts.push(...Object.entries(part.charts));
-      for (const [path, svg] of Object.entries(part.previews)) files.set(path, paint(svg));
+    const names = { stylesheet: hashedName(css, 'css'), pageScript: hashedName(script, 'js') };
+    assets.set(names.stylesheet, css).set(names.pageScript, script);
+    onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
+    await runJobs(join(folder, 'site.worker.mjs'), ({ pages, charts, previews }, progress) => {
+      const files = new Map(Object.entries(previews).map(([path, svg]) => [path, paint(svg)]));
+      onpart({ ...names, pages, charts, files, progress });
     });
-    const [home, ...articles] = pages.sort((one, other) => (one.path < other.path ? -1 : 1));
-    if (home?.path !== '') throw new Error('The home page was not rendered.');
-    const [stylesheet, pageScript] = [hashedName(css, 'css'), hashedName(script, 'js')];
-    return {
-      home,
-      articles,
-      stylesheet,
-      pageScript,
-      // Jobs end in any order, and a build must not depend on that.
-      charts: Object.fromEntries(charts.sort(([one], [other]) => (one < other ? -1 : 1))),
-      files: files.set(stylesheet, css).set(pageScript, script),
-    };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -1,48 +1,76 @@
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { setPriority, constants } from 'node:os';
+import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { contentTypeOf } from '#cli/static-server';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
-import type { RenderedSite } from './render-site.ts';
+import type { RenderedPart } from './render-site.ts';
 import { tryCharts } from './try-charts.ts';
 
+type Given = Omit<Deployment, 'stylesheet' | 'pageScript'>;
+
 /** Loaded on demand, so that the development server and the tests start without it. */
-async function rendered(root: string, onprogress?: (share: number) => void): Promise<RenderedSite> {
-  return await (await import('./render-site.ts')).renderSite(root, onprogress);
+async function render(root: string, onpart: (part: RenderedPart) => void): Promise<void> {
+  await (await import('./render-site.ts')).renderSite(root, onpart);
 }
 
-function filesOf(site: RenderedSite, given: Omit<Deployment, 'stylesheet' | 'pageScript'>) {
-  const files = new Map(site.files);
-  for (const page of site.articles)
-    files.set(`${page.path}index.html`, documentOf(page, { ...site, ...given }));
-  if (given.url !== null)
-    files.set('sitemap.xml', sitemapOf([site.home, ...site.articles], given.url));
+/** The whole site as one part, whose first page is the home page. A build must not depend on the order of the jobs. */
+async function renderWhole(root: string, onprogress?: (share: number) => void) {
+  const parts: RenderedPart[] = [];
+  await render(root, (part) => {
+    parts.push(part);
+    onprogress?.(part.progress);
+  });
+  const [first] = parts;
+  const pages = parts
+    .flatMap((part) => part.pages)
+    .sort((one, other) => (one.path < other.path ? -1 : 1));
+  const [home] = pages;
+  if (first === undefined || home?.path !== '') throw new Error('The home page was not rendered.');
+  const charts = parts
+    .flatMap((part) => Object.entries(part.charts))
+    .sort(([one], [other]) => (one < other ? -1 : 1));
+  const files = new Map(parts.flatMap((part) => [...part.files]));
+  return { ...first, home, pages, charts: Object.fromEntries(charts), files };
+}
+
+/** A part's files by their paths, without the home page. */
+function filesOf(part: RenderedPart, given: Given) {
+  const files = new Map(part.files);
+  for (const page of part.pages.filter(({ path }) => path !== ''))
+    files.set(`${page.path}index.html`, documentOf(page, { ...part, ...given }));
   return files;
+}
+
+function applicationIn(html: string): Deployment['application'] {
+  const named = (extension: string): string[] =>
+    html.match(new RegExp(`assets/[\\w.-]+\\.${extension}(?=")`, 'g')) ?? [];
+  return { script: named('js')[0] ?? '', styles: named('css') };
 }
 
 /** Writes the articles, and puts the home page into `index.html`. A build for recording videos needs neither. */
 export function site(securityPolicy: string, onprogress: (share: number) => void): Plugin[] {
   let root = '';
   let url: string | null = null;
-  let rendering: Promise<RenderedSite>;
+  let rendering: ReturnType<typeof renderWhole>;
   let application: Deployment['application'];
-  let charts: Promise<RenderedSite['charts']> | undefined;
+  let charts: Promise<RenderedPart['charts']> | undefined;
   const pages: Plugin = {
     name: 'site',
-    apply: (_, { command, mode }) => command === 'build' && mode !== 'recording',
+    apply: (_, { command, mode }) => command === 'build' && !['recording', 'start'].includes(mode),
     configResolved(config) {
       ({ root } = config);
       url = siteUrlOf(process.env['SITE_URL']);
     },
     buildStart() {
-      rendering = rendered(root, onprogress);
+      rendering = renderWhole(root, onprogress);
       // The failure is reported where the result is awaited.
       charts = rendering.then((result) => result.charts).catch(() => ({}));
     },
     transformIndexHtml: {
       order: 'post',
       async handler(html) {
-        const named = (extension: string): string[] =>
-          html.match(new RegExp(`assets/[\\w.-]+\\.${extension}(?=")`, 'g')) ?? [];
-        application = { script: named('js')[0] ?? '', styles: named('css') };
+        application = applicationIn(html);
         const { home, ...rest } = await rendering;
         // Before the application's styles, which so keep their order among themselves.
         return html
@@ -53,16 +81,50 @@ export function site(securityPolicy: string, onprogress: (share: number) => void
     generateBundle: {
       order: 'post',
       async handler(_, bundle) {
-        for (const [fileName, source] of filesOf(await rendering, {
-          url,
-          securityPolicy,
-          application,
-        }))
+        const whole = await rendering;
+        const files = filesOf(whole, { url, securityPolicy, application });
+        if (url !== null) files.set('sitemap.xml', sitemapOf(whole.pages, url));
+        for (const [fileName, source] of files)
           if (!(fileName in bundle)) this.emitFile({ type: 'asset', fileName, source });
       },
     },
   };
   return [pages, tryCharts(async () => await charts)];
+}
+
+/**
+ * For `npm start`, whose build tells the server when the page is written, and only then renders the articles. It must
+ * follow every plugin that writes the page.
+ */
+export function siteAfterwards(securityPolicy: string): Plugin {
+  let application: Deployment['application'] | undefined;
+  return {
+    name: 'site-afterwards',
+    apply: (_, { command, mode }) => command === 'build' && mode === 'start',
+    transformIndexHtml: {
+      order: 'post',
+      handler(html) {
+        application = applicationIn(html);
+      },
+    },
+    async closeBundle(error) {
+      if (error !== undefined || application === undefined) return;
+      const given = { url: null, securityPolicy, application };
+      const { root, build } = this.environment.config;
+      process.send?.('page');
+      // The user's browser needs the cores more.
+      setPriority(constants.priority.PRIORITY_LOW);
+      await render(root, (part) => {
+        for (const [path, content] of filesOf(part, given)) {
+          // The server sends a file as soon as it exists, so it must never be half written.
+          const file = join(build.outDir, path);
+          mkdirSync(dirname(file), { recursive: true });
+          writeFileSync(`${file}.partial`, content);
+          renameSync(`${file}.partial`, file);
+        }
+      });
+    },
+  };
 }
 
 /** The development server renders the articles when one is first opened, and again after a change. */
@@ -84,7 +146,7 @@ export function siteOnRequest(): Plugin {
           next();
           return;
         }
-        files ??= rendered(config.root).then((result) =>
+        files ??= renderWhole(config.root).then((result) =>
           filesOf(result, { url: null, securityPolicy: null, application }),
         );
         files.then((all) => {

@@ -1,9 +1,12 @@
-// `npm start` is Vite's preview server with this configuration, which first builds the page if anything has changed.
-import { spawnSync } from 'node:child_process';
+// `npm start` is Vite's preview server with this configuration. If anything has changed, it first builds the page, and
+// serves that while the articles are rendered.
+import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
-import { isBuilt } from './build-stamp.ts';
+import { BUILT_FOLDERS, isBuilt } from './build-stamp.ts';
+import { V8_FLAGS } from './v8-flags.ts';
+import { waitForFiles } from './wait-for-files.ts';
 
 const chosenPort = process.env['PORT'];
 
@@ -25,28 +28,42 @@ async function checkPort({ port, host, strictPort }: ResolvedPreviewOptions): Pr
   }
 }
 
+let isRendering = false;
+
+/** Resolves when the page is written. It is built in a process of its own, so that the server does not keep that memory. */
+async function startBuild(): Promise<void> {
+  const build = fork('node_modules/vite/bin/vite.js', ['build', '--mode', 'start'], {
+    execArgv: V8_FLAGS,
+  });
+  isRendering = true;
+  build.on('exit', (code) => {
+    isRendering = false;
+    if (code !== 0) process.exit(code ?? 1);
+  });
+  process.on('exit', () => build.kill());
+  await once(build, 'message');
+}
+
+const isDistCurrent = isBuilt(process.cwd());
+
 const start: Plugin = {
   name: 'start',
   async configResolved({ root, preview }) {
     await checkPort(preview);
-    if (isBuilt(root)) {
+    if (isDistCurrent || isBuilt(root, 'start'))
       console.log('Nothing has changed since the last build.');
-      return;
-    }
-    // In a process of its own, so that the server does not keep the build's memory.
-    const { status } = spawnSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build'], {
-      cwd: root,
-      stdio: 'inherit',
-    });
-    if (status !== 0) process.exit(status ?? 1);
+    else await startBuild();
   },
   configurePreviewServer(server) {
+    server.middlewares.use(waitForFiles(server.config.build.outDir, () => isRendering));
     server.printUrls = () => {
       const { local = [], network = [] } = server.resolvedUrls ?? {};
       const wanted = server.config.preview.port;
       const address = server.httpServer.address();
       if (wanted !== 0 && typeof address === 'object' && address?.port !== wanted)
         console.log(`Port ${wanted} is in use. The browser stores runs separately for each port.`);
+      if (isRendering)
+        console.log('The articles are still being rendered, so one may take a moment to open.');
       console.log('Press Ctrl+C to stop.');
       for (const url of [...network, ...local]) console.log(`isrscope is at ${url}`);
     };
@@ -57,6 +74,7 @@ export default defineConfig({
   logLevel: 'warn',
   clearScreen: false,
   plugins: [start],
+  build: { outDir: BUILT_FOLDERS[isDistCurrent ? 'production' : 'start'] },
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: chosenPort ? { port: Number(chosenPort), strictPort: true } : {},
 });

@@ -50,17 +50,18 @@ export async function siteJobs(
     await editionIn('zh', reader, tools),
     await editionIn('en', reader, tools),
   ];
+  // The essay comes first, because the home page leads to it and `npm start` serves each page once it is rendered.
   return [
-    ...english.entries.map(
-      ({ id }) =>
-        () =>
-          scenarioPages(reader, id, [english, chinese]),
-    ),
     ...[english, chinese].map(({ language }) => async () => {
       await reader.choose(language);
       return await essayPage(reader.simulator);
     }),
     () => otherPages(reader, [english, chinese]),
+    ...english.entries.map(
+      ({ id }) =>
+        () =>
+          scenarioPages(reader, id, [english, chinese]),
+    ),
   ];
 }
 

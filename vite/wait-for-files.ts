@@ -1,0 +1,17 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Connect } from 'vite';
+
+const CHECK_EVERY_MS = 100;
+
+/** Holds a request back until its file exists in the folder, or until nothing more is being written there. */
+export function waitForFiles(folder: string, isWriting: () => boolean): Connect.NextHandleFunction {
+  return ({ url = '' }, response, next) => {
+    const file = join(folder, url.replace(/\?.*/, '').replace(/\/$/, '/index.html'));
+    const check = (): void => {
+      if (!isWriting() || existsSync(file)) next();
+      else if (!response.destroyed) setTimeout(check, CHECK_EVERY_MS);
+    };
+    check();
+  };
+}
