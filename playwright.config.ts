@@ -3,6 +3,9 @@ import { INSECURE_HOST } from './e2e/insecure-host';
 import { findChromium, findFirefox } from './scripts/browsers.mjs';
 import { FRUGAL_CHROMIUM } from './scripts/tests/frugal.mjs';
 import { BROWSER_TEST_MS, WAIT_MS } from '#testing/time-limits';
+import { optimizeLate } from './vite/v8-flags';
+
+optimizeLate();
 
 // Worker processes load this file again without the command line, so the choice travels in the environment.
 if (process.argv.some((arg) => /^--(headed|debug|ui)/.test(arg))) process.env['HEADED'] = '1';
@@ -14,7 +17,7 @@ const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
-// `npm test` runs the journeys whose title ends with `@quick`: those for each use, each tool and each promise.
+// `npm test` runs the journeys whose title ends with `@quick`: one for each use, and one for storage.
 // `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
 export default defineConfig({
   testDir: 'e2e',

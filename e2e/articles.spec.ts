@@ -86,7 +86,7 @@ test('a lesson’s figures have their epochs on a phone too @rest', () => {
   expect(labelled.filter(({ narrow }) => narrow === false)).toEqual([]);
 });
 
-test('a lesson’s rationale precedes its takeaway, and is in no script @quick', () => {
+test('a lesson’s rationale precedes its takeaway, and is in no script @rest', () => {
   const scripts = readdirSync('dist/assets')
     .filter((name) => name.endsWith('.js'))
     .map((name) => fileAt(`assets/${name}`))

@@ -91,7 +91,7 @@ test('settings are checked, compared with their fix, and explained in either lan
   });
 });
 
-test('a link keeps ephemeral storage through a change of settings @quick', async ({
+test('a link keeps ephemeral storage through a change of settings @rest', async ({
   simulator,
   page,
 }) => {

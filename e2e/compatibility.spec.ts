@@ -83,7 +83,7 @@ test('the runs, progress and playlist that 6bab38c stored open', async ({ simula
 });
 
 for (const release of RELEASES_WITH_INCIDENT) {
-  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release !== RELEASE_0_2 ? ' @quick' : ''}`, async ({
+  test(`the runs, lesson, progress and playlist that ${release.commit} stored open${release !== RELEASE_0_2 ? ' @rest' : ''}`, async ({
     simulator,
     page,
   }) => {
@@ -103,7 +103,7 @@ for (const release of RELEASES_WITH_INCIDENT) {
   });
 }
 
-test('the slides, first answers, pins and preferences that a3a0c9c4 stored are kept @quick', async ({
+test('the slides, first answers, pins and preferences that a3a0c9c4 stored are kept @rest', async ({
   simulator,
   page,
 }) => {
@@ -139,7 +139,7 @@ test('the incident link of a3a0c9c4 opens with its cluster and episodes', async 
   await expect(page.getByTestId('episodes').locator('> li')).toContainText([...shows]);
 });
 
-test('the links of c38ea4c4 open in an empty browser @quick', async ({ simulator, page }) => {
+test('the links of c38ea4c4 open in an empty browser @rest', async ({ simulator, page }) => {
   const { lesson, playlist, incident } = RELEASE_0_2.expected;
   const failure = page.getByTestId('failure');
   await simulator.open(RELEASE_0_2.link('playlist'));
@@ -158,7 +158,7 @@ test('the links of c38ea4c4 open in an empty browser @quick', async ({ simulator
   await expect(simulator.timeline).toHaveAttribute('aria-valuemax', String(incident.frames - 1));
 });
 
-test('the preferences that the release stored apply @quick', async ({ simulator, page }) => {
+test('the preferences that the release stored apply @rest', async ({ simulator, page }) => {
   await page.evaluate((items) => Object.assign(localStorage, items), {
     'isrscope.theme': 'dark',
     'isrscope.language': 'zh',
@@ -184,7 +184,7 @@ test('the preferences that the release stored apply @quick', async ({ simulator,
   await expect(page.getByRole('spinbutton')).toHaveValue('17');
 });
 
-test('an embed sends its host the released messages @quick', async ({ page, baseURL }) => {
+test('an embed sends its host the released messages @rest', async ({ page, baseURL }) => {
   const released = RELEASE_0_1.scenarios.find(({ id }) => id === 'slow-follower');
   const text = expect.stringMatching(/\S/);
   const server = await hostServer();
@@ -213,7 +213,7 @@ test('an embed sends its host the released messages @quick', async ({ page, base
   await server.close();
 });
 
-test('an embedded drill sends its host the messages of 11978bbb @quick', async ({
+test('an embedded drill sends its host the messages of 11978bbb @rest', async ({
   page,
   baseURL,
 }) => {
@@ -339,7 +339,7 @@ for (const release of RELEASES_SINCE_0_4) {
       }
     });
 
-    test('the built site has its pages, files and anchors @quick', () => {
+    test('the built site has its pages, files and anchors @rest', () => {
       const { pages, files, anchors } = release.json('pages.json') as {
         pages: string[];
         files: string[];
@@ -373,7 +373,7 @@ test.describe('157aa006', () => {
   const release = RELEASE_0_5;
   const { answers, drill, lesson, marks, morePlaylists, playlist, routes } = release.expected;
 
-  test('its stored runs, lesson and talks open @quick', async ({ simulator, page }) => {
+  test('its stored runs, lesson and talks open @rest', async ({ simulator, page }) => {
     await restore(simulator, release);
     await simulator.open(`${lesson.address}/${lesson.captionFrame}`);
     await expect(simulator.title).toContainText(lesson.title);

@@ -35,7 +35,7 @@ async function add(page: Page, scenarioId: string, names: readonly string[]): Pr
   await page.getByRole('button', { name: 'Add selected steps' }).click();
 }
 
-test('the audience view and the presenter window follow a playlist across scenarios @quick', async ({
+test('the audience view and the presenter window follow a playlist across scenarios @rest', async ({
   simulator,
 }) => {
   const { page } = simulator;

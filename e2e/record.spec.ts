@@ -77,7 +77,7 @@ test('a playlist is joined into one video that plays, the same every time', asyn
   expect(await video.evaluate((one: HTMLVideoElement) => one.duration)).toBeCloseTo(11, 1);
 });
 
-test('a recorded video plays in the gallery, with captions and chapters @rest', async ({
+test('a recorded video plays in the gallery, with captions and chapters @quick', async ({
   page,
 }) => {
   expectSuccess(await record(OPENING));

@@ -88,7 +88,7 @@ test('a whole talk has complete notes, a next picture, and nothing but its slide
   );
 });
 
-test('the audience decides, and either window scrubs and replays the consequence @rest', async ({
+test('the audience decides, and either window scrubs and replays the consequence @quick', async ({
   simulator,
   page,
 }) => {

@@ -6,15 +6,16 @@
 const PAGE_TESTS = 'src/**/*.page.test.ts';
 const ALL = ['src/**/*.test.ts', 'compatibility/*.test.ts', '{scripts,vite}/**/*.test.ts'];
 
-/** The models with their recordings, the scenarios, the storage, and both promises. */
+/** What the product is for. The side tools and the promises to earlier releases are in the rest. */
 const QUICK = [
-  // Random walks are long, and the run hashes replay some of them.
-  'src/{core,models,lessons,input,rpc,testing}/**/!(*random*|shortcuts*).test.ts',
-  'src/content/{scenarios,advice,comparisons/comparisons}.test.ts',
+  // Both models, with their recordings. Random walks are sweeps.
+  'src/{core,models}/**/!(*random*|shortcuts*).test.ts',
+  'src/engine/**/*.test.ts',
   'src/worker/storage/*.test.ts',
-  'src/tools/**/recordings.test.ts',
-  // The audio names come from video plans, which lay out every frame of every lesson in both languages.
-  'compatibility/!(audio-names).test.ts',
+  // The four animations.
+  'src/app/drawing/stage/layout/{animations,motion}.test.ts',
+  // Playback and scrubbing.
+  'src/app/run/{scrubbing,run-player,motion}.test.ts',
 ];
 
 /** The files of Vitest's two projects. */
