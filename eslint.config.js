@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import js from '@eslint/js';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
+import { parse } from 'jsonc-parser';
 import ts from 'typescript-eslint';
 
 // Only with this hook does the typed lint know the properties of other components. The parser reads the variable when it is loaded.
@@ -11,7 +12,7 @@ const { default: svelte } = await import('eslint-plugin-svelte');
 
 // Oxlint is many times as fast, so it lints the .ts files. ESLint lints components and JavaScript, and applies to .ts
 // files only the rules that Oxlint lacks. scripts/lint/rules.test.ts checks that each rule runs exactly once.
-const oxlint = JSON.parse(readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'));
+const oxlint = parse(readFileSync(new URL('.oxlintrc.json', import.meta.url), 'utf8'));
 const page = oxlint.overrides.find(({ rules }) => 'no-restricted-imports' in rules);
 const JAVASCRIPT = '**/*.{js,mjs,cjs}';
 
@@ -38,13 +39,13 @@ const componentTypes =
 
 const ENUM = {
   selector: 'TSEnumDeclaration',
-  message: 'Use a union of string literals.',
+  message: 'Use a union of string literals, which is the same in a stored file as in the code.',
 };
 const EFFECT = {
   selector:
     "CallExpression:matches([callee.name='$effect'], [callee.object.name='$effect'][callee.property.name=/^(pre|root)$/])",
   message:
-    'Derive it, or do it in a handler. Only the roots, App.svelte and Embed.svelte, may have effects.',
+    'An effect hides when things happen. Derive it, or do it in a handler. Only the roots, App.svelte and Embed.svelte, may have effects.',
 };
 
 export default defineConfig(
@@ -63,9 +64,11 @@ export default defineConfig(
     extends: [js.configs.recommended, ts.configs.strictTypeChecked],
     languageOptions: { globals: globals.browser },
     rules: {
-      eqeqeq: 'error',
+      // .oxlintrc.json has the reasons for this rule.
+      eqeqeq: oxlint.rules.eqeqeq,
       // This rule is slow, and enums are banned anyway.
       '@typescript-eslint/no-unsafe-enum-assignment': 'off',
+      // Offsets, epochs and coordinates are written into texts everywhere.
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
       'no-restricted-syntax': ['error', ENUM],
     },
@@ -82,12 +85,16 @@ export default defineConfig(
     files: ['**/*.svelte', '**/*.svelte.ts'],
     extends: [svelte.configs.recommended, svelte.configs.prettier],
     languageOptions: { parserOptions: { parser: ts.parser } },
-    // Maps and URLs here are replaced, never changed: $state.raw holds them.
-    rules: { 'no-undef': 'off', 'svelte/prefer-svelte-reactivity': 'off' },
+    rules: {
+      // The type checker finds undefined names.
+      'no-undef': 'off',
+      // Maps and URLs here are replaced, never changed: $state.raw holds them.
+      'svelte/prefer-svelte-reactivity': 'off',
+    },
   },
   {
     files: ['**/*.svelte'],
-    // These have standard terms: produce requests, invariant, localized, message summary, frame recorder and video.
+    // .oxlintrc.json has the names and their reason.
     rules: { 'id-denylist': oxlint.rules['id-denylist'] },
   },
   {

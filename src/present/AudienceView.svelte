@@ -39,6 +39,7 @@
   const ui = getUiContext();
   const { session, view, caption, player, opening } = context;
   const { theme, toast } = ui;
+  // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'room', mode.take());
 

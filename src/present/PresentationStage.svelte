@@ -79,6 +79,7 @@
   }
 </script>
 
+<!-- The handler is no action, so the keyboard needs none like it. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   class="stage"

@@ -26,6 +26,7 @@
   const ui = getUiContext();
   const { session } = context;
   const { theme } = ui;
+  // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
   const presentation = new Presentation(context, ui, 'presenter', mode.take());
   const { navigation } = presentation;

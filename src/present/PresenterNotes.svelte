@@ -10,6 +10,7 @@
 <PresenterPane label={t().notes}>
   {#snippet head()}{t().notes}{/snippet}
   {#key text}
+    <!-- A pane that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div
       role="group"

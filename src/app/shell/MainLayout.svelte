@@ -76,6 +76,7 @@
         [scenarioId, null].includes(run.scenarioId),
     ) ?? null,
   );
+  // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
   const ending = new LessonEnding(context, exercise, (exerciseId) => {
     dialogs.open({ kind: 'exercise', exerciseId });

@@ -105,6 +105,7 @@
 
 <svelte:document onpointerdown={closeIfOutside} onfocusin={closeIfOutside} />
 
+<!-- The handler only takes keys that come from the buttons inside. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div bind:this={root} onkeydown={keydown}>
   <button

@@ -42,6 +42,7 @@
   const isDark = getComputedStyle(document.documentElement).colorScheme === 'dark';
   let choices = $state.raw(choicesOf(savedChoices(), isDark ? 'dark' : 'light'));
 
+  // The properties only supply the range with which the dialog opens.
   // svelte-ignore state_referenced_locally
   let frames = $state.raw<RequestedRange>({
     part: choices.format === 'gif' && step !== null ? 'beat' : 'all',

@@ -80,6 +80,7 @@
     </details>
   </div>
   <div class="next">
+    <!-- A pane that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div
       class="advice stack"

@@ -80,6 +80,7 @@
   {#if type === null}
     <label class="field">
       <span>{t().filterLabel}</span>
+      <!-- The user opened this dialog to type. -->
       <!-- svelte-ignore a11y_autofocus -->
       <input
         type="search"
@@ -150,6 +151,7 @@
               {/each}
             </select>
           {:else}
+            <!-- The user opened this dialog to type. -->
             <!-- svelte-ignore a11y_autofocus -->
             <input
               type="text"

@@ -235,6 +235,7 @@
       />
     {/if}
     {#if embedding.has('panel') && moment !== null}
+      <!-- A pane that scrolls must be reachable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <section class="panel flow" id="side-panel" aria-label={t().why} tabindex="0">
         <WhyTab {run} {moment} asksQuestions />

@@ -11,6 +11,7 @@
   }
 </script>
 
+<!-- Esc closes the entry wherever the focus is inside it. -->
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <section
   class="card stack"

@@ -66,6 +66,7 @@
     <label class="field">
       {t().textLabel}
       <!-- A spelling checker may send the text to a server. -->
+      <!-- The user opened this dialog to type. -->
       <!-- svelte-ignore a11y_autofocus -->
       <textarea
         bind:this={field}

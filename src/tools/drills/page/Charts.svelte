@@ -33,6 +33,7 @@
 </script>
 
 <section aria-label={t().charts}>
+  <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="cards" tabindex="0" role="group" aria-label={t().charts}>
     {#each metrics as metric (metric)}

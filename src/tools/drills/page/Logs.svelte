@@ -27,6 +27,7 @@
   <input type="search" aria-label={t().filter} placeholder={t().filter} bind:value={filter} />
   <label class="option"><input type="checkbox" bind:checked={showsFull} />{t().fullEntries}</label>
 </div>
+<!-- A pane that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="lines divided"

@@ -39,6 +39,7 @@
   }
 </script>
 
+<!-- A pane that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="output"

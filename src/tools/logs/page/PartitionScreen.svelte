@@ -157,6 +157,7 @@
         <h2>{t().evidenceTitle}</h2>
       {/if}
       {#key panel === 'event' ? event : panel}
+        <!-- A pane that scrolls must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div
           class="scroller"

@@ -12,6 +12,7 @@
   {t().unrecognisedLines}
 </button>
 {#if open}
+  <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="card stack"

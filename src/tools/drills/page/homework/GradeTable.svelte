@@ -58,6 +58,7 @@
     </div>
   </div>
   <p class="fine">{t().legend}</p>
+  <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="card scroller" role="group" aria-label={t().grades} tabindex="0">
     <table>

@@ -35,6 +35,7 @@
       {paragraph([ended(imbalance.title), ...imbalance.details.slice(0, 1)])}
     </p>
   {/if}
+  <!-- A pane that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroller" role="group" aria-labelledby={id} tabindex="0">
     <table data-testid="brokers">
