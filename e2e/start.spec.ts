@@ -1,7 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { IS_FULL } from '#testing/sweep';
 
 const START = [
   'node_modules/vite/bin/vite.js',
@@ -23,12 +25,13 @@ test('npm start serves an unchanged build, and ends on its URL @rest', async () 
     expect(output).toMatch(/^Nothing has changed.*\n.*Ctrl\+C.*\nisrscope is at \S+\n$/);
     const response = await fetch(`${output.slice(output.indexOf('http')).trim()}learn/`);
     expect(await response.text()).toContain('<title>How Kafka replication works');
+    expect((await fetch(`${response.url}no-such-article/`)).status).toBe(404);
   } finally {
     server.kill();
   }
 });
 
-test('after a change, npm start serves the page before its articles, and all of it works offline', async ({
+test('after a change, npm start serves the page before its articles, and works offline @rest', async ({
   browser,
 }) => {
   // The site's URL is among what a build is made from.
@@ -38,9 +41,9 @@ test('after a change, npm start serves the page before its articles, and all of 
   server.stdout.on('data', (data: Buffer) => (output += data.toString()));
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   try {
-    await expect.poll(() => output).toMatch(/http:\S+\n$/);
+    await expect.poll(() => output).toMatch(/http:\S+\n/);
     expect(output).toContain('The articles are still being rendered');
-    const url = output.slice(output.indexOf('http')).trim();
+    const url = /http:\S+/.exec(output)?.[0] ?? '';
     const page = await context.newPage();
     await page.goto(`${url}#/kafka/leader-failover`);
     await expect(page.getByTestId('stage')).toBeVisible();
@@ -49,14 +52,14 @@ test('after a change, npm start serves the page before its articles, and all of 
       .map((file) => file.replaceAll('\\', '/'))
       .filter((file) => /\/index\.html$|\.png$/.test(file));
     expect(files).toContain('learn/previews/isrscope.png');
-    // The server answers an unknown path with the page itself.
-    for (const file of files)
-      expect(await (await fetch(url + file.replace('index.html', ''))).text(), file).toMatch(
+    for (const file of files.filter((each) => IS_FULL || each.includes('invent')))
+      expect(await (await fetch(url + file.replace('/index.html', ''))).text(), file).toMatch(
         /^.PNG|<meta name="generator"/,
       );
 
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
     server.kill();
+    await once(server, 'exit');
     await page.reload();
     await expect(page.getByTestId('stage')).toBeVisible();
     await page.goto(`${url}learn/invent/`);

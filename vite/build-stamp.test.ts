@@ -49,12 +49,13 @@ test('neither a failed build nor one into another folder counts', async () => {
   expect(isBuilt(root)).toBe(false);
 });
 
-test('the build of npm start is reused too, and leaves dist alone', async () => {
+test('the build of npm start is reused too, and says nothing about dist', async () => {
+  const start = () => run({ mode: 'start', build: { outDir: 'started' } });
   await run();
-  await run({ mode: 'start' });
-  expect([isBuilt(root), isBuilt(root, 'start')]).toEqual([true, true]);
+  await start();
+  expect([isBuilt(root), isBuilt(root, 'started')]).toEqual([true, true]);
   write('src/main.js', 'console.log(22);');
-  expect(isBuilt(root, 'start')).toBe(false);
-  await run({ mode: 'start' });
-  expect([isBuilt(root), isBuilt(root, 'start')]).toEqual([false, true]);
+  expect(isBuilt(root, 'started')).toBe(false);
+  await start();
+  expect([isBuilt(root), isBuilt(root, 'started')]).toEqual([false, true]);
 });

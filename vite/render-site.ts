@@ -1,7 +1,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { on } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
@@ -11,7 +11,7 @@ import { documents } from './documents.ts';
 import { previewPainter } from './previews.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
-/** The result of one job. The first part is no job's, and has the files that every page loads. */
+/** The result of one job. The first part comes before any job, and has the files that every page loads. */
 export interface RenderedPart extends Omit<SitePart, 'previews'> {
   readonly stylesheet: string;
   readonly pageScript: string;
@@ -28,7 +28,13 @@ export async function renderSite(
   root: string,
   onpart: (part: RenderedPart) => void,
 ): Promise<void> {
-  const folder = await mkdtemp(join(tmpdir(), 'isrscope-site-'));
+  const folder = mkdtempSync(join(tmpdir(), 'isrscope-site-'));
+  const children: ChildProcess[] = [];
+  const cleanUp = (): void => {
+    for (const child of children) child.kill();
+    rmSync(folder, { recursive: true, force: true });
+  };
+  process.on('exit', cleanUp);
   try {
     const assets = new Map<string, string | Uint8Array>();
     let css = '';
@@ -42,23 +48,24 @@ export async function renderSite(
     const names = { stylesheet: hashedName(css, 'css'), pageScript: hashedName(script, 'js') };
     assets.set(names.stylesheet, css).set(names.pageScript, script);
     onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
-    await runJobs(join(folder, 'site.worker.mjs'), ({ pages, charts, previews }, progress) => {
+    const program = join(folder, 'site.worker.mjs');
+    while (children.length < Math.min(PROCESSES_MAX, availableParallelism()))
+      children.push(fork(program, { execArgv: V8_FLAGS, serialization: 'advanced' }));
+    await runJobs(children, ({ pages, charts, previews }, progress) => {
       const files = new Map(Object.entries(previews).map(([path, svg]) => [path, paint(svg)]));
       onpart({ ...names, pages, charts, files, progress });
     });
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    process.off('exit', cleanUp);
+    cleanUp();
   }
 }
 
-/** Shares the site's jobs among a process for each core. */
+/** Shares the site's jobs among the processes. */
 async function runJobs(
-  program: string,
+  children: readonly ChildProcess[],
   onresult: (part: SitePart, shareDone: number) => void,
 ): Promise<void> {
-  const children = Array.from({ length: Math.min(PROCESSES_MAX, availableParallelism()) }, () =>
-    fork(program, { execArgv: V8_FLAGS, serialization: 'advanced' }),
-  );
   let next = 0;
   let done = 0;
   const work = async (child: ChildProcess): Promise<void> => {
@@ -71,11 +78,7 @@ async function runJobs(
     }
     throw new Error('A page of the site could not be rendered. The reason is above.');
   };
-  try {
-    await Promise.all(children.map(work));
-  } finally {
-    for (const child of children) child.kill();
-  }
+  await Promise.all(children.map(work));
 }
 
 async function bundle(root: string, config: InlineConfig) {

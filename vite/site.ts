@@ -1,9 +1,10 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
-import { setPriority, constants } from 'node:os';
+import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { contentTypeOf } from '#cli/static-server';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
+import { addSlash } from './middleware.ts';
 import type { RenderedPart } from './render-site.ts';
 import { tryCharts } from './try-charts.ts';
 
@@ -101,6 +102,12 @@ export function siteAfterwards(securityPolicy: string): Plugin {
   return {
     name: 'site-afterwards',
     apply: (_, { command, mode }) => command === 'build' && mode === 'start',
+    buildStart() {
+      // The build ends with its server. Unlike a signal, `exit` lets the renderer clean up.
+      for (const event of ['disconnect', 'SIGINT', 'SIGTERM'])
+        process.on(event, () => process.exit(1));
+      process.channel?.unref();
+    },
     transformIndexHtml: {
       order: 'post',
       handler(html) {
@@ -113,14 +120,14 @@ export function siteAfterwards(securityPolicy: string): Plugin {
       const { root, build } = this.environment.config;
       process.send?.('page');
       // The user's browser needs the cores more.
-      setPriority(constants.priority.PRIORITY_LOW);
+      setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
       await render(root, (part) => {
         for (const [path, content] of filesOf(part, given)) {
           // The server sends a file as soon as it exists, so it must never be half written.
           const file = join(build.outDir, path);
           mkdirSync(dirname(file), { recursive: true });
-          writeFileSync(`${file}.partial`, content);
-          renameSync(`${file}.partial`, file);
+          writeFileSync(`${file}.${process.pid}`, content);
+          renameSync(`${file}.${process.pid}`, file);
         }
       });
     },
@@ -136,16 +143,14 @@ export function siteOnRequest(): Plugin {
       const application = { script: 'src/main.ts', styles: [] };
       let files: Promise<ReturnType<typeof filesOf>> | undefined;
       watcher.on('change', () => (files = undefined));
+      middlewares.use(addSlash);
       middlewares.use(({ url = '' }, response, next) => {
         const path = url.replace(/^\/|\?.*/g, '').replace(/\/$/, '/index.html');
-        if (/^(zh\/)?(learn|messages)(\/[\w-]+)*$/.test(path)) {
-          response.writeHead(302, { Location: `/${path}/` }).end();
-          return;
-        }
         if (!/^((zh\/)?(learn|messages)|assets)\//.test(path)) {
           next();
           return;
         }
+        if (files === undefined) config.logger.info('Rendering the articles ...');
         files ??= renderWhole(config.root).then((result) =>
           filesOf(result, { url: null, securityPolicy: null, application }),
         );

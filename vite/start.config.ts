@@ -2,11 +2,13 @@
 // serves that while the articles are rendered.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { join } from 'node:path';
 import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
-import { BUILT_FOLDERS, isBuilt } from './build-stamp.ts';
+import { CACHE, inputsOf, isBuilt } from './build-stamp.ts';
+import { addSlash, waitForFiles } from './middleware.ts';
 import { V8_FLAGS } from './v8-flags.ts';
-import { waitForFiles } from './wait-for-files.ts';
 
 const chosenPort = process.env['PORT'];
 
@@ -28,34 +30,50 @@ async function checkPort({ port, host, strictPort }: ResolvedPreviewOptions): Pr
   }
 }
 
+const root = process.cwd();
+/** Named after its sources and never emptied, so that a second `npm start` takes no file from the first. */
+const folder = isBuilt(root) ? 'dist' : join(CACHE, `start-${inputsOf(root)}`);
 let isRendering = false;
+
+/** Keeps the latest earlier build, which another server may still be serving. */
+function deleteOldBuilds(): void {
+  const [, ...old] = (existsSync(CACHE) ? readdirSync(CACHE) : [])
+    .filter((name) => /^start-\w+$/.test(name))
+    .map((name) => join(CACHE, name))
+    .filter((path) => path !== folder)
+    .sort((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs);
+  for (const path of old.flatMap((each) => [each, `${each}-stamp`]))
+    rmSync(path, { recursive: true, force: true });
+}
 
 /** Resolves when the page is written. It is built in a process of its own, so that the server does not keep that memory. */
 async function startBuild(): Promise<void> {
-  const build = fork('node_modules/vite/bin/vite.js', ['build', '--mode', 'start'], {
-    execArgv: V8_FLAGS,
-  });
+  deleteOldBuilds();
+  const args = ['build', '--mode', 'start', '--outDir', folder, '--no-emptyOutDir'];
+  const build = fork('node_modules/vite/bin/vite.js', args, { execArgv: V8_FLAGS });
   isRendering = true;
   build.on('exit', (code) => {
     isRendering = false;
-    if (code !== 0) process.exit(code ?? 1);
+    if (code === 0) console.log('The articles are ready.');
+    else {
+      console.error(
+        '\nThe build did not finish, so the server has stopped. Fix any error above, and run npm start again.',
+      );
+      process.exit(1);
+    }
   });
-  process.on('exit', () => build.kill());
   await once(build, 'message');
 }
 
-const isDistCurrent = isBuilt(process.cwd());
-
 const start: Plugin = {
   name: 'start',
-  async configResolved({ root, preview }) {
+  async configResolved({ preview }) {
     await checkPort(preview);
-    if (isDistCurrent || isBuilt(root, 'start'))
-      console.log('Nothing has changed since the last build.');
+    if (isBuilt(root, folder)) console.log('Nothing has changed since the last build.');
     else await startBuild();
   },
   configurePreviewServer(server) {
-    server.middlewares.use(waitForFiles(server.config.build.outDir, () => isRendering));
+    server.middlewares.use(addSlash).use(waitForFiles(folder, () => isRendering));
     server.printUrls = () => {
       const { local = [], network = [] } = server.resolvedUrls ?? {};
       const wanted = server.config.preview.port;
@@ -63,7 +81,9 @@ const start: Plugin = {
       if (wanted !== 0 && typeof address === 'object' && address?.port !== wanted)
         console.log(`Port ${wanted} is in use. The browser stores runs separately for each port.`);
       if (isRendering)
-        console.log('The articles are still being rendered, so one may take a moment to open.');
+        console.log(
+          'The articles are still being rendered, so for the next minute one may be slow to open.',
+        );
       console.log('Press Ctrl+C to stop.');
       for (const url of [...network, ...local]) console.log(`isrscope is at ${url}`);
     };
@@ -73,8 +93,10 @@ const start: Plugin = {
 export default defineConfig({
   logLevel: 'warn',
   clearScreen: false,
+  // Routes are in the hash, so an unknown path is a 404, as on a static host.
+  appType: 'mpa',
   plugins: [start],
-  build: { outDir: BUILT_FOLDERS[isDistCurrent ? 'production' : 'start'] },
+  build: { outDir: folder },
   // PORT is strict. Without it, the server takes the first free port from 4173 on.
   preview: chosenPort ? { port: Number(chosenPort), strictPort: true } : {},
 });

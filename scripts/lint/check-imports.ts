@@ -12,6 +12,6 @@ const files = readdirSync('src', { recursive: true, withFileTypes: true })
   });
 const problems = importProblems(new Map(files));
 if (problems.length > 0) {
-  console.error([...problems, '\nThe rules are in src/IMPORTS.md.'].join('\n'));
+  console.error(problems.join('\n'));
   process.exitCode = 1;
 }

@@ -26,7 +26,12 @@ const [ALLOWED = [], FORBIDDEN = [], NAMES = []] = [...TEXT.matchAll(/(^\|.*\n)+
       .slice(2)
       .map((row): Rule => {
         const [, files, imports, reason = ''] = row.split('|');
-        return { files: wordsIn(files), imports: wordsIn(imports), reason: reason.trim() };
+        const line = TEXT.split('\n').indexOf(row) + 1;
+        return {
+          files: wordsIn(files),
+          imports: wordsIn(imports),
+          reason: `${reason.trim()} See src/IMPORTS.md:${line}.`,
+        };
       }),
 );
 const WORKER_FOLDERS = /`(protocol < .*)`/.exec(TEXT)?.[1]?.split(' < ') ?? [];
@@ -48,11 +53,15 @@ export function brokenRules(imported: Import): string[] {
   );
   if (isTest) return reasons;
   const row = ALLOWED.find(holds);
-  if (row === undefined) reasons.push('A new folder needs a row.');
+  if (row === undefined) reasons.push('A new folder needs a row in src/IMPORTS.md.');
   else if (!lists(row, ['own', ...row.imports])) reasons.push(row.reason);
   if (!followsWorkerOrder(imported))
-    reasons.push('A folder of the worker imports only those before it.');
-  if (!followsArrow(imported)) reasons.push('A feature imports another only along an arrow.');
+    reasons.push('A folder of the worker imports only those before it in src/IMPORTS.md.');
+  const [importer, other] = [featureOf(from), featureOf(to)];
+  if (importer && other && importer !== other && !FEATURE_ARROWS.get(importer)?.includes(other))
+    reasons.push(
+      `A feature imports another only along an arrow. Move what both need to app/ui, app/run or app/drawing, or add ${importer}→${other} to src/IMPORTS.md.`,
+    );
   return reasons;
 }
 
@@ -63,12 +72,6 @@ function followsWorkerOrder({ from, to }: Import): boolean {
   const reachable = WORKER_FOLDERS.slice(0, WORKER_FOLDERS.indexOf(folder) + 1);
   if (reachable.length === 0) return false;
   return !to.startsWith('worker/') || reachable.includes(folderOf(to) ?? '');
-}
-
-function followsArrow({ from, to }: Import): boolean {
-  const [importer, imported] = [featureOf(from), featureOf(to)];
-  if (importer === undefined || imported === undefined || importer === imported) return true;
-  return FEATURE_ARROWS.get(importer)?.includes(imported) ?? false;
 }
 
 function featureOf(path: string): string | undefined {

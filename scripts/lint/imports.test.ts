@@ -17,7 +17,7 @@ test.each([
   ['app/shell/A.svelte', 'tools/logs/evidence.ts', 'Tools are plug-ins'],
   ['present/A.svelte', 'tools/drills/tool.ts', 'Tools are plug-ins'],
   ['app/shell/A.svelte', 'app/tools.ts', 'Only an entry point'],
-  ['tools/drills/page/A.svelte', 'tools/logs/evidence.ts', 'Tools share nothing'],
+  ['tools/drills/page/A.svelte', 'tools/logs/evidence.ts', 'only the settings reader'],
   ['tools/logs/page/A.svelte', 'tools/logs/reproduce/reproduce.ts', "tool's page is a feature"],
   ['tools/drills/page/A.svelte', 'tools/drills/page/homework/a.ts', 'along an arrow'],
   ['present/A.svelte', 'video/layout/plan.ts', 'along an arrow'],
@@ -52,13 +52,16 @@ test.each([
   ['video/recorder/a.ts', 'playwright'],
 ])('%s may import only types from %s', (from, to) => {
   expect(problemsOf(from, to)).toBe('');
-  expect(problemsOf(from, to, 'import')).not.toBe('');
+  expect(problemsOf(from, to, 'import')).toMatch(/Only `import type`.* See src\/IMPORTS.md:[1-9]/);
 });
 
 test.each([
   "import '#rpc/a';",
   "import a, * as b from '#rpc/a';",
   "import {\n  a,\n  type B as C,\n} from '#rpc/a';",
+  "import {\n  a, // why\n  /* and */ b,\n} from '#rpc/a';",
+  "import a from '#rpc/a' with { type: 'json' };",
+  'import(/* why */ `#rpc/a`);',
   "export * from '#rpc/a';",
   "export type { A } from '#rpc/a';",
   "const load = () =>\n  import(\n    '#rpc/a'\n  );",
@@ -74,14 +77,14 @@ test('a missing file and a circle of types are problems', () => {
     'core/b.ts': "import type { A } from './a';",
   };
   expect(importProblems(new Map(Object.entries(files)))).toEqual([
-    "src/core/a.ts: './c': There is no such file.",
-    'These form a circle: core/a.ts → core/b.ts → core/a.ts',
+    "src/core/a.ts cannot import './c'. There is no such file.",
+    'Circular import: core/a.ts → core/b.ts → core/a.ts. Move what they share to a place of its own.',
   ]);
 });
 
 test('an import from another top-level folder starts at the root', () => {
   const files = { 'engine/a.ts': "import '../core/ids';\nimport '#core/ids';", 'core/ids.ts': '' };
   expect(importProblems(new Map(Object.entries(files)))).toEqual([
-    expect.stringMatching(/'\.\.\/core\/ids': .* starts at the root/),
+    expect.stringMatching(/'\.\.\/core\/ids'\. .* starts at the root/),
   ]);
 });

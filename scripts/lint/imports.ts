@@ -4,7 +4,9 @@ import { brokenRules, FEATURE_ARROWS, type Import } from './import-rules.ts';
 
 /** The formatter gives every import one of these shapes: a statement at the start of a line, or a call. */
 const IMPORT =
-  /^ *(?:import|export) (?<type>type )?(?:[\w$\s,*{}]+ from )?'(?<stated>[^']+)';|\bimport\(\s*'(?<called>[^'/][^']*)'/gm;
+  /^ *(?:import|export) (?<type>type )?(?:[\w$\s,*{}]+ from )?'(?<stated>[^']+)'|\bimport\(\s*['`](?<called>[^'`/$][^'`$]*)['`]/gm;
+/** A comment that begins after a space or a bracket, which leaves URLs and globs alone. */
+const COMMENT = /(?<=^|[\s(])(?:\/\/.*|\/\*[^]*?\*\/)/gm;
 
 /** `files` has the text of each file of the source by its path below `src`. Returns a line for each problem. */
 export function importProblems(files: ReadonlyMap<string, string>): string[] {
@@ -12,10 +14,11 @@ export function importProblems(files: ReadonlyMap<string, string>): string[] {
   const graph = new Map<string, string[]>();
   for (const [from, text] of files) {
     graph.set(from, []);
-    for (const { groups = {} } of text.matchAll(IMPORT)) {
+    for (const { groups = {} } of text.replace(COMMENT, '').matchAll(IMPORT)) {
       const specifier = groups['stated'] ?? groups['called'] ?? '';
       const to = targetOf(from, specifier, files);
-      const report = (reason: string) => problems.push(`src/${from}: '${specifier}': ${reason}`);
+      const report = (reason: string) =>
+        problems.push(`src/${from} cannot import '${specifier}'. ${reason}`);
       if (to === undefined) {
         report('There is no such file.');
         continue;
@@ -25,7 +28,11 @@ export function importProblems(files: ReadonlyMap<string, string>): string[] {
         report('An import from another top-level folder starts at the root, such as #core/ids.');
       graph.get(from)?.push(to);
       const imported: Import = { from, to, isTypeOnly: groups['type'] !== undefined };
-      brokenRules(imported).forEach(report);
+      const broken = brokenRules(imported);
+      const typesWouldDo =
+        broken.length > 0 && brokenRules({ ...imported, isTypeOnly: true }).length === 0;
+      for (const reason of broken)
+        report(typesWouldDo ? `Only \`import type\` is allowed. ${reason}` : reason);
     }
   }
   return [...problems, ...circlesIn(graph), ...circlesIn(FEATURE_ARROWS)];
@@ -50,8 +57,10 @@ function targetOf(
 function circlesIn(graph: ReadonlyMap<string, readonly string[]>): string[] {
   const visited = new Set<string>();
   const visit = (node: string, path: readonly string[]): string[] => {
-    if (path.includes(node))
-      return [`These form a circle: ${[...path.slice(path.indexOf(node)), node].join(' → ')}`];
+    if (path.includes(node)) {
+      const circle = [...path.slice(path.indexOf(node)), node].join(' → ');
+      return [`Circular import: ${circle}. Move what they share to a place of its own.`];
+    }
     if (visited.has(node)) return [];
     visited.add(node);
     return (graph.get(node) ?? []).flatMap((next) => visit(next, [...path, node]));

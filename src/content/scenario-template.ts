@@ -5,8 +5,8 @@
 import { defineScenario } from '#lessons/scenario';
 
 /**
- * To add a scenario, copy this file to library/MODEL/POSITION-NAME.ts and adjust the import. The position orders the
- * list, and the name is its id. Name the recorded run that it is based on in this comment. Then run the tests, review the golden file that
+ * To add a scenario, copy this file to library/MODEL/POSITION-NAME.ts. The position orders the list, and the name is
+ * its id. Name the recorded run that it is based on in this comment. Then run the tests, review the golden file that
  * they write, and commit it.
  */
 export const scenario = defineScenario({

@@ -2,7 +2,7 @@
  * The types of every model, by model id. The core names no model: each one adds its own entry from its
  * `definition.ts`, by declaration merging, so that switches over commands and events stay exhaustive.
  *
- *     declare module '../../core/registry' {
+ *     declare module '#core/registry' {
  *       interface ModelTypes {
  *         example: { config: ExampleConfig; command: ExampleCommand; event: ExampleEvent };
  *       }

@@ -33,6 +33,7 @@ export function chosen(): Chosen {
   return current;
 }
 
+/** This redraws nothing, so the page calls `pageLanguage.show` instead. */
 export function choose(language: Chosen): void {
   current = language;
 }

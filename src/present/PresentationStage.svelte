@@ -79,7 +79,7 @@
   }
 </script>
 
-<!-- The handler is no action, so the keyboard needs none like it. -->
+<!-- The handler only keeps a click from moving the focus, so no key needs to do the same. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
   class="stage"

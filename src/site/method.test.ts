@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { scenarios } from '#content/catalogue';
 import { METHOD_STEPS, textsOf } from '#content/questions/method';
 import { METHOD_QUESTION } from '#core/method-question';
 import { loadLanguage } from '#i18n/load';
@@ -9,9 +8,7 @@ import { choose } from '#i18n/messages';
 async function pagesOfLesson() {
   const { siteJobs } = await import('./site-jobs');
   const { SITE_TOOLS } = await import('./tools');
-  const job = (await siteJobs(SITE_TOOLS))[
-    scenarios.findIndex(({ id }) => id === 'follower-leaves-the-isr')
-  ];
+  const job = (await siteJobs(SITE_TOOLS)).get('follower-leaves-the-isr');
   return (await job?.())?.pages ?? [];
 }
 

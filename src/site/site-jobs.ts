@@ -7,6 +7,7 @@ import { glossaryText } from '#app/ui/glossary/glossary-text';
 import { common } from '#app/ui/messages/common';
 import { contentTitle } from '#app/ui/routes/content-pages';
 import { COURSE } from '#content/course/order';
+import { ONE_MINUTE } from '#content/one-minute';
 import { questionGroups } from '#content/questions/index';
 import { chosen, type Language } from '#i18n/messages';
 import { questionPath } from '#input/article-path';
@@ -40,29 +41,29 @@ interface Edition {
   readonly tools: readonly SiteTool[];
 }
 
-/** The site as jobs that can be done in any order, one at a time. Only the essay, the course, the overview, the method, the glossary, the legend and the tools' pages are translated. */
+/** The site as jobs that can be done in any order, one at a time. A scenario's job has its id. Only the essay, the course, the overview, the method, the glossary, the legend and the tools' pages are translated. */
 export async function siteJobs(
   tools: readonly SiteTool[],
-): Promise<readonly (() => Promise<SitePart>)[]> {
+): Promise<ReadonlyMap<string, () => Promise<SitePart>>> {
   registerTools(tools);
   const reader = new Reader();
   const [chinese, english] = [
     await editionIn('zh', reader, tools),
     await editionIn('en', reader, tools),
   ];
-  // The essay comes first, because the home page leads to it and `npm start` serves each page once it is rendered.
-  return [
-    ...[english, chinese].map(({ language }) => async () => {
-      await reader.choose(language);
-      return await essayPage(reader.simulator);
-    }),
-    () => otherPages(reader, [english, chinese]),
-    ...english.entries.map(
-      ({ id }) =>
-        () =>
-          scenarioPages(reader, id, [english, chinese]),
-    ),
-  ];
+  const essayIn = (language: Language) => async () => {
+    await reader.choose(language);
+    return await essayPage(reader.simulator);
+  };
+  const jobOf = (id: string) => [id, () => scenarioPages(reader, id, [english, chinese])] as const;
+  // `npm start` serves each page once it is rendered, so those that the home page leads to come first.
+  return new Map([
+    ['essay', essayIn('en')],
+    jobOf(ONE_MINUTE.scenarioId),
+    ['other pages', () => otherPages(reader, [english, chinese])],
+    ['Chinese essay', essayIn('zh')],
+    ...english.entries.map(({ id }) => jobOf(id)),
+  ]);
 }
 
 async function editionIn(

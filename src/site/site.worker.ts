@@ -2,7 +2,7 @@
 import { siteJobs } from './site-jobs';
 import { SITE_TOOLS } from './tools';
 
-const jobs = siteJobs(SITE_TOOLS);
+const jobs = siteJobs(SITE_TOOLS).then((byName) => [...byName.values()]);
 
 process.on('message', (index: number) => {
   // A rejection ends the process, and so the build.

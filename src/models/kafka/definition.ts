@@ -7,7 +7,7 @@ import type { KafkaEvent } from './events';
 import { FAULT_RULES } from './faults';
 import { KAFKA_METRICS } from './metrics/metrics';
 
-declare module '../../core/registry' {
+declare module '#core/registry' {
   interface ModelTypes {
     kafka: { config: KafkaConfig; command: KafkaCommand; event: KafkaEvent };
   }

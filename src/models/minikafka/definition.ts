@@ -6,7 +6,7 @@ import type { MiniKafkaEvent } from './events';
 import { FAULT_RULES } from './faults';
 import { MINIKAFKA_METRICS } from './metrics';
 
-declare module '../../core/registry' {
+declare module '#core/registry' {
   interface ModelTypes {
     minikafka: { config: MiniKafkaConfig; command: MiniKafkaCommand; event: MiniKafkaEvent };
   }

@@ -1,7 +1,7 @@
 import type { Tool } from '#input/tool';
 import { checkTool as t } from './messages/check-tool';
 
-declare module '../../input/tool' {
+declare module '#input/tool' {
   interface ToolPages {
     /** `#/check`, `#/check?replicas=3&acks=1`: Check a configuration, with settings named as the options of `isrscope check`. `storage=ephemeral` says that disks do not survive a crash. */
     check: true;

@@ -57,7 +57,7 @@ export interface DrillRequests {
   grades: Call<{ roster: Roster; known?: Results }, Tagged<'grades', { results: Results }>>;
 }
 
-declare module '../../../worker/protocol/requests' {
+declare module '#worker/protocol/requests' {
   // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- merges the two
   interface Requests extends DrillRequests {}
 }

@@ -101,8 +101,8 @@ export type Drawn = Picture & Pick<Scene, 'bar' | 'layout' | 'columns'>;
 type Phase = Pick<Moment, 'before' | 'frame'> & { phase: number };
 
 /**
- * A stage of one size. For a phase, it gives what is drawn while that passes, from 0 to 1. After the last phase, the frame
- * is at rest. As on the page, a keyframe is laid out once, and a phase has one picture, which follows the latest share.
+ * A stage of one size, which gives a phase's picture for a share from 0 to 1. After the last phase, the frame is at rest.
+ * As on the page, a phase has only one picture, so read it before you ask for the next share.
  */
 export function stageOf(size: Size, attention: Attention = {}) {
   const byContents = new Map<string, ReturnType<typeof remembering<Scene>>>();
@@ -129,7 +129,7 @@ export function stageOf(size: Size, attention: Attention = {}) {
   };
 }
 
-/** One phase, in pictures that stay as they are. */
+/** Like `stageOf` for one phase, but each share gets a picture of its own. */
 export function picturesIn(
   moment: Phase,
   size: Size = DESKTOP,

@@ -4,6 +4,14 @@ import type { Connect } from 'vite';
 
 const CHECK_EVERY_MS = 100;
 
+/** An article's relative URLs are wrong without the slash after its folder. A static host adds it too. */
+export const addSlash: Connect.NextHandleFunction = ({ url = '' }, response, next) => {
+  const [, folder, query = ''] =
+    /^(\/(?:zh\/)?(?:learn|messages)(?:\/[\w-]+)*)(\?.*)?$/.exec(url) ?? [];
+  if (folder === undefined) next();
+  else response.writeHead(302, { Location: `${folder}/${query}` }).end();
+};
+
 /** Holds a request back until its file exists in the folder, or until nothing more is being written there. */
 export function waitForFiles(folder: string, isWriting: () => boolean): Connect.NextHandleFunction {
   return ({ url = '' }, response, next) => {

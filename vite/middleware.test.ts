@@ -2,7 +2,20 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { waitForFiles } from './wait-for-files';
+import { addSlash, waitForFiles } from './middleware';
+
+test.each([
+  ['/learn/invent', '/learn/invent/'],
+  ['/zh/messages?from=mail', '/zh/messages/?from=mail'],
+  ['/learn/invent/', undefined],
+  ['/learn/previews/invent.png', undefined],
+])('%s is redirected to %s', (url, expected) => {
+  const writeHead = vi.fn(() => ({ end: vi.fn() }));
+  const next = vi.fn();
+  addSlash({ url } as never, { writeHead } as never, next);
+  expect(writeHead.mock.calls).toEqual(expected ? [[302, { Location: expected }]] : []);
+  expect(next).toHaveBeenCalledTimes(expected ? 0 : 1);
+});
 
 test('a request waits for its file, but only while files are being written', () => {
   vi.useFakeTimers();
