@@ -123,9 +123,13 @@ describe.each([
     expect(isrscope('run', 'slow-follower')).toMatchObject({ status: 0, stderr: '' });
     const { status, stdout } = isrscope('run', 'mine.json', '--json');
     expect(status).toBe(0);
-    expect(stdout.trim().split('\n').at(-1)).toBe(
-      '{"leader":1,"leaderEpoch":0,"isr":[1,2,3],"highWatermark":1}',
-    );
+    expect(JSON.parse(stdout.trim().split('\n').at(-1) ?? '')).toEqual({
+      leader: 1,
+      leaderEpoch: 0,
+      isr: [1, 2, 3],
+      highWatermark: 1,
+      summary: expect.objectContaining({ isAllClear: true }) as object,
+    });
   });
 
   test('runs the library’s example in Node', () => {
