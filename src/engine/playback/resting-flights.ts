@@ -160,13 +160,13 @@ function stayingErrors(place: Place): readonly Flight[] {
   travels.slice(recent, end).forEach(({ message, change }, at) => {
     if (change === 'sent' && errors.size > 0 && !isResponse(message))
       errors.delete(attemptOf(message));
-    const matters =
-      change === 'arrived' &&
-      (message.kind.startsWith('Produce') || isAbout(step?.topics ?? [], message));
-    if (!matters) return;
+    if (change !== 'arrived') return;
     const check = message.kind === 'Produce' ? checkOnArrival(place, travels, recent + at) : null;
     if (check !== null) errors.set(attemptOf(message), { ...flightOf(message, 'failed'), check });
-    else if (errorIn(message) !== null)
+    else if (
+      errorIn(message) !== null &&
+      (message.kind.startsWith('Produce') || isAbout(step?.topics ?? [], message))
+    )
       errors.set(attemptOf(message), planned(flightOf(message, 'failed'), place));
   });
   return [...errors.values()];

@@ -3,20 +3,25 @@ import type { FrameIndex } from '#core/ids';
 import { InputError } from '#core/model';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
+import { isolate } from '#i18n/user-text';
 import type { Scenario } from '#lessons/scenario';
 import { checkLength } from '#lessons/try-it/check-try-it';
 import { MEASURES, type Measured } from '#lessons/try-it/measures';
 import { tryLabel } from '#input/try-position';
 import { optionsOf, valuesOf, type Cause, type Shown, type TryIt } from '#lessons/try-it/try-it';
+import { loadModel } from '#models/load';
+import { worker as t } from '../messages/worker';
 import type { TryChart } from '../protocol';
 import { replayInput } from '../runs/replay';
+import { runCommands } from '../runs/run-commands';
 import { scenarioRun } from '../storage/run';
 import { sameData } from '../storage/same-data';
 import { Cancelled } from '../tasks/long-task';
 import { checkConfig } from '../validation/check-input';
 import { failureOf, Rejection } from '../validation/rejection';
-import { vary, type Variation, type VariedRun } from '../vary';
+import { vary, type Variation } from '../vary';
 import { faultsOf } from '../vary/faults';
+import { startVaried } from '../vary/replay-varied';
 
 export interface Point {
   readonly value: number;
@@ -40,7 +45,7 @@ const CACHED_FRAMES = 40_000;
 
 export class Sweep {
   private readonly points = new Map<string, Point>();
-  private readonly tracks = new Map<string, TrackHandle>();
+  private readonly runs = new Map<string, PointRun>();
 
   private constructor(
     private readonly lesson: Scenario,
@@ -51,24 +56,26 @@ export class Sweep {
   /** Rejects with an InputError if the run cannot be played, or lacks a fault or a setting that is varied. */
   static async of(lesson: Scenario, tryIt: TryIt): Promise<Sweep> {
     const { config = lesson.config, commands } = tryIt;
-    const original = await inField('tryIt', () => replayed(lesson, { config, commands }));
+    const original = await inField('tryIt', () => {
+      const run = { ...scenarioRun(lesson).run, config: checkConfig(lesson.modelId, config) };
+      return replayInput({ run, commands });
+    });
     return new Sweep(lesson, tryIt, original);
   }
 
   /** Rejects with an InputError if the run cannot be varied in this way. */
   async at(position: Position): Promise<PointRun> {
     const label = tryLabel(position);
-    const track = this.tracks.get(label) ?? (await this.run(position));
-    const point = this.points.get(label) ?? pointOf(this.tryIt, position, track);
-    this.points.set(label, point);
-    this.tracks.delete(label);
+    const run = this.runs.get(label) ?? (await this.run(position));
+    this.points.set(label, run.point);
+    this.runs.delete(label);
     let frames = 0;
-    for (const [other, { frameCount }] of [...this.tracks].reverse()) {
-      frames += frameCount;
-      if (frames > CACHED_FRAMES) this.tracks.delete(other);
+    for (const [other, { track }] of [...this.runs].reverse()) {
+      frames += track.frameCount;
+      if (frames > CACHED_FRAMES) this.runs.delete(other);
     }
-    this.tracks.set(label, track);
-    return { point, track };
+    this.runs.set(label, run);
+    return run;
   }
 
   /** Runs one more position, first those with this option, and returns all that is known. */
@@ -104,21 +111,25 @@ export class Sweep {
         await this.at({ value, option });
   }
 
-  private async run({ value, option }: Position): Promise<TrackHandle> {
-    const { slider, switch: second } = this.tryIt;
+  private async run(position: Position): Promise<PointRun> {
+    const { lesson, tryIt, original } = this;
+    const { value, option } = position;
+    const { slider, switch: second } = tryIt;
     const switched = second && option !== null ? variationsOf(second.varies, option) : [];
-    await inField('tryIt.switch', () => vary(this.original, switched));
-    return await inField('tryIt.slider', () => {
-      const varied = vary(this.original, [...switched, ...variationsOf(slider.varies, `${value}`)]);
+    await inField('tryIt.switch', () => vary(original, switched));
+    return await inField('tryIt.slider', async () => {
+      const varied = vary(original, [...switched, ...variationsOf(slider.varies, `${value}`)]);
       checkLength(varied.commands, 'commands');
-      return replayed(this.lesson, varied);
+      const { track, rest } = startVaried(await loadModel(lesson.modelId), original, varied);
+      const frames = [...track.frames({ from: 0, to: track.frameCount })];
+      await runCommands(track, rest, {
+        activity: t().replaying(isolate(lesson.title)),
+        pathOf: () => 'commands',
+        listen: () => (frame) => frames.push(frame),
+      });
+      return { point: pointOf(tryIt, position, track, frames), track };
     });
   }
-}
-
-function replayed(lesson: Scenario, { config, commands }: Omit<VariedRun, 'shared'>) {
-  const run = { ...scenarioRun(lesson).run, config: checkConfig(lesson.modelId, config) };
-  return replayInput({ run, commands });
 }
 
 /** Reports wrong input as that of a field of the lesson. */
@@ -159,8 +170,12 @@ function variationsOf(cause: Cause, text: string): readonly Variation[] {
   }
 }
 
-function pointOf(tryIt: TryIt, { value, option }: Position, track: TrackHandle): Point {
-  const frames = track.frames({ from: 0, to: track.frameCount });
+function pointOf(
+  tryIt: TryIt,
+  { value, option }: Position,
+  track: TrackHandle,
+  frames: readonly Frame[],
+): Point {
   const outcome = MEASURES[tryIt.outcome](frames);
   const region = tryIt.regions.findIndex(({ when = [] }) =>
     when.every(({ measure, min = 0, max = Infinity }) => {
