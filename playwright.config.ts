@@ -17,7 +17,7 @@ const WEBKIT_TESTS = 'webkit/*.spec.ts';
 const BENCHMARK_TEST = 'bench.spec.ts';
 const viewport = { width: 1280, height: 720 };
 
-// `npm test` runs the journeys whose title ends with `@quick`: those of the three uses, storage and the articles.
+// `npm test` runs the journeys whose title ends with `@quick`: those of the three uses and of storage.
 // `npm run test:rest` runs those with `@rest`, and `npm run test:full` every test.
 export default defineConfig({
   testDir: 'e2e',

@@ -20,7 +20,7 @@ const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$
 const allOf = (html: string, pattern: RegExp) =>
   [...html.matchAll(pattern)].map(([, one]) => one ?? '');
 
-test('without scripts, every page is reached from the home page, and is small and its own @quick', () => {
+test('without scripts, every page is reached from the home page, and is small and its own @rest', () => {
   const pages = new Map([['', fileAt('').toString()]]);
   const files = new Map<string, Buffer>();
   const broken: string[] = [];

@@ -1,5 +1,6 @@
 import { defineConfig, type Plugin } from 'vite';
 import { BLANK_PAGE } from './blank-page.ts';
+import { BUILT_PAGE } from './built-page.ts';
 
 /** Saves the CPU of compressing every response, and of asking again for files whose names contain their hash. */
 export const cheapResponses: Plugin = {
@@ -14,5 +15,5 @@ export const cheapResponses: Plugin = {
   },
 };
 
-/** Serves `dist` to the browser tests. */
-export default defineConfig({ plugins: [cheapResponses] });
+/** Serves the built page to the browser tests. */
+export default defineConfig({ plugins: [cheapResponses], build: { outDir: BUILT_PAGE } });

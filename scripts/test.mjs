@@ -27,6 +27,9 @@ const suite = isFull ? 'full' : process.argv.includes('--rest') ? 'rest' : 'quic
 rmSync(`${root}reports`, { recursive: true, force: true });
 // svelte-check would go on checking its copy of a deleted component.
 rmSync(`${root}.svelte-check`, { recursive: true, force: true });
+const needsBuild = !(await isBuilt());
+// The articles are most of a build, and no quick test reads them.
+const pageFolder = needsBuild && suite === 'quick' ? 'node_modules/.cache/isrscope/page' : null;
 const env = {
   // The type checker is a Go program, and fewer garbage collections save a quarter of its CPU time.
   GOGC: '400',
@@ -34,6 +37,7 @@ const env = {
   ...process.env,
   PORT: process.env.PORT ?? String(await freePort()),
   SUITE: suite,
+  BUILT_PAGE: pageFolder ?? 'dist',
   ...(isFull ? { FULL: '1' } : {}),
 };
 const failures = [];
@@ -42,7 +46,7 @@ const durations = [];
 // Vitest would leave one core free, which would then be idle once the lint has ended.
 await Promise.all([
   runScript('unit', { args: [`--maxWorkers=${Math.min(4, availableParallelism())}`] }),
-  runInOrder(...((await isBuilt()) ? [] : ['build']), ...CHECKS[suite]),
+  build().then(() => runInOrder(...CHECKS[suite])),
 ]);
 if (failures.length === 0) await runScript('e2e', { args: await browserArguments(), live: true });
 
@@ -58,6 +62,11 @@ process.exitCode = failures.length === 0 ? 0 : 1;
 
 async function isBuilt() {
   return (await importTypeScript('vite/build-stamp.ts')).isBuilt(root);
+}
+
+async function build() {
+  const args = pageFolder ? ['--mode', 'page', '--outDir', pageFolder, '--emptyOutDir'] : [];
+  if (needsBuild) await runScript('build', { args });
 }
 
 /** Runs npm scripts one after the other, until any script has failed. */

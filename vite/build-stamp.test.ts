@@ -29,7 +29,7 @@ test.each<[string, () => unknown]>([
   ['a source is added', write.bind(null, 'src/other.js', '')],
   ['a built file is damaged', write.bind(null, 'dist/index.html', '')],
   ['the site gets another URL', () => vi.stubEnv('SITE_URL', 'https://other.example/')],
-  ['a build for recording replaces it', () => run({ mode: 'recording' })],
+  ['a build without articles replaces it', () => run({ mode: 'page' })],
 ])('a build is reused until %s', async (_, change) => {
   expect(isBuilt(root)).toBe(false);
   await run();

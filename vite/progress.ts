@@ -13,13 +13,13 @@ export function buildProgress(): { plugin: Plugin; onRendered: (share: number) =
     config: () => ({ logLevel: 'warn' }),
     buildStart() {
       isShown = true;
-      const isPageOnly = this.environment.config.mode === 'start';
-      console.log(`Building the page${isPageOnly ? '' : ' and its articles'} ...`);
+      const isWhole = this.environment.config.mode === 'production';
+      console.log(`Building the page${isWhole ? ' and its articles' : ''} ...`);
     },
     writeBundle() {
       const { mode, build } = this.environment.config;
       console.log(
-        `Built ${mode === 'start' ? 'the page' : build.outDir} in ${Math.round(process.uptime())} s.`,
+        `Built ${mode === 'production' ? build.outDir : 'the page'} in ${Math.round(process.uptime())} s.`,
       );
     },
   };

@@ -49,7 +49,7 @@ function applicationIn(html: string): Deployment['application'] {
   return { script: named('js')[0] ?? '', styles: named('css') };
 }
 
-/** Writes the articles, and puts the home page into `index.html`. A build for recording videos needs neither. */
+/** Writes the articles, and puts the home page into `index.html`. The mode `page` has neither, for videos and `npm test`. */
 export function site(securityPolicy: string, onprogress: (share: number) => void): Plugin[] {
   let root = '';
   let url: string | null = null;
@@ -58,7 +58,7 @@ export function site(securityPolicy: string, onprogress: (share: number) => void
   let charts: Promise<RenderedPart['charts']> | undefined;
   const pages: Plugin = {
     name: 'site',
-    apply: (_, { command, mode }) => command === 'build' && !['recording', 'start'].includes(mode),
+    apply: (_, { command, mode }) => command === 'build' && !['page', 'start'].includes(mode),
     configResolved(config) {
       ({ root } = config);
       url = siteUrlOf(process.env['SITE_URL']);

@@ -31,7 +31,7 @@ export async function openSite(root, folder, encoder) {
     const { build } = await import('vite');
     await build({
       root,
-      mode: 'recording',
+      mode: 'page',
       logLevel: 'error',
       build: { outDir, emptyOutDir: true },
     });
