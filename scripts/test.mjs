@@ -27,9 +27,6 @@ const suite = isFull ? 'full' : process.argv.includes('--rest') ? 'rest' : 'quic
 rmSync(`${root}reports`, { recursive: true, force: true });
 // svelte-check would go on checking its copy of a deleted component.
 rmSync(`${root}.svelte-check`, { recursive: true, force: true });
-const needsBuild = !(await isBuilt());
-// The articles are most of a build, and no quick test reads them.
-const pageFolder = needsBuild && suite === 'quick' ? 'node_modules/.cache/isrscope/page' : null;
 const env = {
   // The type checker is a Go program, and fewer garbage collections save a quarter of its CPU time.
   GOGC: '400',
@@ -37,9 +34,13 @@ const env = {
   ...process.env,
   PORT: process.env.PORT ?? String(await freePort()),
   SUITE: suite,
-  BUILT_PAGE: pageFolder ?? 'dist',
   ...(isFull ? { FULL: '1' } : {}),
 };
+// This check must follow the copy of the environment, because Vite sets NODE_ENV when it bundles the check.
+const needsBuild = !(await isBuilt());
+// The articles are most of a build, and no quick test reads them.
+const pageFolder = needsBuild && suite === 'quick' ? 'node_modules/.cache/isrscope/page' : null;
+env.BUILT_PAGE = pageFolder ?? 'dist';
 const failures = [];
 const durations = [];
 
