@@ -124,8 +124,16 @@ export interface ConsumerClientView extends ClientView {
   readonly read: number;
   /** The Java exception that poll() threw, such as `LogTruncationException`. */
   readonly exception: string | null;
+  /** Its newest request that a broker rejected, with the leader epoch in it and the time at which the response arrived. */
+  readonly lastRejection?: ConsumerRejection;
   /** The follower that it fetches from (FF-20); absent while it fetches from the leader. */
   readonly readReplica?: BrokerId;
   /** The follower that the leader names, but that the consumer cannot use. It gets no records meanwhile. */
   readonly unusableReplica?: BrokerId;
+}
+
+export interface ConsumerRejection {
+  readonly error: string;
+  readonly leaderEpoch: LeaderEpoch | null;
+  readonly atMs: Ms;
 }

@@ -37,3 +37,8 @@ export function isLive(command: Command | null | undefined): command is Command 
   const { type, live } = (command ?? {}) as Partial<LiveCommand>;
   return type === 'advanceClock' && live === true;
 }
+
+/** Whether a command only lets time pass. */
+export function isWait(command: Command | null | undefined): boolean {
+  return command?.type === 'advanceClock' || command?.type === 'runUntil';
+}

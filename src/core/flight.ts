@@ -13,6 +13,8 @@ export interface Flight {
   readonly progress: number;
   /** Null unless the check of the request is shown. */
   readonly check: Check | null;
+  /** How many like requests it stands for; absent for one. */
+  readonly count?: number;
 }
 
 /** The id of a fetch that is known only from the state of its broker or its follower. */

@@ -33,6 +33,8 @@ export interface WhyNot {
   readonly reason: string;
   /** What is in the way, without what follows from it. Its words stay the same for as long as it lasts. */
   readonly obstacle?: string;
+  /** If the obstacle is that the ISR waits for a member: what holds that member up. */
+  readonly holdUp?: string;
   readonly remedy: string;
   /** With `newAttempt` the moment has passed, and the remedy is what to do differently. */
   readonly needs: 'action' | 'time' | 'newAttempt';

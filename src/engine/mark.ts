@@ -1,5 +1,3 @@
-import { markNames } from './messages/mark-names';
-
 /** How the timeline draws an event. The page defines each mark in its table of glyphs. */
 export type Mark =
   | 'lost'
@@ -48,9 +46,3 @@ export type Mark =
   | 'fetch'
   | 'clock'
   | 'routine';
-
-/** What a step or a label is called after this mark; null if the mark is too common for that. */
-export function nameOfMark(mark: Mark): string | null {
-  const names: Partial<Record<Mark, string>> = markNames();
-  return names[mark] ?? null;
-}

@@ -6,6 +6,7 @@ import type { MetricChanges } from './metric-changes';
 import { addPartitionRow, type PartitionRows } from './partitions/partition-rows';
 import { addEventColumns, addRow, type Rows } from './rows';
 import { concernedBy, situationIn, type ObservedFrame } from './situations';
+import type { StoryEntry } from './story/step';
 import type { TimelineModel } from './timeline-model';
 import type { ClusterConfig } from '#core/config';
 import type { ViolationReason } from '#core/invariant';
@@ -18,6 +19,7 @@ export interface Recorded {
   /** Empty in a run with one partition. */
   readonly partitions: readonly PartitionRows[];
   readonly breaks: Violation[];
+  readonly story: StoryEntry[];
 }
 
 /** The first frame at which an invariant broke, with the values that broke it. Once per invariant and partition. */

@@ -1,12 +1,11 @@
-import { isLive } from '#core/command';
+import { isLive, isWait } from '#core/command';
 import { firstIndex } from '#core/first-index';
 import type { FrameIndex, StepNumber } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
 /** Whether a step lets a cluster's clock run: then one thing happens after another. Any other step happens at once. */
 export function runsClock({ rows, commands }: TrackHandle, step: StepNumber): boolean {
-  const type = commands[step - 1]?.type;
-  return rows.capabilities.network && (type === 'advanceClock' || type === 'runUntil');
+  return rows.capabilities.network && isWait(commands[step - 1]);
 }
 
 /** The first frame at which a command comes after all of the run. */

@@ -30,6 +30,7 @@ export interface PartitionsAt<State> {
 /** An event with the situation around it: with several partitions, that of its own or else of the first. */
 export interface ObservedFrame<State> {
   readonly event: SimulationEvent;
+  readonly state: State;
   readonly before: Situation;
   readonly after: Situation;
   readonly partitions?: {
@@ -102,7 +103,7 @@ export function observeSlice<State>(
       const before = last;
       last = observed(model, before, event, state === viewed ? before.view : viewOf(state));
       viewed = isOutlined ? null : state;
-      onFrame?.({ event, before, after: last });
+      onFrame?.({ event, state, before, after: last });
       return;
     }
     const before = partitions;
@@ -116,6 +117,7 @@ export function observeSlice<State>(
     last = situationIn(partitions, own);
     onFrame?.({
       event,
+      state,
       before: situationIn(before, own),
       after: last,
       partitions: { before, after: partitions, hasSameCause: made[index - 1]?.handled === handled },

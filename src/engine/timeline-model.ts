@@ -21,6 +21,10 @@ export interface TimelineModel<State, Config = ClusterConfig, Past extends Histo
     change: { readonly event: SimulationEvent; readonly after: Situation<Past> },
     config: Config,
   ): ViolationReason | null;
+  /** What the selected thing is waiting for; null if it is as it should be. */
+  whyNotOf(state: State, selection: Selection): WhyNot | null;
+  /** What keeps an aim from being reached; null if nothing does. It needs the `network` capability. */
+  whyNot?(state: State, aim: Aim): WhyNot | null;
   /** Only without the `network` capability: the messages that the frames of one step stand for. */
   readonly impliedMessages?: (
     step: readonly Frame[],
@@ -32,10 +36,7 @@ export interface TimelineModel<State, Config = ClusterConfig, Past extends Histo
 export interface Explainer<State> {
   /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
   explain(state: State, selection: Selection): Explanation | null;
-  /** What the selected thing is waiting for; null if it is as it should be. */
-  whyNotOf(state: State, selection: Selection): WhyNot | null;
-  /** What keeps an aim from being reached; null if nothing does. This and `messages` need the `network` capability. */
-  whyNot?(state: State, aim: Aim): WhyNot | null;
+  /** Only with the `network` capability. */
   readonly messages?: MessageExplainer;
 }
 

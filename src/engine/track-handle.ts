@@ -15,6 +15,7 @@ import { causeIn, rowsBefore, spreadRows } from './partitions/partition-rows';
 import type { Violation } from './record-frame';
 import { emptyRows, lowestLogEnd, truncateRows, type Rows } from './rows';
 import { currentSituation } from './situations';
+import { stepUpTo, type Story } from './story/step';
 import {
   blockOf,
   createTrack,
@@ -47,6 +48,8 @@ export interface TrackHandle {
   readonly stepStarts: readonly FrameIndex[];
   readonly rows: Rows;
   readonly breaks: readonly Violation[];
+  /** Of the whole run, also in a handle that shows one partition. */
+  readonly story: Story;
   readonly frameCount: number;
   /** The messages and timers that the whole run has handled. */
   readonly work: number;
@@ -78,6 +81,9 @@ export interface TrackHandle {
   replaceClock(command: Command): void;
   /** The explainer must be that of the track's model. */
   explainedBy(explainer: Explainer<unknown>): TrackExplainer;
+  /** The model's Why not, asked about the state after a frame. */
+  whyNotOf(frame: FrameIndex, selection: Selection): WhyNot | null;
+  whyNot(frame: FrameIndex, aim: Aim): WhyNot | null;
   /** The frame that made this one happen, or null when its own command did. */
   causeOf(frame: Frame): FrameIndex | null;
   /** What an event says, in one sentence. */
@@ -111,8 +117,6 @@ export interface TrackHandle {
 export interface TrackExplainer {
   readonly track: TrackHandle;
   explain(frame: FrameIndex, selection: Selection): Explanation | null;
-  whyNotOf(frame: FrameIndex, selection: Selection): WhyNot | null;
-  whyNot(frame: FrameIndex, aim: Aim): WhyNot | null;
   /** Null for a model without a network. */
   readonly messages: MessageExplainer | null;
 }
@@ -136,6 +140,8 @@ function handleOf<State>(
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
+    const told = stepUpTo(track.story, frame);
+    if (told?.to === frame && told.state !== undefined) return told.state as State;
     // A person asks several questions about one frame, and a debrief about its neighbours.
     if (asked.states[frame - asked.from] === undefined) asked = statesAround(track, model, frame);
     return asked.states[frame - asked.from] as State;
@@ -146,18 +152,23 @@ function handleOf<State>(
   /** The rows of the partition that was asked for last. Those of all would take too much memory. */
   let spread: { readonly partition: PartitionIndex; readonly rows: Rows } | null = null;
 
-  function explainerOf(handle: TrackHandle, explainer: Explainer<State>): TrackExplainer {
-    const stateOf = (frame: FrameIndex): State => {
-      const partition = handle.partition ?? track.rows.partitions[frame] ?? 0;
-      return model.partitions?.scopedTo(stateAfter(frame), partition) ?? stateAfter(frame);
-    };
+  /** Without a partition, that of the frame's event. */
+  function stateOf(frame: FrameIndex, partition: PartitionIndex | null): State {
+    const state = stateAfter(frame);
+    const scope = partition ?? track.rows.partitions[frame] ?? 0;
+    return model.partitions?.scopedTo(state, scope) ?? state;
+  }
+
+  function questionsAbout(partition: PartitionIndex | null) {
     return {
-      track: handle,
-      explain: (frame, selection) => explainer.explain(stateOf(frame), selection),
-      whyNotOf: (frame, selection) => explainer.whyNotOf(stateOf(frame), selection),
-      whyNot: (frame, aim) => explainer.whyNot?.(stateOf(frame), aim) ?? null,
-      messages: explainer.messages ?? null,
-    };
+      explainedBy: (explainer) => ({
+        track: whole.inPartition(partition),
+        explain: (frame, selection) => explainer.explain(stateOf(frame, partition), selection),
+        messages: explainer.messages ?? null,
+      }),
+      whyNotOf: (frame, selection) => model.whyNotOf(stateOf(frame, partition), selection),
+      whyNot: (frame, aim) => model.whyNot?.(stateOf(frame, partition), aim) ?? null,
+    } satisfies Partial<TrackHandle>;
   }
 
   function preview(step: StepNumber, commands: readonly Command[], partition?: PartitionIndex) {
@@ -169,7 +180,7 @@ function handleOf<State>(
     const own = track.partitions[partition];
     if (own === undefined) throw new RangeError(`there is no partition ${partition}`);
     const one = new OnePartition(partition, track.rows.partitions);
-    const handle: TrackHandle = {
+    return {
       ...whole,
       partition,
       get frameCount() {
@@ -192,7 +203,7 @@ function handleOf<State>(
       frames: (range) => whole.frames(range).map((frame) => one.frame(frame)),
       frame: (index) => one.frame(whole.frame(index)),
       traffic: (range) => one.traffic(whole.traffic(range)),
-      explainedBy: (explainer) => explainerOf(handle, explainer),
+      ...questionsAbout(partition),
       causeOf: (frame) => (one.frameBehind(frame.event) ? null : causeOf(frame, partition)),
       sentenceOf(event, before, after) {
         const other = one.frameBehind(event);
@@ -207,7 +218,6 @@ function handleOf<State>(
       upTo: (step) => whole.upTo(step).inPartition(partition),
       scratchFrom: (step) => whole.scratchFrom(step).inPartition(partition),
     };
-    return handle;
   }
 
   function causeOf({ index, step, event }: Frame, partition: PartitionIndex): FrameIndex | null {
@@ -228,6 +238,7 @@ function handleOf<State>(
     stepStarts: track.stepStarts,
     rows: track.rows,
     breaks: track.breaks,
+    story: track.story,
     get frameCount() {
       return frameCount(track);
     },
@@ -274,7 +285,7 @@ function handleOf<State>(
         implied = { from: -1, messages: [] };
       }
     },
-    explainedBy: (explainer) => explainerOf(whole, explainer),
+    ...questionsAbout(null),
     causeOf: (frame) => causeOf(frame, frame.event.partition ?? 0),
     sentenceOf(event, before, after) {
       const sentence = model.sentenceOf(event, before, after);

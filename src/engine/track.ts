@@ -1,4 +1,4 @@
-import { isLive, type Command } from '#core/command';
+import { isLive, type Command, isWait } from '#core/command';
 import type { FrameIndex, Ms, StepNumber } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import type { Frame } from './frame';
@@ -19,6 +19,7 @@ import {
   type ObservedFrame,
 } from './situations';
 import { runSlice, type Slice } from './slice';
+import { tellFrame } from './story/divide';
 import type { TimelineModel } from './timeline-model';
 import { finish } from './finish';
 
@@ -85,6 +86,7 @@ export function createTrack<State>(
     metricChanges: noChanges(model.metrics, view.brokers.length),
     partitions: partitions?.situations.map(() => emptyPartitionRows(view, model.metrics)) ?? [],
     breaks: [],
+    story: [],
     head,
   };
   appendStep(track, model, null);
@@ -240,6 +242,7 @@ function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
   truncateChanges(track.metricChanges, frame);
   for (const partition of track.partitions) truncatePartitionRows(partition, frame);
   while ((track.breaks.at(-1)?.frame ?? -1) >= frame) track.breaks.pop();
+  while ((track.story.at(-1)?.to ?? -1) >= frame) track.story.pop();
   track.head = { state, view, history, work, partitions };
 }
 
@@ -271,6 +274,7 @@ export function trackUpTo<State>(
     metricChanges: changesUpTo(track.metricChanges, end + 1),
     partitions: track.partitions.map((partition) => partitionRowsUpTo(partition, end + 1)),
     breaks: track.breaks.filter(({ frame }) => frame <= end),
+    story: track.story.slice(0, lastUpTo(track.story, end, ({ to }) => to) + 1),
     head,
   };
 }
@@ -364,16 +368,27 @@ function record<State>(
   slice: Slice<State>,
   onFrame?: FrameListener<State>,
 ): boolean {
+  const { step, command } = slice;
+  const recorded = {
+    firstFrame: track.stepStarts[step] ?? firstFrameOfNewStep(track, step),
+    runsClock: isWait(command),
+  };
   const { end, endsStep } = observeSlice(model, track.head, slice, {
     isRecording: onFrame === undefined,
     onFrame(frame) {
       recordFrame(track, model, frame);
+      tellFrame(track, model, frame, recorded);
       onFrame?.(frame);
     },
   });
   model.assertWellFormed(end.state, slice.command === null ? undefined : track.head.state);
   track.head = end;
   return endsStep;
+}
+
+/** A step that is being appended has a checkpoint at its start, and no entry in `stepStarts` yet. */
+function firstFrameOfNewStep<State>({ checkpoints }: Track<State>, step: StepNumber): FrameIndex {
+  return checkpoints[lastUpTo(checkpoints, step - 1, (each) => each.step) + 1]?.frame ?? 0;
 }
 
 function needsCheckpoint<State>(

@@ -81,6 +81,25 @@ export function brokersNamed(brokers: readonly BrokerId[]): string {
   return brokers.length === 1 ? t().broker(list) : t().brokers(list);
 }
 
+/** More partitions than this are counted instead of named. */
+const PARTITIONS_NAMED = 3;
+
+/** A few partitions by name, and more by their number. */
+export function namedPartitions(names: readonly string[]): string {
+  return names.length > PARTITIONS_NAMED ? t().partitions(names.length) : listed(names);
+}
+
+const HAN = /\p{Script=Han}/gu;
+
+/** A Chinese word has about two characters. */
+export function wordCount(text: string): number {
+  const words = text
+    .replace(HAN, ' ')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word));
+  return words.length + (text.match(HAN)?.length ?? 0) / 2;
+}
+
 /** The text as a sentence starts with it. */
 export function capitalized(text: string): string {
   // A setting keeps its spelling.

@@ -2,19 +2,17 @@ import type { Explainer } from '#engine/timeline-model';
 import type { TrackExplainer, TrackHandle } from '#engine/track-handle';
 import { explain } from './kafka/explain';
 import { messageExplainer } from './kafka/explain/message-journey';
-import { whyNot, whyNotOf } from './kafka/explain/why-not';
 import { kafka } from './kafka/model';
 import { explain as explainMiniKafka } from './minikafka/explain';
-import { whyNotOf as whyNotOfMiniKafka } from './minikafka/explain-why-not';
 import { miniKafka } from './minikafka/model';
 
 /** Apart from the models, because a run plays without them. Importing the models keeps each in one chunk. */
 const EXPLAINERS: Readonly<Record<string, Explainer<unknown>>> = {
-  [kafka.id]: { explain, whyNot, whyNotOf, messages: messageExplainer },
-  [miniKafka.id]: { explain: explainMiniKafka, whyNotOf: whyNotOfMiniKafka },
+  [kafka.id]: { explain, messages: messageExplainer },
+  [miniKafka.id]: { explain: explainMiniKafka },
 };
 
-/** Answers Why and Why not about a run. */
+/** Answers Why about a run. */
 export function explainerOf(track: TrackHandle): TrackExplainer {
   const explainer = EXPLAINERS[track.modelId];
   if (explainer === undefined) throw new Error(`${track.modelId} has no explainer`);

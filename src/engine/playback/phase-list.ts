@@ -35,6 +35,7 @@ export class PhaseList {
   private readonly phases: Phase[] = [];
   private readonly share: number;
   private readonly step: PlannedStep | undefined;
+  private readonly drawn: (flights: readonly Flight[]) => readonly Flight[];
 
   constructor(
     private readonly track: TrackHandle,
@@ -46,9 +47,10 @@ export class PhaseList {
     this.flights = new Map(start.map((flight) => [flight.key, flight]));
     this.nowMs = before.view.nowMs;
     this.step = plan.stepAt(index);
+    this.drawn = plan.drawnAt?.(index) ?? ((flights) => flights);
     this.share = shareFor(
       this.step?.topics ?? [],
-      isLive(track.commands[step - 1]) || showsWholeCluster(track),
+      (isLive(track.commands[step - 1]) && this.step === undefined) || showsWholeCluster(track),
     );
     if (index === 1 && plan.hasLeadIn) {
       for (const flight of start) this.set({ ...flight, state: 'waiting', progress: 1 });
@@ -71,7 +73,7 @@ export class PhaseList {
 
   /** Ends a phase that takes as long as its movement needs, and at least `leastMs`. One that needs no time is left out. */
   end(kind: Phase['kind'], leastMs = 0, toMs = this.nowMs): void {
-    const flights = [...this.flights.values()];
+    const flights = this.drawnFlights();
     const durationMs = Math.max(leastMs, this.movementMs(flights));
     if (durationMs === 0) return;
     const fromMs = this.nowMs;
@@ -96,7 +98,13 @@ export class PhaseList {
   }
 
   /** The request stops, the values meet and stay, and then the result shows. */
-  check(request: Flight, check: Check): void {
+  check(request: Flight, given: Check): void {
+    const checked: Flight = { ...request, state: 'checked', progress: 1, check: given };
+    const check = this.drawn([checked])[0]?.check ?? null;
+    if (check === null) {
+      this.set(checked);
+      return;
+    }
     this.arrive({
       ...request,
       state: 'checking',
@@ -108,14 +116,14 @@ export class PhaseList {
       this.end('handle', COMPARISON_MS.meet);
       this.end('pause', COMPARISON_MS.stay);
     }
-    this.set({ ...request, state: 'checked', progress: 1, check });
+    this.set(checked);
     this.end('handle', COMPARISON_MS.result);
   }
 
   /** A refresh of MiniKafka's ISR evaluates one condition after the other, and then the results stay. */
   evaluateConditions(): void {
     const { nowMs } = this;
-    const flights = [...this.flights.values()];
+    const flights = this.drawnFlights();
     const still = {
       kind: 'handle',
       fromMs: nowMs,
@@ -151,7 +159,7 @@ export class PhaseList {
     for (let part = 1; part <= count; part += 1) {
       const nowMs = part === count ? toMs : fromMs + ((toMs - fromMs) * part) / count;
       move(nowMs);
-      const moves = this.movementMs([...this.flights.values()]) > 0;
+      const moves = this.movementMs(this.drawnFlights()) > 0;
       const leastMs = this.phases.length === 0 && !isLivePlay ? FIRST_WAIT_MS : 0;
       this.end(
         count > 1 ? 'countdown' : moves ? 'travel' : 'wait',
@@ -162,7 +170,8 @@ export class PhaseList {
   }
 
   /** Adds the phase that changes the state, and that ends with the frame's own flights. */
-  finish(flights: readonly Flight[]): Transition {
+  finish(resting: readonly Flight[]): Transition {
+    const flights = this.drawn(resting);
     const { index, step, event, before, after } = this.frame;
     const { nowMs } = after.view;
     const isSeen = event.type !== 'ClockAdvanced' || this.track.lastFrameOf(step) === index;
@@ -178,8 +187,12 @@ export class PhaseList {
     return transitionWith([...this.phases, change], flights);
   }
 
+  private drawnFlights(): readonly Flight[] {
+    return this.drawn([...this.flights.values()]);
+  }
+
   private movementMs(to: readonly Flight[]): number {
-    const from = this.phases.at(-1)?.flights ?? this.start;
+    const from = this.phases.at(-1)?.flights ?? this.drawn(this.start);
     return movementMs({ from, to, share: this.share });
   }
 }

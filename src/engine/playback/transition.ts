@@ -54,6 +54,27 @@ export interface PlaybackPlan {
   readonly showsEpochs: boolean;
   /** The step that a frame leads to. */
   stepAt(frame: FrameIndex): PlannedStep | undefined;
+  /** Chooses the flights that are drawn on the way to a frame. The others take no time. Undefined: all are drawn. */
+  drawnAt?(frame: FrameIndex): ((flights: readonly Flight[]) => readonly Flight[]) | undefined;
+  hurryAt?(frame: FrameIndex): Hurry | undefined;
+}
+
+/** How playing gets to a step in time. Stepping by frames and live play are never hurried in this way. */
+export interface Hurry {
+  /** The transition is sped up to take at most this long. */
+  readonly mostMs: number;
+  /** The first frame from this one on that is a part of a step's chain. */
+  readonly chainAt: FrameIndex;
+}
+
+/** The time that playing gives a transition, at normal speed. */
+export function playingMs({ durationMs }: Transition, hurry: Hurry | undefined): number {
+  return Math.min(durationMs, hurry?.mostMs ?? Infinity);
+}
+
+/** The share of its own time that playing gives each phase of a transition. */
+export function hurriedShare(transition: Transition, hurry: Hurry | undefined): number {
+  return transition.durationMs === 0 ? 1 : playingMs(transition, hurry) / transition.durationMs;
 }
 
 export interface PlannedStep {

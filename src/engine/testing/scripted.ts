@@ -43,6 +43,7 @@ export function scriptedModel(
     history,
     ...readerOf(MEANINGS),
     invariants: [],
+    whyNotOf: () => null,
     metrics: metricIndex(KAFKA_METRICS),
     create: () => ({ step: -1, picture: start }),
     open: play,

@@ -1,5 +1,7 @@
 import { messages, type Value } from '../messages';
 
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
 /** Parts that sentences share: lists, brokers, offsets, processes. */
 export const words = messages('words', {
   begin: (text: Value) => `${text}`.charAt(0).toUpperCase() + `${text}`.slice(1),
@@ -12,6 +14,7 @@ export const words = messages('words', {
   brokers: (list: Value) => `brokers ${list}`,
   offset: (offset: Value) => `offset ${offset}`,
   offsets: (from: Value, last: Value) => `offsets ${from} to ${last}`,
+  partitions: (count: number) => `${NUMBERS[count] ?? count} partitions`,
   aClient: 'a client',
   theController: 'the controller',
   request: (api: Value) => `${api} request`,

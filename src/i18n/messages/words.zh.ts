@@ -13,6 +13,7 @@ export const words: Translation<typeof english> = {
   brokers: (list) => `broker ${list}`,
   offset: (offset) => `偏移量 ${offset}`,
   offsets: (from, last) => `偏移量 ${from} 到 ${last}`,
+  partitions: (count) => `${count} 个分区`,
   aClient: '客户端',
   theController: 'controller',
   request: (api) => `${api} 请求`,

@@ -1,15 +1,7 @@
 /** The words about several partitions that captions and previews share. */
 import type { EventGroup } from '#core/model';
-import { listed, paragraph } from '#i18n/words';
+import { namedPartitions, paragraph } from '#i18n/words';
 import { partitionSentences as t } from './messages/partition-sentences';
-
-/** More partitions than this are counted instead of named. */
-const NAMED_MAX = 3;
-
-/** A few partitions by name, and more by their number. */
-export function namedPartitions(names: readonly string[]): string {
-  return names.length > NAMED_MAX ? t().count(names.length) : listed(names);
-}
 
 /** MP-11: one response has a result for each partition. */
 export function electionSentence({ names, events }: Pick<EventGroup, 'names' | 'events'>): string {

@@ -144,6 +144,7 @@ export function changedConsumer(consumer: Consumer, change: Partial<Consumer>): 
     request: consumer.request,
     response: consumer.response,
     backoff: consumer.backoff,
+    lastRejection: consumer.lastRejection,
     requestMs: consumer.requestMs,
     records: consumer.records,
     read: consumer.read,

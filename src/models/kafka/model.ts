@@ -5,6 +5,7 @@ import type { KafkaConfig } from './config-schema';
 import { create, open } from './create';
 import { decide } from './decide';
 import { KAFKA_4_4, olderRules } from './defaults';
+import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { MEANINGS } from './meanings';
@@ -35,6 +36,8 @@ export const kafka: TimelineModel<KafkaState, KafkaConfig, KafkaHistory> = {
   history,
   invariants: INVARIANTS,
   reasonForViolation,
+  whyNot,
+  whyNotOf,
   metrics: metricIndex(KAFKA_METRICS),
   create,
   open,

@@ -8,6 +8,7 @@ import type { MiniKafkaConfig } from './config-schema';
 import { create } from './create';
 import { decide } from './decide';
 import { evolve } from './evolve';
+import { whyNotOf } from './explain-why-not';
 import { history, type MiniKafkaHistory } from './history';
 import { impliedMessages } from './implied-messages';
 import { INVARIANTS } from './invariants';
@@ -61,6 +62,7 @@ export const miniKafka: TimelineModel<MiniKafkaState, MiniKafkaConfig, MiniKafka
   assertWellFormed,
   ...readerOf(MEANINGS),
   impliedMessages,
+  whyNotOf,
 };
 
 export default miniKafka;

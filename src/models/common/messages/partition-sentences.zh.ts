@@ -3,7 +3,6 @@ import type { Translation } from '#i18n/messages';
 
 /** Chinese of partition-sentences.ts. */
 export const partitionSentences: Translation<typeof english> = {
-  count: (count) => `${count} 个分区`,
   electionFailed: (partitions) => `${partitions} 的选举失败，因为没有合适的副本。`,
   electionSucceeded: (partitions) => `${partitions} 的选举成功。`,
   noElectionNeeded: '没有分区需要选举。',

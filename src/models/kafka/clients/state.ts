@@ -1,4 +1,4 @@
-import type { ClientConfig, ProducedRecordView } from '#core/clients-view';
+import type { ClientConfig, ConsumerRejection, ProducedRecordView } from '#core/clients-view';
 import type { BrokerId, EndPoint, LeaderEpoch, Ms, Offset, PartitionIndex } from '#core/ids';
 import type { LogRecord } from '#core/log';
 import type { Tally } from '#core/tally';
@@ -205,6 +205,8 @@ export interface Consumer extends NetworkClient {
   readonly response: ClientResponseContent | null;
   /** No request is sent before `untilMs`, unless the consumer learns of another leader epoch. */
   readonly backoff: { readonly untilMs: Ms; readonly leaderEpoch: LeaderEpoch } | null;
+  /** No rule reads it. It is kept because a rejected fetch has no event. */
+  readonly lastRejection?: ConsumerRejection | undefined;
   /** When the last request was sent. */
   readonly requestMs: Ms;
   readonly records: readonly LogRecord[];

@@ -122,7 +122,7 @@ function producerView(
 function consumerView(consumer: Consumer): ConsumerClientView {
   const { name, config, settings, polling, position, records, read, exception } = consumer;
   const metadata = consumer.metadata[consumer.partition];
-  const { readReplica, unusableReplica } = consumer;
+  const { readReplica, unusableReplica, lastRejection } = consumer;
   const resting = exception === null ? 'idle' : 'failed';
   return {
     name,
@@ -136,6 +136,7 @@ function consumerView(consumer: Consumer): ConsumerClientView {
     records,
     read,
     exception,
+    ...(lastRejection !== undefined && { lastRejection }),
     ...(readReplica !== undefined && { readReplica: readReplica.broker }),
     ...(unusableReplica !== undefined && { unusableReplica }),
   };

@@ -4,8 +4,7 @@ import { IMPORTANCE } from '#engine/importance';
 import type { Meanings } from '#engine/meaning';
 import type { ModelRows } from '#engine/rows';
 import { lastAbout, newest, searchBack } from '#engine/search-back';
-import { paragraph, capitalized, roundedDuration } from '#i18n/words';
-import { namedPartitions } from '../../common/partition-sentences';
+import { paragraph, capitalized, roundedDuration, namedPartitions } from '#i18n/words';
 import { diskEvents as t } from '../messages/disk-events';
 import type { DiskEvent, LogDirChanged, LogDirWentOffline } from './events';
 

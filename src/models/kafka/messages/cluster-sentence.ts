@@ -94,7 +94,7 @@ export const clusterSentence = messages('cluster-sentence', {
   messagesInFlightLost: (lost: number) =>
     lost === 1 ? '1 message in flight is lost.' : `${lost} messages in flight are lost.`,
   linkOpen: (from: Value, to: Value, delay: Value | null) =>
-    `The link from ${from} to ${to} now delivers messages${delay === null ? '' : ` with a delay of ${delay}`}.`,
+    `The link from ${from} to ${to} now ${delay === null ? 'delivers messages' : `has a delay of ${delay}`}.`,
   becameFollower: (broker: Value, leader: Value, epoch: Value) =>
     `Broker ${broker} starts following broker ${leader} in leader epoch ${epoch}.`,
   learnsOfLeader: (broker: Value, leader: Value, epoch: Value) =>

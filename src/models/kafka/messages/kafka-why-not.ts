@@ -86,7 +86,8 @@ export const kafkaWhyNot = messages('kafka-why-not', {
     `broker ${broker} is about to join the ISR and has not confirmed the newest record`,
   notRecomputed: 'the leader has not checked its followers’ progress again',
   allCommitted: 'every record is already committed',
-  isDeposed: (broker: Value) => `broker ${broker} has been deposed and cannot commit anything`,
+  isDeposed: (broker: Value) =>
+    `the write went to broker ${broker}, which has been deposed and cannot commit anything`,
   responseNotSent: 'the leader has not responded yet',
   awaitsNextAttempt: 'the producer has not sent its next attempt yet',
   noAttemptSucceeded: 'none of the producer’s attempts has been acknowledged yet',
@@ -94,7 +95,7 @@ export const kafkaWhyNot = messages('kafka-why-not', {
   behindRequest: (broker: Value, partition: Value) =>
     `broker ${broker} is still handling the producer’s earlier request for ${partition}`,
   awaitsOldLeader: (broker: Value) =>
-    `the producer’s request to the old leader, broker ${broker}, has not timed out yet`,
+    `the producer is still waiting for the old leader, broker ${broker}`,
   needsWholeIsr: (obstacle: Value) => `acks=all needs the whole ISR and ${obstacle}`,
   cannotChange: (obstacle: Value, controller: Value) =>
     `${obstacle}. Neither the ISR nor the leader can change, since ${controller}`,

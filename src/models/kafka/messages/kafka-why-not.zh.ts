@@ -69,14 +69,14 @@ export const kafkaWhyNot: Translation<typeof english> = {
   notConfirmedOutside: (broker) => `broker ${broker} 即将加入 ISR，但尚未确认最新的记录`,
   notRecomputed: 'leader 还没有重新检查 follower 的进度',
   allCommitted: '所有记录都已提交',
-  isDeposed: (broker) => `broker ${broker} 已失去 leader 身份，无法提交任何记录`,
+  isDeposed: (broker) => `写入发给了 broker ${broker}，而它已失去 leader 身份，无法提交任何记录`,
   responseNotSent: 'leader 尚未响应',
   awaitsNextAttempt: '生产者还没有发出下一次尝试',
   noAttemptSucceeded: '生产者的尝试还没有得到确认',
   attemptUnderWay: '请求或其响应仍在途中',
   behindRequest: (broker, partition) =>
     `broker ${broker} 仍在处理生产者更早发给 ${partition} 的请求`,
-  awaitsOldLeader: (broker) => `生产者发给旧 leader（broker ${broker}）的请求还没有超时`,
+  awaitsOldLeader: (broker) => `生产者还在等旧 leader（broker ${broker}）`,
   needsWholeIsr: (obstacle) => joined('acks=all 需要整个 ISR，而', obstacle),
   cannotChange: (obstacle, controller) =>
     joined(obstacle, '。ISR 和 leader 都无法变更，因为', controller),

@@ -3,9 +3,9 @@ import type { BrokerId } from '#core/ids';
 import type { EventGroup } from '#core/model';
 import { healthOf } from '#core/partition-health';
 import { brokerOf, type ClusterView } from '#core/view';
-import { capitalized, ended, paragraph } from '#i18n/words';
-import { partitionSentences } from '../../common/messages/partition-sentences';
-import { electionSentence, namedPartitions } from '../../common/partition-sentences';
+import { words } from '#i18n/messages/words';
+import { capitalized, ended, paragraph, namedPartitions } from '#i18n/words';
+import { electionSentence } from '../../common/partition-sentences';
 import type { PartitionChanged } from '../controller-events';
 import { diskEvents } from '../messages/disk-events';
 import { severalPartitions as t } from '../messages/several-partitions';
@@ -81,7 +81,7 @@ function metadataSentence(change: PartitionChanged, group: EventGroup): string {
   const { effect, names } = main;
   const [only] = names;
   const subject =
-    names.length === 1 && only !== undefined ? only : partitionSentences().count(names.length);
+    names.length === 1 && only !== undefined ? only : words().partitions(names.length);
   const turned = (health: string) =>
     where(group, (was, is) => healthOf(is) === health && healthOf(was) !== health);
   const offline = effect === 'offline' ? [] : turned('offline');

@@ -71,7 +71,10 @@ function returnRecords(sim: Sim, name: string, response: ClientResponseContent):
 function handleError(sim: Sim, name: string, response: ClientResponseContent): void {
   const { answer, requestLeaderEpoch, currentLeader = null } = response;
   const untilMs = sim.nowMs + backoffMs(consumerOf(sim, name), 'retry', 1);
-  updateConsumer(sim, name, { backoff: { untilMs, leaderEpoch: requestLeaderEpoch ?? -1 } });
+  updateConsumer(sim, name, {
+    backoff: { untilMs, leaderEpoch: requestLeaderEpoch ?? -1 },
+    lastRejection: { error: answer.error ?? '', leaderEpoch: requestLeaderEpoch, atMs: sim.nowMs },
+  });
   if (answer.api === 'Fetch' && answer.error === 'UNKNOWN_LEADER_EPOCH') return;
   handleStaleLeader(sim, name, { broker: answer.broker, currentLeader });
 }

@@ -49,8 +49,9 @@ export function about(subject: EndPoint, obstacle: WhyNot): Obstacle {
 }
 
 /** An obstacle, with what follows from it. */
-export function so({ reason, obstacle = reason, remedy, needs }: WhyNot, effect: string): WhyNot {
-  return { reason: t().so(reason, effect), obstacle, remedy, needs };
+export function so(found: WhyNot, effect: string): WhyNot {
+  const { reason, obstacle = reason, holdUp, remedy, needs } = found;
+  return { reason: t().so(reason, effect), obstacle, ...(holdUp && { holdUp }), remedy, needs };
 }
 
 /** The same for an effect on one broker. */

@@ -68,7 +68,11 @@ function followerObstacle(state: KafkaState, leader: ReplicaState): WhyNot | nul
 function ofMember(state: KafkaState, found: WhyNot | null, isMember: boolean): WhyNot | null {
   return found === null || !isMember
     ? found
-    : withController(state, { ...found, obstacle: t().needsWholeIsr(found.reason) });
+    : withController(state, {
+        ...found,
+        obstacle: t().needsWholeIsr(found.reason),
+        holdUp: found.reason,
+      });
 }
 
 export function commitObstacle(state: KafkaState, partition: Registration): WhyNot | null {

@@ -1,0 +1,78 @@
+/** The words under any picture that no author has captioned. */
+import { isWait } from '#core/command';
+import type { FrameIndex } from '#core/ids';
+import { paragraph } from '#i18n/words';
+import { timeOf } from '../frame-at-time';
+import { mostImportant } from '../importance';
+import { groupSentence } from '../partitions/group-sentence';
+import { showsWholeCluster } from '../playback/resting-flights';
+import { NEWS_MS, type Stretch } from '../stretch';
+import type { TrackHandle } from '../track-handle';
+import { clusterStateAt } from './cluster-state';
+import { byGravity, concernsPartition, stepsBack, stepsIn, type StoryStep } from './step';
+import { textOfStep } from './step-text';
+
+export interface Caption {
+  readonly text: string;
+  /** The frame whose event it tells; null for the state of the cluster. */
+  readonly frame: FrameIndex | null;
+  /** Only if it tells a step. */
+  readonly step?: StoryStep;
+}
+
+/**
+ * The caption of one frame: the step that has just happened, or else what the user's command did, or else what is in the
+ * way. It states only what the picture has reached.
+ */
+export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
+  const command = track.stepOf(frame);
+  const isClock = isWait(track.commands[command - 1]);
+  const from = track.stepStarts[command] ?? 0;
+  for (const step of stepsBack(track.story, frame)) {
+    const isRecent = timeOf(track, frame) - timeOf(track, step.shownAt) <= NEWS_MS;
+    const isNews = step.to === frame || (isClock ? isRecent : step.to >= from);
+    if (!isNews) break;
+    if (concernsPartition(step, track.partition)) return captionOfStep(track, step);
+  }
+  return isClock ? stateAt(track, frame) : captionOfEvents(track, { from, to: frame + 1 });
+}
+
+/** Sums up a stretch by its gravest step, and by its last one, which the picture shows. */
+export function captionOfStretch(track: TrackHandle, stretch: Stretch): Caption {
+  const steps = stepsIn(track.story, stretch.from - 1, stretch.to - 1).filter((step) =>
+    concernsPartition(step, track.partition),
+  );
+  const [gravest] = steps.toReversed().sort((one, other) => byGravity(one.main, other.main));
+  if (gravest === undefined) return captionOfEvents(track, stretch);
+  const caption = captionOfStep(track, gravest);
+  const [before, now] = [gravest.to, stretch.to - 1].map((at) => rolesAt(track, at));
+  if (before === now) return caption;
+  const { headline } = textOfStep(track, gravest);
+  return { ...caption, text: paragraph([headline, stateAt(track, stretch.to - 1).text]) };
+}
+
+/** The sentence of a stretch's most important event, or the state of the cluster if only time has passed. */
+export function captionOfEvents(track: TrackHandle, stretch: Stretch): Caption {
+  const main = mostImportant(track.rows.importances, stretch);
+  if (main === null) return stateAt(track, stretch.to - 1);
+  return { text: sentenceAt(track, main), frame: main };
+}
+
+/** A frame's own event in words. In the cluster view, the frames of a group share them. */
+export function sentenceAt(track: TrackHandle, index: FrameIndex): string {
+  if (showsWholeCluster(track)) return groupSentence(track, index);
+  const { event, before, after } = track.frame(index);
+  return track.sentenceOf(event, before.view, after.view);
+}
+
+function captionOfStep(track: TrackHandle, step: StoryStep): Caption {
+  return { text: textOfStep(track, step).text, frame: step.main.frame, step };
+}
+
+function stateAt(track: TrackHandle, frame: FrameIndex): Caption {
+  return { text: clusterStateAt(track, frame).text, frame: null };
+}
+
+function rolesAt({ rows }: TrackHandle, frame: FrameIndex): string {
+  return [rows.leaders[frame], rows.isrMasks[frame], rows.underReplicated[frame]].join();
+}

@@ -1,0 +1,303 @@
+/**
+ * Divides a run into steps while its frames are recorded. A key event begins a step, unless it belongs to the newest one:
+ *
+ * - It repeats one of that step's key events, in the same partition or in another.
+ * - It is the controller's response to that step's proposal.
+ * - The same command or the same decision of the controller caused both.
+ * - With several partitions, the cluster view shows both in one picture.
+ */
+import type { EventType } from '#core/event';
+import { firstIndex } from '#core/first-index';
+import type { FrameIndex, PartitionIndex } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import { viewOfPartition } from '#core/model';
+import { IMPORTANCE } from '../importance';
+import { rowsBefore } from '../partitions/partition-rows';
+import type { Recorded } from '../record-frame';
+import { concernedBy, type ObservedFrame } from '../situations';
+import type { TimelineModel } from '../timeline-model';
+import {
+  deposedLeadersIn,
+  findChanges,
+  foundInEvent,
+  hasStalled,
+  LASTING_MS,
+  type Found,
+  type PartitionChange,
+} from './key-events';
+import {
+  mainOf,
+  type KeyEvent,
+  type Memory,
+  type PartitionMemory,
+  type StepKind,
+  type StoryEntry,
+  type StoryStep,
+} from './step';
+
+/** A step begins with the frames of this much time before its first key event, such as the request that is rejected. */
+const LEAD_IN_MS = 10;
+/** What follows a key event this soon is a part of the same scene. */
+export const SCENE_MS = 100;
+
+const DECISIONS: readonly StepKind[] = [
+  'election',
+  'leaderless',
+  'shrink',
+  'expand',
+  'reassignment',
+];
+const FAILURES: readonly StepKind[] = ['rejection', 'failure'];
+/** The events by which brokers learn of the controller's decision. They extend its step. */
+const ECHOES: readonly EventType[] = [
+  'IsrCommitted',
+  'BecameLeader',
+  'BecameFollower',
+  'BrokerRegistrationChanged',
+];
+const SENDS: readonly EventType[] = ['RecordSent', 'ProduceSent', 'RecordsAppended'];
+
+const NO_MEMORY: Memory = { hasCommitted: false, partitions: [], failures: [] };
+const UNTOLD: PartitionMemory = { watermark: 'moving', electedMs: -Infinity, hasTwoLeaders: false };
+
+/** The command that is being recorded. */
+export interface RecordedCommand {
+  readonly firstFrame: FrameIndex;
+  readonly runsClock: boolean;
+}
+
+/** Adds to the story what the track's newest frame has to tell. That frame's rows are recorded already. */
+export function tellFrame<State>(
+  track: Recorded,
+  model: TimelineModel<State>,
+  frame: ObservedFrame<State>,
+  command: RecordedCommand,
+): void {
+  // The opening is the same in every run.
+  if (command.firstFrame === 0) return;
+  const { story, rows } = track;
+  const index = rows.kinds.length - 1;
+  const newest = story.at(-1);
+  const memory = newest?.memory ?? NO_MEMORY;
+  const keyEvents = keyEventsOf(track, model, frame, memory).filter(
+    (each) => !command.runsClock || !isOldNews(each, newest, memory),
+  );
+  const isInScene = ({ main }: StoryStep): boolean =>
+    frame.after.view.nowMs - main.after.view.nowMs <= SCENE_MS;
+  if (keyEvents.length === 0) {
+    const isEcho =
+      newest !== undefined &&
+      isDecision(newest.main) &&
+      ECHOES.includes(frame.event.type) &&
+      isInScene(newest);
+    if (isEcho) story.push({ ...newest, to: index, shownAt: index, state: undefined });
+    return;
+  }
+  // A disk that fails by itself halts its broker at once.
+  const isHalting = newest?.isCommanded === false && isOfFault(newest.main);
+  const isSameCause = command.runsClock
+    ? (frame.partitions?.hasSameCause === true || isHalting) &&
+      rows.nowMs[newest?.to ?? -1] === rows.nowMs[index]
+    : (newest?.to ?? -1) >= command.firstFrame;
+  const joins =
+    newest &&
+    (isInGroupOf(track, newest.to) ||
+      keyEvents.every((each) => belongsTo(newest, each, isSameCause)));
+  const all = keyEvents.reduce(withKeyEvent, joins === true ? newest.keyEvents : []);
+  const main = mainOf(all);
+  const step =
+    joins === true
+      ? newest
+      : {
+          from: firstFrameOf(track, main, command),
+          shownAt: index,
+          isCommanded: !command.runsClock,
+          previous: story.length - 1,
+        };
+  const extended = { ...step, to: index, keyEvents: all, main };
+  const isRepeat = joins === true && all.length === newest.keyEvents.length;
+  story.push({
+    ...extended,
+    shownAt: isInScene(extended) ? index : step.shownAt,
+    memory: keyEvents.reduce(remembering, memory),
+    state: isRepeat ? undefined : frame.state,
+  });
+}
+
+/** Whether the newest frame has one picture with an earlier one in the cluster view. */
+function isInGroupOf({ rows: { hasSameCause, kinds } }: Recorded, earlier: FrameIndex): boolean {
+  let first = kinds.length - 1;
+  while (first > earlier && hasSameCause[first] === true) first -= 1;
+  return first === earlier;
+}
+
+function keyEventsOf<State>(
+  track: Recorded,
+  model: TimelineModel<State>,
+  { event, state, before, after, partitions }: ObservedFrame<State>,
+  memory: Memory,
+): readonly KeyEvent[] {
+  const { rows } = track;
+  const frame = rows.kinds.length - 1;
+  const importance = rows.importances[frame] ?? IMPORTANCE.idle;
+  const own = partitions === undefined ? 0 : (event.partition ?? null);
+  const wholeView = (partition: PartitionIndex | null) =>
+    partitions === undefined ? model.view(state) : viewOfPartition(model, state, partition ?? 0);
+  const keyEvents: KeyEvent[] = [];
+  const add = (
+    { count = 1, ...found }: Found,
+    partition: PartitionIndex | null,
+    around: { before: Situation; after: Situation },
+  ): void => {
+    const whole = { view: wholeView(partition), history: around.after.history };
+    const views = partitions?.after.situations.map(({ view }) => view) ?? [whole.view];
+    const { before } = around;
+    keyEvents.push({ ...found, count, frame, partition, event, before, after: whole, views });
+  };
+
+  const ofEvent = foundInEvent(event, importance, () => wholeView(own));
+  if (ofEvent !== null) add(ofEvent, own, { before, after });
+  const { first, end } = concernedBy(event, Math.max(1, track.partitions.length));
+  for (let partition = first; partition < end; partition += 1) {
+    const change: PartitionChange = {
+      event,
+      before: partitions?.before.situations[partition] ?? before,
+      after: partitions?.after.situations[partition] ?? after,
+      memory: memory.partitions[partition] ?? UNTOLD,
+    };
+    const found: Found[] = [];
+    findChanges(found, change, memory.hasCommitted);
+    // A stall is no event, so it takes a frame that has nothing else to tell.
+    const isFree = ofEvent === null && found.length === 0 && !ECHOES.includes(event.type);
+    if (isFree && hasStalled(change, (...asked) => hasWaited(track, partition, ...asked)))
+      found.push({ kind: 'stall', key: '' });
+    for (const each of found) add(each, partition, change);
+  }
+  return keyEvents;
+}
+
+function hasWaited(
+  { rows, partitions }: Recorded,
+  partition: PartitionIndex,
+  leader: number,
+  sinceMs: number,
+): boolean {
+  const { nowMs, brokers } = rows;
+  const later = firstIndex(0, nowMs.length, (frame) => (nowMs[frame] ?? 0) > sinceMs);
+  const own = partitions[partition];
+  const row = (own === undefined ? later : rowsBefore(own, later)) - 1;
+  const { highWatermarks, logEndOffsets } = own ?? rows;
+  const watermark = highWatermarks.at(-1) ?? 0;
+  return (
+    highWatermarks[row] === watermark &&
+    (logEndOffsets[brokers.indexOf(leader)]?.[row] ?? 0) > watermark
+  );
+}
+
+/** Requests that are retried in turn would make a step of every attempt, so each is told once. */
+function isOldNews(keyEvent: KeyEvent, newest: StoryEntry | undefined, memory: Memory): boolean {
+  const isInNewest = newest?.keyEvents.some((each) => isRepeat(each, keyEvent)) === true;
+  if (keyEvent.kind === 'proposal') return isInNewest && newest.main.rejection !== undefined;
+  return (
+    FAILURES.includes(keyEvent.kind) &&
+    memory.failures.includes(keyEvent.key) &&
+    newest?.main.key !== keyEvent.key
+  );
+}
+
+function isRepeat(one: KeyEvent, other: KeyEvent): boolean {
+  return one.kind === other.kind && one.key === other.key && one.partition === other.partition;
+}
+
+function belongsTo({ keyEvents, main }: StoryStep, next: KeyEvent, isSameCause: boolean): boolean {
+  const { kind, key, partition, event, rejection } = next;
+  const own = keyEvents.filter((each) => each.partition === partition);
+  if (own.some((each) => isRepeat(each, next))) return true;
+  const isResponse =
+    rejection?.request === 'alterPartition' ||
+    (event.type === 'PartitionChanged' && event.cause === 'alterPartition');
+  const proposer = 'leader' in event ? event.leader : 'broker' in event ? event.broker : null;
+  const isProposed = own.every(
+    ({ event }) => event.type === 'IsrChangeProposed' && event.leader === proposer,
+  );
+  if (isResponse && own.length > 0 && isProposed) return true;
+  const isAlike = (isOfGroup: (keyEvent: KeyEvent) => boolean) => [main, next].every(isOfGroup);
+  if (isSameCause && (isAlike(isDecision) || isAlike(isOfFault))) return true;
+  if (own.length > 0) return false;
+
+  // The same happens in another partition.
+  if (rejection !== undefined || kind === 'failure') return main.kind === kind && main.key === key;
+  if (kind === 'stall' || kind === 'advance') return main.kind === kind;
+  const isSoon = next.after.view.nowMs - main.after.view.nowMs <= LASTING_MS;
+  return isSoon && keyEvents.some((each) => each.kind === kind && isSameChange(each, next));
+}
+
+function isDecision({ kind }: KeyEvent): boolean {
+  return DECISIONS.includes(kind);
+}
+
+/** The records that a disk loses, and the requests that a crash abandons, are a part of their fault. */
+function isOfFault({ kind, event }: KeyEvent): boolean {
+  const isLostLog = event.type === 'LogTruncated' && event.cause === 'lostLog';
+  return kind === 'fault' || kind === 'repair' || isLostLog || event.type === 'ProduceAbandoned';
+}
+
+function isSameChange({ event: one }: KeyEvent, { event: other }: KeyEvent): boolean {
+  return one.type !== 'IsrChangeProposed' || !('change' in other) || one.change === other.change;
+}
+
+/** A repeat only adds to the first occurrence, whose views are those of the step's words. */
+function withKeyEvent(all: readonly KeyEvent[], next: KeyEvent): readonly KeyEvent[] {
+  const at = all.findIndex((each) => isRepeat(each, next));
+  const first = all[at];
+  if (first === undefined) return [...all, next];
+  // A rejection and its arrival are two events about one request.
+  const count = first.count + (isArrival(next) ? 0 : next.count);
+  if (first.rejection === undefined) return all.with(at, { ...first, count });
+  const senders = [...new Set([...first.rejection.senders, ...(next.rejection?.senders ?? [])])];
+  return all.with(at, { ...first, count, rejection: { ...first.rejection, senders } });
+}
+
+function isArrival({ event }: KeyEvent): boolean {
+  return event.type === 'FetchFailed' || event.type === 'AlterPartitionFailed';
+}
+
+function firstFrameOf(
+  { rows: { nowMs, kinds }, story }: Recorded,
+  { kind, frame }: KeyEvent,
+  command: RecordedCommand,
+): FrameIndex {
+  const free = (story.at(-1)?.to ?? 0) + 1;
+  if (kind === 'commit') {
+    const sent = kinds.findIndex((each, at) => at >= free && SENDS.includes(each));
+    if (sent !== -1) return sent;
+  }
+  const earliest = Math.max(free, command.firstFrame);
+  const sinceMs = (nowMs[frame] ?? 0) - LEAD_IN_MS;
+  return firstIndex(earliest, frame, (at) => (nowMs[at] ?? 0) >= sinceMs);
+}
+
+function remembering(memory: Memory, { kind, key, partition, views }: KeyEvent): Memory {
+  const isOfWatermark = kind === 'stall' || kind === 'advance' || kind === 'commit';
+  const isFailure = FAILURES.includes(kind);
+  const partitions = views.map((view, index): PartitionMemory => {
+    const known = memory.partitions[index] ?? UNTOLD;
+    const is = (wanted: StepKind): boolean => kind === wanted && partition === index;
+    const isNews = !isOfWatermark && !isFailure && known.watermark === 'resumed';
+    let watermark = isNews ? 'moving' : known.watermark;
+    if (is('stall')) watermark = 'stalled';
+    if (is('advance')) watermark = known.watermark === 'stalled' ? 'resumed' : 'moving';
+    if (is('election')) watermark = 'elected';
+    return {
+      watermark,
+      electedMs: is('election') ? view.nowMs : known.electedMs,
+      hasTwoLeaders: (is('twoLeaders') || known.hasTwoLeaders) && deposedLeadersIn(view).length > 0,
+    };
+  });
+  const isKnown = memory.failures.includes(key);
+  return {
+    hasCommitted: memory.hasCommitted || kind === 'commit' || kind === 'advance',
+    partitions,
+    failures: isFailure ? (isKnown ? memory.failures : [...memory.failures, key]) : [],
+  };
+}

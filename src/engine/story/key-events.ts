@@ -1,0 +1,252 @@
+/** Which frames a story has to tell. These functions run for every recorded frame, so their first tests are cheap. */
+import type { SimulationEvent } from '#core/event';
+import { isOfRecords } from '#core/harms';
+import type { BrokerId, EndPoint, Ms } from '#core/ids';
+import type { Situation } from '#core/invariant';
+import { isReplicaOffline } from '#core/log-dir-view';
+import { slice } from '#core/vector';
+import { brokerOf, establishedLeader, linkOf, type ClusterView } from '#core/view';
+import { IMPORTANCE, type Importance } from '../importance';
+import type { KeyEvent, PartitionMemory, Rejection } from './step';
+
+/** A condition that no fault explains is told once it has lasted this long. Most pass within a few ms. */
+export const LASTING_MS = 1_000;
+
+export type Found = Pick<KeyEvent, 'kind' | 'key' | 'rejection' | 'harm'> & {
+  readonly count?: number;
+};
+
+/** The fields that tell one fault, setting or failure from another. */
+const IDENTITY = (
+  'type node broker peer from to change state connected delayMs dir zone voter kind client name ' +
+  'config error exception command bytesPerSecond'
+).split(' ');
+
+function identityOf(event: SimulationEvent): string {
+  return JSON.stringify(IDENTITY.map((field): unknown => Reflect.get(event, field)));
+}
+
+const REPAIRS = [
+  'started',
+  'resumed',
+  'delivered',
+  'diskRepaired',
+  'restored',
+  'healed',
+  'regained',
+];
+
+function isRepair(event: SimulationEvent): boolean {
+  if ('change' in event) return REPAIRS.includes(event.change);
+  if (event.type === 'LinkChanged') return event.state === 'open' && event.delayMs === null;
+  if (event.type === 'ConnectionChanged') return event.connected;
+  return event.type === 'ClusterOpened' || event.type === 'ReplicaRejoined';
+}
+
+/** What an event is by itself. `wholeView` is the cluster after it. */
+export function foundInEvent(
+  event: SimulationEvent,
+  importance: Importance,
+  wholeView: () => ClusterView,
+): Found | null {
+  const rejection = rejectionIn(event, wholeView);
+  if (rejection !== null) {
+    const { request, error } = rejection;
+    const kind = error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'rejection';
+    // A write that was appended and then fails is another matter than one that is rejected.
+    return { kind, key: `${request} ${error} ${event.type === 'ProduceFailed'}`, rejection };
+  }
+  const kind = kindOf(event, importance);
+  if (event.type === 'IsrChangeProposed')
+    return { kind: 'proposal', key: `${event.leader} ${event.proposed.join()}` };
+  return kind === null ? null : { kind, key: identityOf(event) };
+}
+
+function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] | null {
+  if (event.type === 'MessageChanged' && event.change === 'delivered') return 'repair';
+  if (importance < IMPORTANCE.metadata) return null;
+  if (event.type === 'LogTruncated') return 'truncation';
+  if (event.type === 'RecordMisplaced') return 'duplicate';
+  // An operator's election concerns every partition, and most need none.
+  if (event.type === 'ElectionAnswered' && event.partition !== undefined)
+    return event.error === null || event.error === 'ELECTION_NOT_NEEDED' ? null : 'failure';
+  if (importance === IMPORTANCE.failure) return 'failure';
+  if (importance === IMPORTANCE.fault || importance === IMPORTANCE.zone)
+    return isRepair(event) ? 'repair' : 'fault';
+  const isSetting =
+    event.type === 'ConfigChanged' ||
+    event.type === 'ClientConfigured' ||
+    event.type === 'ThrottleChanged' ||
+    (event.type === 'LogStartAdvanced' && event.cause === 'deleteRecords');
+  return isSetting ? 'setting' : null;
+}
+
+/** A broken connection is no rejection, and the sequence is out of order only behind a record that has failed. */
+const FOLLOW_UP_ERRORS = ['NETWORK_EXCEPTION', 'OUT_OF_ORDER_SEQUENCE_NUMBER'];
+
+/** Most elections make the followers' fetches fail once, so a fetch counts only if it is fenced. */
+function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Rejection | null {
+  if (event.type === 'LeaderDiscovered') {
+    // The rejection of a simulated consumer's fetch has no frame of its own.
+    const { clients, nowMs } = wholeView();
+    const { error, atMs } =
+      clients?.consumers.find(({ name }) => name === event.client)?.lastRejection ?? {};
+    return error === 'FENCED_LEADER_EPOCH' && atMs === nowMs
+      ? { request: 'read', error, senders: [] }
+      : null;
+  }
+  // A simulated producer learns of a rejection when it retries.
+  if (event.type === 'RecordRetried') {
+    const error = event.brokerError;
+    return FOLLOW_UP_ERRORS.includes(error) ? null : { request: 'produce', error, senders: [] };
+  }
+  const { error = null } = event as { readonly error?: string | null };
+  if (error === null) return null;
+  const isFenced = error === 'FENCED_LEADER_EPOCH';
+  const of = (request: Rejection['request'], ...senders: BrokerId[]): Rejection => ({
+    request,
+    error,
+    senders,
+  });
+  switch (event.type) {
+    case 'ProduceRejected':
+    case 'ProduceFailed':
+      return of('produce');
+    case 'ClientAnswered':
+      return of('read');
+    case 'RegistrationRefused':
+      return of('heartbeats', event.broker);
+    case 'AlterPartitionAnswered':
+      // With this error, the controller has accepted the proposal.
+      return error === 'NEW_LEADER_ELECTED' ? null : of('alterPartition', event.leader);
+    case 'AlterPartitionFailed':
+      return isFenced ? of('alterPartition', event.leader) : null;
+    case 'FetchAnswered':
+      return isFenced ? of('fetch', event.follower) : null;
+    case 'FetchFailed':
+      return isFenced ? of('fetch', event.broker) : null;
+    default:
+      return isFenced ? of('read') : null;
+  }
+}
+
+/** One partition around an event. */
+export interface PartitionChange {
+  readonly event: SimulationEvent;
+  readonly before: Situation;
+  readonly after: Situation;
+  readonly memory: PartitionMemory;
+}
+
+/** Adds what has changed in a partition to `found`. */
+export function findChanges(found: Found[], change: PartitionChange, hasCommitted: boolean): void {
+  const { event, before, after, memory } = change;
+  const [was, is] = [before.view.partition, after.view.partition];
+  if (was.leader !== is.leader || event.type === 'LeaderElected') {
+    const kind = is.leader === null ? 'leaderless' : 'election';
+    found.push({ kind, key: String(is.leaderEpoch) });
+  } else if (!isSame(was.isr, is.isr)) {
+    const kind = without(was.isr, is.isr).length > 0 ? 'shrink' : 'expand';
+    found.push({ kind, key: `${was.isr.join()} ${is.isr.join()}` });
+  }
+  if (!isSame(was.replicas, is.replicas) || was.removing?.length !== is.removing?.length)
+    found.push({ kind: 'reassignment', key: `${is.replicas.join()} ${is.removing?.join()}` });
+
+  const { ended } = after.history.harms;
+  if (ended !== before.history.harms.ended) {
+    const losses = slice(ended, before.history.harms.ended.size)
+      .filter(isOfRecords)
+      .filter(({ kind }) => kind === 'lost');
+    const [harm] = losses;
+    const count = losses.reduce((sum, { values }) => sum + values.length, 0);
+    if (harm !== undefined) found.push({ kind: 'loss', key: '', harm, count });
+  }
+
+  if (event.type === 'HighWatermarkAdvanced' && is.highWatermark > was.highWatermark) {
+    // A new leader first catches up with what its predecessor had committed.
+    const isNew = is.highWatermark > before.history.committed.end;
+    const hasWaited = memory.watermark === 'stalled' || (memory.watermark === 'elected' && isNew);
+    if (hasWaited || !hasCommitted) found.push({ kind: hasWaited ? 'advance' : 'commit', key: '' });
+  }
+  if (memory.hasTwoLeaders) {
+    if (event.type === 'BecameFollower' && event.deposed)
+      found.push({ kind: 'stepDown', key: String(event.broker) });
+  } else if (found.length === 0 && hasLastingDeposedLeader(change))
+    found.push({ kind: 'twoLeaders', key: String(is.leaderEpoch) });
+}
+
+/** The running brokers that still act as the leader, while another one has taken over. */
+export function deposedLeadersIn(view: ClusterView): readonly BrokerId[] {
+  const { leader } = view.partition;
+  let deposed: readonly BrokerId[] = NOBODY;
+  for (const { brokerId, state, internals } of view.brokers) {
+    if (internals?.role === 'leader' && brokerId !== leader && state === 'running')
+      deposed = [...deposed, brokerId];
+  }
+  return deposed.length > 0 && establishedLeader(view)?.state === 'running' ? deposed : NOBODY;
+}
+
+const NOBODY: readonly BrokerId[] = [];
+
+/** After every election, the old leader takes a moment to hear of it. That alone is no news. */
+function hasLastingDeposedLeader({ after: { view }, memory }: PartitionChange): boolean {
+  return deposedLeadersIn(view).some(
+    (broker) =>
+      view.nowMs - memory.electedMs >= LASTING_MS || isBlocked(view, 'controller', broker),
+  );
+}
+
+/**
+ * Whether the high watermark has stalled: every follower that it waits for has a fault, or a record has been waiting
+ * since `LASTING_MS`. `hasWaited` says whether the leader had an uncommitted record then, behind the same watermark.
+ */
+export function hasStalled(
+  { after: { view }, memory }: PartitionChange,
+  hasWaited: (leader: BrokerId, sinceMs: Ms) => boolean,
+): boolean {
+  if (memory.watermark === 'stalled' || memory.watermark === 'resumed') return false;
+  const leader = establishedLeader(view);
+  if (leader?.state !== 'running' || leader.log.endOffset <= leader.highWatermark) return false;
+  const { brokerId } = leader;
+  const sinceMs = view.nowMs - LASTING_MS;
+  if (memory.electedMs <= sinceMs && hasWaited(brokerId, sinceMs)) return true;
+  const holders = holdersIn(view);
+  return (
+    holders.length > 0 &&
+    holders.every((id) => view.partition.isr.includes(id) && cannotFetch(view, id, brokerId))
+  );
+}
+
+/** The followers that the high watermark waits for. */
+function holdersIn(view: ClusterView): readonly BrokerId[] {
+  const { leader, isr, highWatermark } = view.partition;
+  const own = brokerOf(view, leader)?.internals ?? null;
+  const endOf = (id: BrokerId): number =>
+    own === null
+      ? (brokerOf(view, id)?.log.endOffset ?? 0)
+      : (own.followers.find(({ brokerId }) => brokerId === id)?.logEndOffset ?? 0);
+  return (own?.maximalIsr ?? isr).filter((id) => id !== leader && endOf(id) <= highWatermark);
+}
+
+function cannotFetch(view: ClusterView, follower: BrokerId, leader: BrokerId): boolean {
+  const broker = brokerOf(view, follower);
+  return (
+    broker?.state !== 'running' ||
+    isReplicaOffline(broker) ||
+    broker.isDroppedByFetcher === true ||
+    isBlocked(view, follower, leader) ||
+    isBlocked(view, leader, follower)
+  );
+}
+
+export function isBlocked(view: ClusterView, from: EndPoint, to: EndPoint): boolean {
+  return (linkOf(view, from, to)?.state ?? 'open') !== 'open';
+}
+
+function isSame(one: readonly BrokerId[], other: readonly BrokerId[]): boolean {
+  return one === other || (one.length === other.length && one.every((id, at) => id === other[at]));
+}
+
+export function without(all: readonly BrokerId[], some: readonly BrokerId[]): readonly BrokerId[] {
+  return all.filter((id) => !some.includes(id));
+}

@@ -1,0 +1,72 @@
+import type { SimulationEvent } from '#core/event';
+import { capitalized, nodeNamed } from '#i18n/words';
+import { stepNames as t } from './messages/step-names';
+import type { StoryStep } from './step';
+
+/** A few words for the timeline. */
+export function nameOfStep({ main, keyEvents }: StoryStep): string {
+  const { kind, event, after, rejection } = main;
+  switch (kind) {
+    case 'election':
+      return keyEvents.some((each) => each.kind === kind && each !== main)
+        ? t().elections
+        : t().election(after.view.partition.leader ?? '?');
+    case 'stepDown':
+      return t().stepDown('broker' in event ? (event.broker ?? '?') : '?');
+    case 'duplicate':
+      return 'copies' in event && event.copies === 1 ? t().reordering : t().duplicate;
+    case 'rejection':
+      if (rejection?.request === 'produce' && rejection.error === 'REQUEST_TIMED_OUT')
+        return t().writeTimesOut;
+      if (event.type === 'ProduceFailed') return t().writeFails;
+      return rejection?.request === 'produce' ? t().writeRejected : t().rejection;
+    case 'failure':
+      return nameOfFailure(event);
+    case 'fault':
+      // A broker that halts is the larger part of its disk's failure.
+      return nameOfFault(keyEvents.find((each) => 'isHalt' in each.event)?.event ?? event, 'Fault');
+    case 'repair':
+      return nameOfFault(event, 'Repair');
+    case 'setting':
+      return event.type === 'LogStartAdvanced' ? t().recordsDeleted : t().setting;
+    default:
+      return t()[kind];
+  }
+}
+
+function nameOfFailure({ type }: SimulationEvent): string {
+  if (type === 'RecordFailed' || type === 'ProduceAbandoned') return t().writeFails;
+  if (type === 'FetchRejected' || type === 'FetcherPartitionFailed') return t().fetchFails;
+  const isRead = type === 'PollFailed' || type === 'PositionChanged' || type === 'ReadRejected';
+  return isRead ? t().readFails : t().failure;
+}
+
+function nameOfFault(event: SimulationEvent, way: 'Fault' | 'Repair'): string {
+  switch (event.type) {
+    case 'NodeChanged': {
+      const { node, change, isHalt } = event;
+      if (change === 'logLost' || change === 'cleanFileLost') return t().diskFault;
+      const name = node === 'controller' ? t().controller : capitalized(nodeNamed(node));
+      return t()[isHalt === true ? 'halted' : change](name);
+    }
+    case 'VoterChanged':
+      return t()[event.change](t().voter(event.voter));
+    case 'ClusterClosed':
+      return t()[event.how === 'crash' ? 'crashed' : 'stopping'](t().cluster);
+    case 'ClusterOpened':
+      return t().started(t().cluster);
+    case 'ReplicaRejoined':
+      return t().rejoined(capitalized(nodeNamed(event.broker)));
+    case 'LogDirChanged':
+    case 'LogDirWentOffline':
+      return t()[`disk${way}`];
+    case 'ZoneChanged':
+      return t()[`zone${way}`];
+    case 'QuorumChanged':
+      return t()[`quorum${way}`];
+    default:
+      return event.type === 'MessageChanged' && way === 'Repair'
+        ? t().messageDelivered
+        : t()[`network${way}`];
+  }
+}

@@ -1,0 +1,69 @@
+/** A fault or a repair has the model's own sentence, and then what the rules make of it. */
+import type { SimulationEvent } from '#core/event';
+import type { BrokerId } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import { brokersNamed, capitalized, roundedDuration } from '#i18n/words';
+import type { TrackHandle } from '../../track-handle';
+import { stepWords as t } from '../messages/step-words';
+import type { KeyEvent } from '../step';
+import { modelTelling, type Teller } from './telling';
+
+export const tellFault: Teller = (track, keyEvent) => {
+  const { headline, reasons } = modelTelling(track, keyEvent);
+  const shown = track.partition;
+  // The partition in which the fault matters most speaks for all.
+  const [meaning] = keyEvent.views
+    .flatMap((view, partition) => {
+      const isShown = partition === (shown ?? partition);
+      const found = isShown ? meaningIn(track.inPartition(partition), keyEvent, view) : null;
+      const name = shown === null ? track.partitionNames[partition] : undefined;
+      if (found === null || name === undefined) return found ?? [];
+      return { ...found, sentence: t().inPartition(name, found.sentence) };
+    })
+    .sort((one, other) => one.rank - other.rank);
+  return { headline, reasons: [...reasons, ...(meaning ? [meaning.sentence] : [])] };
+};
+
+/** The fields by which a fault names processes. */
+const NAMING_FIELDS = ['node', 'peer', 'from', 'to', 'broker', 'brokers'];
+
+function brokersIn(event: SimulationEvent, view: ClusterView): readonly BrokerId[] {
+  const named = NAMING_FIELDS.flatMap((field): unknown => Reflect.get(event, field));
+  return view.partition.replicas.filter((id) => named.includes(id));
+}
+
+/** Rank 0 matters most. */
+function meaningIn(
+  track: TrackHandle,
+  { kind, event, frame }: KeyEvent,
+  view: ClusterView,
+): { readonly rank: number; readonly sentence: string } | null {
+  const { controller, partition } = view;
+  if (controller === null) return null;
+  const named = brokersIn(event, view);
+  const outsider = named.find((id) => !partition.isr.includes(id));
+  if (kind === 'repair') {
+    const canFetch = outsider !== undefined && partition.leader !== null;
+    return canFetch ? { rank: 0, sentence: t().mustCatchUp(outsider) } : null;
+  }
+  if (controller.state !== 'running')
+    return named.length === 0 ? { rank: 0, sentence: t().controllerAway } : null;
+  const hindered = (of: 'keepSession' | 'keepUp'): readonly BrokerId[] =>
+    partition.isr.filter(
+      (broker) =>
+        (named.includes(broker) || (of === 'keepUp' && named.join() === `${partition.leader}`)) &&
+        track.whyNot(frame, { of, broker }) !== null,
+    );
+  if ('change' in event && event.change === 'stopping') return { rank: 0, sentence: t().handsOver };
+  const timeout = roundedDuration(controller.sessionTimeoutMs);
+  const silent = hindered('keepSession');
+  if (partition.leader !== null && silent.includes(partition.leader))
+    return { rank: 0, sentence: t().staysLeader(partition.leader, timeout) };
+  const behind = hindered('keepUp');
+  if (behind.length > 0)
+    return { rank: 1, sentence: t().staysInIsr(capitalized(brokersNamed(behind)), behind.length) };
+  if (silent[0] !== undefined) return { rank: 2, sentence: t().willBeFenced(silent[0], timeout) };
+  return outsider === undefined || partition.leader === null
+    ? null
+    : { rank: 3, sentence: t().outsideIsr(outsider) };
+}

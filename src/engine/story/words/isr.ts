@@ -1,0 +1,140 @@
+/** ISR changes, and what moves the controller to act. */
+import type { BrokerId, Ms } from '#core/ids';
+import { effectiveMinIsrOf, type ClusterView } from '#core/view';
+import { braces, brokersNamed, capitalized, roundedDuration, paragraph } from '#i18n/words';
+import type { TrackHandle } from '../../track-handle';
+import { without } from '../key-events';
+import { stepWords as t } from '../messages/step-words';
+import { stepsBack, type KeyEvent } from '../step';
+import { modelTelling, obstacleOf, type Teller } from './telling';
+
+export function isrNow({ partition: { isr } }: ClusterView): string {
+  return isr.length === 0 ? t().isrEmpty : t().isrNow(braces(isr));
+}
+
+export const tellIsrChange: Teller = (track, keyEvent) => {
+  const { kind, event, before, after } = keyEvent;
+  const [was, { isr }] = [before.view.partition.isr, after.view.partition];
+  const movers = kind === 'shrink' ? without(was, isr) : without(isr, was);
+  const who = capitalized(brokersNamed(movers));
+  const headline = (kind === 'shrink' ? t().shrinks : t().expands)(who, movers.length, braces(isr));
+  // MiniKafka's sentence has the conditions that it compared.
+  if (event.type === 'IsrChanged') {
+    const own = modelTelling(track, keyEvent);
+    return { headline, reasons: own.reasons.length > 0 ? own.reasons : [own.headline] };
+  }
+  const min = effectiveMinIsrOf(after.view);
+  const isProposed = event.type === 'PartitionChanged' && event.cause === 'alterPartition';
+  const cause = !isProposed
+    ? controllersReasons(track, keyEvent)
+    : kind === 'shrink'
+      ? lagReasons(track, keyEvent, movers)
+      : [t().caughtUp(who, movers.length)];
+  return {
+    headline,
+    reasons: [
+      ...cause,
+      ...(isr.length < min && kind === 'shrink' ? [t().belowMinIsr(min)] : []),
+      ...(isProposed ? [t().proposalAccepted] : []),
+    ],
+  };
+};
+
+export const tellProposal: Teller = (track, keyEvent) => {
+  const { event } = keyEvent;
+  if (event.type !== 'IsrChangeProposed') return modelTelling(track, keyEvent);
+  const { leader, isr, proposed, change } = event;
+  const movers = change === 'shrink' ? without(isr, proposed) : without(proposed, isr);
+  const who = brokersNamed(movers);
+  const [headline, cause] =
+    change === 'shrink'
+      ? [t().proposesShrink(leader, who), lagReasons(track, keyEvent, movers)]
+      : [t().proposesExpansion(leader, who), [t().caughtUp(capitalized(who), movers.length)]];
+  return { headline, reasons: [...cause, t().onlyControllerDecides] };
+};
+
+/** Why the leader asked to remove the first of these followers. */
+function lagReasons(
+  track: TrackHandle,
+  keyEvent: KeyEvent,
+  [broker]: readonly BrokerId[],
+): readonly string[] {
+  const { view } = keyEvent.before;
+  // A reassignment that completes removes replicas that do not lag.
+  if (broker === undefined || !keyEvent.after.view.partition.replicas.includes(broker))
+    return [t().reassignment];
+  const limitMs = view.settings.replicaLagTimeMaxMs;
+  const limit = roundedDuration(limitMs);
+  // Why not speaks of the registered leader, whose followers are not those of a deposed one.
+  const isDeposed = 'leader' in keyEvent.event && keyEvent.event.leader !== view.partition.leader;
+  const found = isDeposed ? null : obstacleBefore(track, keyEvent, 'keepUp', broker, limitMs);
+  if (found?.lasts === true) return [t().laggedBecause(broker, limit, found.obstacle)];
+  return [withEarlier(t().lagged(broker, limit), found?.obstacle)];
+}
+
+/** What made the controller change a partition that no leader had asked it to change. */
+export function controllersReasons(track: TrackHandle, keyEvent: KeyEvent): readonly string[] {
+  const { event, after } = keyEvent;
+  if (event.type !== 'PartitionChanged') return [];
+  const { cause, broker } = event;
+  if (['reassignment', 'reassignmentCancelled', 'alterPartition'].includes(cause))
+    return [t().reassignment];
+  if (broker === null) return [];
+  switch (cause) {
+    case 'fenced': {
+      const timeoutMs = after.view.controller?.sessionTimeoutMs ?? 0;
+      const timeout = roundedDuration(timeoutMs);
+      const found = obstacleBefore(track, keyEvent, 'keepSession', broker, timeoutMs);
+      if (found?.lasts === true)
+        return [t().sessionExpiredBecause(broker, timeout, found.obstacle)];
+      return [withEarlier(t().sessionExpired(broker, timeout), found?.obstacle)];
+    }
+    case 'unfenced':
+    case 'shutdown':
+    case 'registered':
+    case 'unregistered':
+    case 'logDirOffline':
+      return [t()[cause](broker)];
+    default:
+      return [];
+  }
+}
+
+/** A timeout and the obstacle that has gone since are one reason, so that no caller tells the first alone. */
+function withEarlier(timeout: string, obstacle: string | undefined): string {
+  return obstacle === undefined ? timeout : paragraph([timeout, t().earlierObstacle(obstacle)]);
+}
+
+/** How many of the steps before a timeout are asked what was in the way. */
+const STEPS_ASKED = 24;
+
+/**
+ * What was in a broker's way for most of the time that counted against it, and whether it still is. An obstacle comes
+ * and goes with a step, so only the ends of steps are asked.
+ */
+function obstacleBefore(
+  track: TrackHandle,
+  { frame, after }: KeyEvent,
+  of: 'keepUp' | 'keepSession',
+  broker: BrokerId,
+  limitMs: Ms,
+): { readonly obstacle: string; readonly lasts: boolean } | null {
+  const obstacleAt = (at: number): string | null => {
+    const whyNot = track.whyNot(at, { of, broker });
+    return whyNot && obstacleOf(whyNot);
+  };
+  const lengths = new Map<string, Ms>();
+  const sinceMs = after.view.nowMs - limitMs;
+  let [untilMs, asked] = [after.view.nowMs, 0];
+  for (const { keyEvents } of stepsBack(track.story, frame - 1)) {
+    const last = keyEvents.at(-1);
+    if (last === undefined || untilMs <= sinceMs || (asked += 1) > STEPS_ASKED) break;
+    const fromMs = Math.max(sinceMs, last.after.view.nowMs);
+    const obstacle = untilMs > fromMs ? obstacleAt(last.frame) : null;
+    if (obstacle !== null) lengths.set(obstacle, (lengths.get(obstacle) ?? 0) + untilMs - fromMs);
+    untilMs = fromMs;
+  }
+  const now = obstacleAt(frame);
+  const [obstacle = now] = [...lengths].sort(([, one], [, other]) => other - one)[0] ?? [];
+  return obstacle === null ? null : { obstacle, lasts: obstacle === now };
+}

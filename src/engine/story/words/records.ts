@@ -1,0 +1,128 @@
+/** Truncations, losses and duplicates. */
+import type { RecordHarm } from '#core/harms';
+import type { BrokerId, FrameIndex } from '#core/ids';
+import { isReplicaOffline } from '#core/log-dir-view';
+import { scoreboardOf } from '#core/scoreboard-of';
+import { brokerOf } from '#core/view';
+import { brokersNamed, quoted } from '#i18n/words';
+import type { Frame } from '../../frame';
+import type { TrackHandle } from '../../track-handle';
+import { isBlocked } from '../key-events';
+import { stepWords as t } from '../messages/step-words';
+import { batchIn, framesOfRecord, holdersOf } from '../record-frames';
+import { stepsIn, type KeyEvent } from '../step';
+import { modelTelling, type Teller } from './telling';
+import { recordsNamed } from './watermark';
+
+export const tellTruncation: Teller = (track, keyEvent) => {
+  const { event, after } = keyEvent;
+  if (event.type !== 'LogTruncated' || event.removed.length === 0)
+    return modelTelling(track, keyEvent);
+  const { broker, to, cause, leader, removed } = event;
+  const records = recordsNamed(removed.map(({ value }) => value));
+  if (cause === 'lostLog')
+    return { headline: t().truncatedByFault(broker, records), reasons: [t().notOnDisk(to)] };
+  if (leader === undefined || (cause !== 'divergence' && cause !== 'leaderEnd'))
+    return modelTelling(track, keyEvent);
+  const { lost } = scoreboardOf(after.view, after.history.produceRequests);
+  return {
+    headline: t().truncates(broker, records),
+    reasons: [t().differsFrom(to, leader), ...(lost === 0 ? [t().nothingLost] : [])],
+  };
+};
+
+export const tellLoss: Teller = (track, keyEvent) => {
+  const { harm, count, frame } = keyEvent;
+  if (harm === undefined) return modelTelling(track, keyEvent);
+  const record = quoted(harm.values.slice(0, 1));
+  return {
+    headline: (harm.isAcknowledged ? t().lost : t().sentAndLost)(record, count - 1),
+    reasons: [mechanismOfLoss(track, harm, frame)],
+  };
+};
+
+/** The setting that let a record count as written, and the fault that then took it, in one sentence. */
+export function mechanismOfLoss(track: TrackHandle, harm: RecordHarm, lostAt: FrameIndex): string {
+  const record = quoted(harm.values.slice(0, 1));
+  const frames = framesOfRecord(track, harm, lostAt);
+  const append = frames.findLast(({ event }) => event.type === 'RecordsAppended');
+  if (append?.event.type !== 'RecordsAppended' && !harm.isAcknowledged)
+    return t().neverStored(record);
+  const acknowledgement = frames.findLast(({ event }) => event.type.endsWith('Acknowledged'));
+  const written = (harm.isAcknowledged ? acknowledgement : undefined) ?? append;
+  const { broker = 0, acks = 'all' } = (written?.event ?? {}) as {
+    broker?: BrokerId;
+    acks?: string;
+  };
+  const since = append ?? written;
+  const leaderThen = since?.after.view.partition.leader ?? broker;
+  if (leaderThen !== broker && acks !== 'all')
+    return t().lostByDeposed(record, broker, acks, leaderThen);
+  const holders = written ? holdersOf(written.after.view, batchIn(frames)) : [];
+  const setting =
+    acks === 'all'
+      ? copiesClause(written, [...new Set([broker, ...holders])].sort())
+      : acks === '1'
+        ? t().byAcksOne
+        : t().byAcksZero;
+  const later = stepsIn(track.story, since?.index, lostAt)
+    .flatMap(({ keyEvents }) => keyEvents)
+    .filter(({ partition }) => partition === (track.partition ?? 0));
+  const offset = batchIn(frames)?.baseOffset ?? 0;
+  return t().lostBecause(record, setting, faultClause(later, { broker, offset, acks }));
+}
+
+function copiesClause(acknowledgement: Frame | undefined, holders: readonly BrokerId[]): string {
+  const { partition, settings } = acknowledgement?.after.view ?? {};
+  if (partition?.replicas.every((id) => holders.includes(id)) === true) return t().byAll;
+  const min = settings?.minInsyncReplicas ?? Infinity;
+  const who = brokersNamed(holders);
+  return holders.length < min ? t().byCopies(who) : t().byMinIsr(min, who);
+}
+
+/** `later` are the partition's key events from the append to the loss. */
+function faultClause(
+  later: readonly KeyEvent[],
+  { broker, offset, acks }: { broker: BrokerId; offset: number; acks: string },
+): string {
+  const leader = later.at(-1)?.after.view.partition.leader ?? broker;
+  const truncation = later.findLast(
+    ({ event }) => event.type === 'LogTruncated' && event.broker === leader && event.to <= offset,
+  )?.event;
+  const hadCopy = truncation?.type === 'LogTruncated' && truncation.from > offset;
+  if (hadCopy && (acks === 'all' || leader === broker))
+    return (truncation.cause === 'lostLog' ? t().lostItsCopy : t().truncatedItsCopy)(leader);
+  const election = later.findLast(({ kind }) => kind === 'election')?.event;
+  if (election?.type === 'PartitionChanged' && election.election === 'unclean')
+    return t().wonUnclean(leader);
+  const replacement = later.find(({ kind }) => kind === 'election' || kind === 'leaderless');
+  return (
+    (acks !== 'all' && replacement && absenceOf(replacement, broker)) || t().ledWithout(leader)
+  );
+}
+
+/** Why the controller replaced a leader. */
+function absenceOf({ after: { view }, event }: KeyEvent, id: BrokerId): string | null {
+  const broker = brokerOf(view, id);
+  const cause = event.type === 'PartitionChanged' ? event.cause : null;
+  if (broker === undefined || cause === null || cause.endsWith('Election')) return null;
+  if (isReplicaOffline(broker)) return t().lostDisk(id);
+  if (broker.state === 'stopped' || cause === 'shutdown') return t().stopped(id);
+  if (broker.state === 'crashed') return t().crashed(id);
+  if (broker.state === 'paused') return t().wasPaused(id);
+  const isCutOff = isBlocked(view, id, 'controller') || isBlocked(view, 'controller', id);
+  return isCutOff ? t().wasCutOff(id) : null;
+}
+
+export const tellDuplicate: Teller = (track, keyEvent) => {
+  const { event, after } = keyEvent;
+  const producer = after.view.clients?.producers.find(
+    ({ name }) => 'client' in event && name === event.client,
+  );
+  const isIdempotent = producer?.settings['enable.idempotence'] === true;
+  const { headline, reasons } = modelTelling(track, keyEvent);
+  return {
+    headline,
+    reasons: [isIdempotent ? t().sequenceUnknown : t().notIdempotent, ...reasons],
+  };
+};
