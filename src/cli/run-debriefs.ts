@@ -43,7 +43,12 @@ export function debriefsJson(track: TrackHandle, debriefs: readonly Explained[])
     kind: debrief.outcome.kind,
     partition: partitions[debrief.outcome.partition]?.name,
     causes: debrief.causes,
-    sentences: [debrief.headline, ...debrief.lines.map(lineText), ...closingOf(debrief)],
+    sentences: [
+      debrief.headline,
+      ...(debrief.mechanism === null ? [] : [debrief.mechanism]),
+      ...debrief.lines.map(lineText),
+      ...closingOf(debrief),
+    ],
     fromMs: debrief.outcome.fromMs,
     toMs: debrief.outcome.toMs,
   }));
@@ -55,6 +60,7 @@ export function debriefsText(track: TrackHandle, debriefs: readonly Explained[])
     return [
       '',
       name === undefined ? debrief.headline : `${name}: ${debrief.headline}`,
+      ...(debrief.mechanism === null ? [] : [debrief.mechanism]),
       ...debrief.lines.map((line) => {
         const clock = `${(line.atMs / 1_000).toFixed(1)} s`;
         return `${clock.padStart(10)}  ${line.cause === null ? '     ' : 'Cause'}  ${lineText(line)}`;

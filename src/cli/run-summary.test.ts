@@ -262,3 +262,32 @@ test('a debrief says that the last ISR member wins with an empty log', async () 
     'Broker 1 wins a clean election, although its log lacks committed records.',
   );
 });
+
+test('--story prints the steps and the end, and adds them to the last line of --json', async () => {
+  const file = {
+    commands: [produce('a'), wait(1_000), ...each('crash', 1), wait(15_000)],
+  } as RunFile;
+  const [all, steps] = [await printed(file), await printed(file, '--story')];
+  const { story, events } = simulate(file);
+  expect(steps.end).toBe(all.end);
+  expect(
+    steps.events
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.replace(/^.*? s {2}/, '')),
+  ).toEqual(story.map(({ text }) => text));
+  expect(story.map(({ text }) => text.split('.')[0])).toEqual([
+    '“a” is committed, and the high watermark advances to 1',
+    'Broker 1 crashes',
+    'Broker 2 is elected leader in epoch 1',
+  ]);
+  expect(events[story[1]?.toFrame ?? 0]?.type).toBe('NodeChanged');
+
+  const lastLine = async (...flags: string[]): Promise<unknown> =>
+    JSON.parse(
+      (await cli(['run', '-', '--json', ...flags], JSON.stringify(file))).lines.at(-1) ?? '',
+    );
+  expect(await lastLine('--story')).toMatchObject({ story });
+  expect(await lastLine()).not.toHaveProperty('story');
+  expect((await printed({ commands: [] }, '--story')).events).toContain('This run has no steps');
+});

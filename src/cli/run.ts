@@ -1,5 +1,9 @@
+import type { FrameIndex } from '#core/ids';
 import type { Frame } from '#engine/frame';
+import { timeOf } from '#engine/frame-at-time';
 import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
+import { stepsIn } from '#engine/story/step';
+import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
 import { positionOfField } from '#files/json';
@@ -10,6 +14,7 @@ import { invariantProblems, problemsOf } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { FrameLines } from '#simulate/frame-lines';
 import { endStateOf, frameJson, partitionsOf } from '#simulate/run-json';
+import { storyOf } from '#simulate/story';
 import { summaryOf } from '#simulate/summary';
 import { scenarioLoaders } from '#content/scenario-loaders';
 import type { Explained } from '#worker/debrief/explain-run';
@@ -32,6 +37,8 @@ every count that is not zero, the time without a leader, and each command that w
              {"leader":2,"leaderEpoch":1,"isr":[2,3],"highWatermark":3}, with leader -1 for none.
              With several partitions, "partitions" has the same for each, with its "name".
              "summary" has "isAllClear", the counts of "records", the "commands" that deviated, and "sentences"
+  --story    Print the run's steps instead of its events: what happened, and why. With --json, the events stay, and
+             the last line gains "story":[{"fromFrame":12,"toFrame":15,"text":"…"}]. Both frames are included
   --explain  Add a debrief of each harm to writes and consumers, with its causes found by replay.
              With --json, the last line gains "outcomes":[{"kind":"lost","partition":"t-0","causes":[2,5],"sentences":[…]}].
              "kind" is lost, duplicated, paused or stuck, and "causes" are positions in the file's commands, from 0
@@ -42,6 +49,7 @@ Exits with 1 if an expectation of the scenario or lesson fails or a link's resul
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
       json: { type: 'boolean', default: false },
+      story: { type: 'boolean', default: false },
       explain: { type: 'boolean', default: false },
       list: { type: 'boolean', default: false },
     });
@@ -69,18 +77,25 @@ async function listScenarios(isJson: boolean, context: Context): Promise<number>
   return EXIT.ok;
 }
 
-/** Prints the events, the end state and the summary. Resolves with whether the scenario's expectations hold, if there are any. */
+interface Flags {
+  readonly json: boolean;
+  readonly story?: boolean;
+  readonly explain?: boolean;
+}
+
+/** Prints the events or the steps, the end state and the summary. Resolves with whether the scenario's expectations hold, if there are any. */
 export async function printRun(
   playable: Playable,
-  { json: isJson, explain = false }: { json: boolean; explain?: boolean },
+  { json: isJson, story = false, explain = false }: Flags,
   context: Context,
 ): Promise<boolean> {
-  const lines = new FrameLines(isJson ? frameJson : eventLine);
-  const track = await replay(playable, context, { listen: lines.listen });
-  for (const batch of lines.batchesOf(track)) await context.print(batch.join('\n'));
+  const lines = story && !isJson ? null : new FrameLines(isJson ? frameJson : eventLine);
+  const track = await replay(playable, context, lines === null ? {} : { listen: lines.listen });
+  if (lines === null) await context.print(storyLines(track));
+  for (const batch of lines?.batchesOf(track) ?? []) await context.print(batch.join('\n'));
   const debriefs = explain ? await debriefsOf(track, isJson, context) : null;
   if (isJson) {
-    await context.print(endJson(track, debriefs));
+    await context.print(endJson(track, story, debriefs));
     for (const warning of raisedValuesOf(track)) context.warn(`isrscope: ${warning}`);
   } else {
     await context.print(endLines(track));
@@ -107,19 +122,35 @@ function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
 }
 
 function eventLine(track: TrackHandle, { index, event, before, after }: Frame): string {
-  const sentence = track.sentenceOf(event, before.view, after.view);
-  const timeMs = after.view.nowMs;
-  const clock = `${((timeMs - startMsOf(track)) / 1_000).toFixed(3)} s`;
+  return timedLine(track, index, track.sentenceOf(event, before.view, after.view));
+}
+
+function storyLines(track: TrackHandle): string {
+  const lines = stepsIn(track.story).map((step) =>
+    timedLine(track, step.main.frame, textOfStep(track, step).text),
+  );
+  return lines.length === 0
+    ? 'This run has no steps: nothing was committed, and nothing failed.'
+    : lines.join('\n');
+}
+
+function timedLine(track: TrackHandle, index: FrameIndex, sentence: string): string {
+  const clock = `${((timeOf(track, index) - startMsOf(track)) / 1_000).toFixed(3)} s`;
   // A control character from a file must not reach the terminal.
   return `${String(index).padStart(5)} ${clock.padStart(12)}  ${oneLine(sentence)}`;
 }
 
 /** With several partitions, the fields at the top are those of the first. */
-function endJson(track: TrackHandle, debriefs: readonly Explained[] | null): string {
+function endJson(
+  track: TrackHandle,
+  hasStory: boolean,
+  debriefs: readonly Explained[] | null,
+): string {
   return JSON.stringify({
     ...endStateOf(track.inPartition(0)),
     ...(track.partitionNames.length > 0 && { partitions: partitionsOf(track) }),
     summary: summaryOf(track),
+    ...(hasStory && { story: storyOf(track) }),
     ...(debriefs !== null && { outcomes: debriefsJson(track, debriefs) }),
   });
 }

@@ -36,16 +36,17 @@ test('the example in the manual prints what the manual says', () => {
 describe.each(Object.entries(FILES))('%s', (_name, file) => {
   const text = JSON.stringify(file);
 
-  test('has the events and the end state that isrscope run --json prints', async () => {
-    const { lines } = await cli(['run', '--json', '-'], text);
+  test('has the events, the end state and the story that isrscope run --json --story prints', async () => {
+    const { lines } = await cli(['run', '--json', '--story', '-'], text);
     const printed = lines.map(
-      (line) => JSON.parse(line) as { partitions?: unknown; summary?: unknown },
+      (line) => JSON.parse(line) as { partitions?: unknown; summary?: unknown; story?: unknown },
     );
-    const { summary, ...end } = printed.pop() ?? {};
+    const { summary, story, ...end } = printed.pop() ?? {};
     expect(simulate(file)).toStrictEqual({
       events: printed,
       partitions: end.partitions ?? [{ name: 't-0', ...end }],
       summary,
+      story,
     });
   });
 

@@ -8,6 +8,7 @@ import { unstoredRun } from '#worker/links/write-link';
 import { replayInputSync } from '#worker/runs/replay';
 import { FrameLines } from './frame-lines';
 import { frameJson, partitionsOf } from './run-json';
+import { storyOf } from './story';
 import { summaryOf } from './summary';
 
 /** The object of a run file. Whatever it leaves out has its default. */
@@ -73,8 +74,17 @@ export interface Summary {
   sentences: string[];
 }
 
+/** One chain of cause and effect, such as an election. Steps never overlap, and both ends are included. */
+export interface StoryStep {
+  fromFrame: number;
+  toFrame: number;
+  /** What happened and why, in English. Its wording can change. */
+  text: string;
+}
+
 export interface Simulation {
   events: SimulatedEvent[];
+  story: StoryStep[];
   partitions: SimulatedPartition[];
   summary: Summary;
 }
@@ -100,7 +110,12 @@ export function simulate(file: RunFile): Simulation {
     const events = [...lines.batchesOf(track)]
       .flat()
       .map((line) => JSON.parse(line) as SimulatedEvent);
-    return { events, partitions: partitionsOf(track), summary: summaryOf(track) };
+    return {
+      events,
+      story: storyOf(track),
+      partitions: partitionsOf(track),
+      summary: summaryOf(track),
+    };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     // A line and column would be those of a text that the caller has never seen.

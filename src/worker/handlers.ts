@@ -6,9 +6,7 @@ import { isShareCode } from '#input/share-code';
 import {
   durationsResponse,
   framesResponse,
-  highlightResponse,
   metricChangesResponse,
-  notableFramesResponse,
   overviewResponse,
   sentencesResponse,
   timeRangeResponse,
@@ -184,12 +182,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   lessonAwaited: lazy(async () => (await lessons()).lessonAwaited),
   lessonAnswers: lazy(async () => (await lessons()).lessonAnswers),
   frames: scriptedQuery(framesResponse),
-  notableFrames: query(notableFramesResponse),
   overview: scriptedQuery(overviewResponse),
   timeRange: scriptedQuery(timeRangeResponse),
   spaceTime: investigating((code) => partitionQuery(code.spaceTimeResponse)),
-  sentences: partitionQuery(sentencesResponse),
-  highlight: partitionQuery(highlightResponse),
+  sentences: scriptedQuery(sentencesResponse),
   durations: scriptedQuery(durationsResponse),
   explain: investigating((code) => partitionQuery(code.explainResponse)),
   explainState: investigating((code) => partitionQuery(code.explainStateResponse)),
@@ -231,9 +227,10 @@ function scriptedQuery<Params, Response>(
 ): Handler<OfPartition & Params, Response> {
   return queued((context, params: OfPartition & Params) => {
     const [scenario, track] = lessonRun(context, params.runId);
+    const shown = partitionNamed(track, params.partition);
     const script =
-      context.runs.get(params.runId).open.narration?.script ??
-      scriptOf(scenario, track, sharedSteps(scenario, track));
-    return read(partitionNamed(track, params.partition), params, script);
+      context.runs.get(params.runId).open.narration?.scriptFor(shown) ??
+      scriptOf(scenario, shown, sharedSteps(scenario, track));
+    return read(shown, params, script);
   });
 }

@@ -2,9 +2,9 @@
 import type { FrameIndex } from '#core/ids';
 import type { Selection } from '#core/model';
 import { spaceTimeOf } from '#engine/space-time';
+import { clusterStateAt } from '#engine/story/cluster-state';
 import type { TrackHandle } from '#engine/track-handle';
 import { explainerOf } from '#models/explainers';
-import { clusterStateAt } from './frames/cluster-state';
 import { explainInCluster } from './frames/explain-in-cluster';
 import { explainSelection } from './frames/explain-selection';
 import { frameAnswer } from './frames/frame-answer';

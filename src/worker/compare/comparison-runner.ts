@@ -3,11 +3,11 @@ import { mapPair, positionAt, type Pair } from '#engine/comparison/axis';
 import { findingDifferences, hasSeveralPartitions } from '#engine/comparison/differences';
 import { showsScoreboard } from '#core/scoreboard-of';
 import { finalScoreboard } from '#engine/partitions/totals';
+import { sentenceAt } from '#engine/story/caption';
 import type { Comparison, ComparisonSummary } from '#lessons/comparison';
 import { comparisons, recordedComparisons } from '#content/comparisons/index';
 import { comparedRuns, type ComparedRuns } from './compared-runs';
-import { captionOf } from '../frames/frame-answer';
-import { frameData, shownTransition } from '../frames/frame-data';
+import { frameData, summaryAt } from '../frames/frame-data';
 import type {
   ComparedFramesParams,
   ComparedInstant,
@@ -21,7 +21,7 @@ import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
 import { mostImportant } from '#engine/importance';
-import { headlineAt } from '../frames/headline';
+import { shownTransition } from '../frames/whole-cluster';
 
 /** Instants per response. */
 const INSTANTS_MAX = 200;
@@ -107,7 +107,8 @@ export class ComparisonRunner {
         index: start + offset,
         headlines: mapPair(
           tracks,
-          (track, side) => headlineAt(track, Math.floor(instant.positions[side]))?.text ?? null,
+          (track, side) =>
+            summaryAt(track, Math.floor(instant.positions[side]), COMPARISON_SCRIPT)?.text ?? null,
         ),
         durationMs: durationOf((placed[offset - 1] ?? instant).positions, instant.positions),
       }))
@@ -130,7 +131,7 @@ export class ComparisonRunner {
       const after = (instant: number): FrameIndex =>
         (instants[instant - 1]?.frames[side] ?? -1) + 1;
       const main = mostImportant(track.rows.importances, { from: after(from), to: after(to) });
-      return main === null ? null : captionOf(track, track.frame(main));
+      return main === null ? null : sentenceAt(track, main);
     });
     return { type: 'comparedHighlights', sentences } as const;
   }

@@ -1,11 +1,13 @@
 /** All that a debrief says about an outcome after its headline. */
+import { timeOf } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';
+import { mechanismOf } from './mechanism';
 import { recoveryText, type Recovery } from './recovery';
-import { timeOf, type Step } from './step';
+import { type Step } from './step';
 import { faultStep, linesOf } from './story';
 
 export function accountOf(
@@ -13,15 +15,17 @@ export function accountOf(
   verdict: Verdict,
   { steps, recovery }: { steps: readonly Step[]; recovery: Recovery | null },
 ): Account {
-  const shortestMs = Math.min(...verdict.causes.map(({ withoutMs }) => withoutMs ?? -1));
   return {
-    mainCauses: verdict.causes
-      .filter(({ withoutMs }) => (withoutMs ?? -1) === shortestMs)
-      .map(({ fault }) => faultStep(run, fault, 'cause').text),
+    mechanism: mechanismOf(run, verdict.outcome) ?? directCauseOf(run, verdict),
     lines: linesOf(run, steps),
     notes: notesOf(run, verdict),
     recovery: recovery === null ? null : recoveryText(run, verdict.outcome, recovery),
   };
+}
+
+function directCauseOf(run: TrackHandle, { causes }: Verdict): string | null {
+  const cause = causes.at(-1);
+  return cause === undefined ? null : faultStep(run, cause.fault, 'cause').text;
 }
 
 /** What the replays could not show. */

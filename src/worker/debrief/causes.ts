@@ -50,13 +50,12 @@ interface Search {
   readonly lengths: Map<string, Ms | null>;
 }
 
-/** One verdict for each outcome. Faults that were over before `sinceMs` are taken as given. */
+/** One verdict for each outcome. */
 export function* findCauses(
   run: TrackHandle,
   outcomes: readonly Outcome[],
-  sinceMs: Ms = -Infinity,
 ): Work<readonly Verdict[]> {
-  const faults = faultsOf(run).filter(({ toMs }) => toMs >= sinceMs);
+  const faults = faultsOf(run);
   const lastMessage = run.commands.findLastIndex(namesMessage);
   const variable = faults.filter(({ position }) => position > lastMessage);
   const searches = outcomes.map((outcome): Search => {

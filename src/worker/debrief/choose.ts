@@ -2,12 +2,12 @@
 import { isOfRecords } from '#core/harms';
 import type { FrameIndex, Ms } from '#core/ids';
 import { forkAt } from '#engine/fork';
+import { frameAt, timeOf } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Debrief, DebriefQuery } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { frameOfOutcome } from './headline';
 import { outcomesOf, overlap, recordsOf, type Outcome, type OutcomeKind } from './outcomes';
-import { frameAt, timeOf } from './step';
 
 /** An experiment is judged by the first of these that it has. */
 const WORST_FIRST: readonly OutcomeKind[] = [

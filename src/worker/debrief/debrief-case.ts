@@ -1,8 +1,7 @@
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
-import { paragraph } from '#i18n/words';
+import { paragraph, namedPartitions } from '#i18n/words';
 import { targets } from '#models/common/messages/targets';
-import { namedPartitions } from '#models/common/partition-sentences';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Account, Debrief, DebriefQuery, Remedy } from '../protocol';
 import { faultsOf } from '../vary/faults';
@@ -72,7 +71,7 @@ export class DebriefCase {
         fromMs: sinceMs,
         toMs: endMsOf(run),
       });
-      return { mainCauses: [], lines: linesOf(run, steps), notes: [], recovery: null };
+      return { mechanism: null, lines: linesOf(run, steps), notes: [], recovery: null };
     }
     const verdict = yield* this.verdictOn(outcome);
     const steps = yield* stepsOf(run, verdict);
@@ -91,14 +90,8 @@ export class DebriefCase {
   }
 
   private *verdictOn(outcome: Outcome): Work<Verdict> {
-    const { run, sinceMs } = this.chosen;
-    if (this.verdict === undefined) {
-      let [found] = yield* findCauses(run, [outcome], Math.min(sinceMs, outcome.fromMs));
-      // If the experiment is not to blame, what came before it may be.
-      if (found?.causes.length === 0 && sinceMs > -Infinity)
-        [found] = yield* findCauses(run, [outcome]);
-      this.verdict = found;
-    }
+    // Faults from before an experiment count too, so that an outcome has one answer, however it is asked for.
+    this.verdict ??= (yield* findCauses(this.chosen.run, [outcome]))[0];
     if (this.verdict === undefined) throw new Error('an outcome has no verdict');
     return this.verdict;
   }

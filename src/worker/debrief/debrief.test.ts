@@ -48,8 +48,8 @@ describe('overlapping faults', () => {
         "No write has succeeded for 89 s.",
         "Broker 2’s disk becomes slow. Without it, the wait would be 7.4 s. Writes wait 8 s, because acks=all needs the whole ISR and broker 2’s disk takes 60 s for each append.",
         "Broker 1 crashes. Without it, the wait would be 40 s. Writes wait 7 s, because the leader, broker 1, is down.",
-        "Broker 2 becomes the leader, because broker 1’s session has expired. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
-        "The leader takes 60 s for each read from broker 2’s disk, so broker 3 lags and leaves the ISR. Writes wait 30 s, because the ISR has 1 member and min.insync.replicas is 2.",
+        "Broker 2 is elected leader in epoch 1. The controller got no heartbeat from broker 1 for 9 s, because broker 1 has crashed. Writes wait 41 s, because acks=all needs the whole ISR and the leader takes 60 s for each read from broker 2’s disk.",
+        "Broker 3 leaves the ISR, which shrinks to {2}. Broker 3 had not caught up within the limit of 30 s, because the leader takes 60 s for each read from broker 2’s disk. Writes wait 30 s, because the ISR has 1 member and min.insync.replicas is 2.",
         "To end it within 1 s: Repair the log directory of broker 2.",
       ]
     `);
@@ -75,7 +75,7 @@ describe('overlapping faults', () => {
     ]);
     const brief = await causesAfter(500);
     expect(brief.causes).toEqual(['Broker 1 crashes.']);
-    expect(brief.lines.join()).not.toContain('controller');
+    expect(brief.lines.join()).not.toContain('controller is paused');
   });
 
   test('of two faults that would each do it, both are causes', async () => {
@@ -165,7 +165,7 @@ describe('a loss', () => {
         "Broker 1 acknowledges “e” without waiting for any follower, because acks=1.",
         "Broker 1 is isolated from the rest of the cluster, but not from clients. Without it, this would not happen.",
         "Broker 1 crashes. Without it, this would not happen.",
-        "Broker 2 becomes the leader, because broker 1’s session has expired.",
+        "Broker 2 is elected leader in epoch 1. The controller got no heartbeat from broker 1 for 9 s, because broker 1 has crashed.",
       ]
     `);
     expect([track.rows.kinds[frame], place]).toEqual(['RecordsLost', { broker: 1, offset: 4 }]);
@@ -192,7 +192,9 @@ describe('a loss', () => {
     expect(lines.join()).toContain(
       'copies only on brokers 1 and 2, which min.insync.replicas=2 allows',
     );
-    expect(lines.at(-1)).toContain('Broker 3 becomes the leader in an unclean election.');
+    expect(lines.at(-1)).toContain(
+      'Broker 3 becomes the leader in epoch 2, by an unclean election.',
+    );
   });
 
   test('of a hand-made request is explained too', async () => {
@@ -362,12 +364,15 @@ test.each(
   },
 );
 
-test('an experiment is not blamed on the faults of the one before it', async () => {
+test('a loss leads with its setting and its direct fault, however it is asked for', async () => {
   const track = await sandbox(producer({ acks: '1' }));
   afterExperiment(track, 'lostDisk');
-  expect(afterExperiment(track, 'isolatedLeader').causes).toEqual([
-    expect.stringContaining('Broker 2 is isolated'),
-  ]);
+  const first = afterExperiment(track, 'isolatedLeader');
+  expect(first.mechanism).toMatch(
+    /^“\w+” was lost, because acks=1 .*, and then broker 2 was disconnected from the controller\.$/,
+  );
+  const again = read(track.upTo(track.commands.length), { kind: 'lost' });
+  expect([again.mechanism, again.causes]).toEqual([first.mechanism, first.causes]);
 });
 
 test('an experiment that begins during a pause names the fault before it', async () => {

@@ -98,17 +98,17 @@ test.each(sampled(SEEDS, 17))(
       if (outcome.kind === 'paused' || outcome.kind === 'stuck')
         expect(story).toContain(', because ');
 
-      for (const { frame, text, leavers } of steps.filter((step) =>
-        /leaves? the ISR/.test(step.text),
-      )) {
+      for (const { frame, text } of steps.filter((step) => /leaves? the ISR/.test(step.text))) {
         const { before, after } = run.inPartition(outcome.partition).frame(frame);
         const left = before.view.partition.isr.filter(
           (id) => !after.view.partition.isr.includes(id),
         );
-        expect(left).toEqual(expect.arrayContaining([...defined(leavers)]));
+        expect(left).toEqual(
+          (/^Brokers? (.*?) leave/.exec(text)?.[1] ?? '').match(/\d/g)?.map(Number),
+        );
         // The reason is something that one of the faults did, or the controller's own decision.
         expect(text).toMatch(
-          /.+, so (it|broker \d) (lags|is fenced) and leaves the ISR|leaves the ISR\. The main obstacle until then: .|^The controller /,
+          /\. .*(, because .|The main obstacle until then: .|is shutting down|has restarted|is offline)/,
         );
       }
     }

@@ -3,14 +3,14 @@ import { isOfRecords } from '#core/harms';
 import type { FrameIndex } from '#core/ids';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { slice } from '#core/vector';
+import { frameAt, framesIn } from '#engine/frame-at-time';
+import { batchIn, framesOfRecord, holdersOf } from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, quoted, roundedDuration } from '#i18n/words';
 import { debriefOutcomes as t } from '../messages/debrief-outcomes';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';
 import { outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';
-import { batchIn, framesOfRecord, holdersOf } from './record-steps';
-import { frameAt, framesIn } from './step';
 import { united } from './waits';
 
 export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {

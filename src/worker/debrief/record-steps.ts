@@ -1,52 +1,21 @@
 /** What became of the first record of an outcome, whether a simulated producer or a hand-made request wrote it. */
 import type { EventType, SimulationEvent } from '#core/event';
 import type { RecordHarm } from '#core/harms';
-import type { BrokerId } from '#core/ids';
-import { holdsBatch, type Batch } from '#core/log';
-import type { ClusterView } from '#core/view';
 import type { Frame } from '#engine/frame';
+import { frameAt } from '#engine/frame-at-time';
+import {
+  ACKNOWLEDGEMENTS,
+  batchIn,
+  ERRORS,
+  framesOfRecord,
+  holdersOf,
+} from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
 import { brokersNamed, quoted } from '#i18n/words';
 import { debriefSteps as t } from '../messages/debrief-steps';
-import { captionOf, frameAt, framesIn, headlineOf, type Step } from './step';
+import { captionOf, headlineOf, type Step } from './step';
 
-const ACKNOWLEDGEMENTS: readonly EventType[] = ['RecordAcknowledged', 'ProduceAcknowledged'];
-const ERRORS: readonly EventType[] = [
-  'ProduceRejected',
-  'ProduceFailed',
-  'ProduceAbandoned',
-  'RecordRetried',
-  'RecordFailed',
-];
 const ENDS_ATTEMPT: readonly EventType[] = ['RecordAcknowledged', 'RecordRetried', 'RecordFailed'];
-const KINDS = new Set([...ACKNOWLEDGEMENTS, ...ERRORS, 'RecordSent', 'RecordsAppended']);
-
-/** The frames in which a record was sent, appended, acknowledged or met an error. `track` shows its partition. */
-export function framesOfRecord(track: TrackHandle, harm: RecordHarm): readonly Frame[] {
-  return framesIn(track, harm)
-    .filter((at) => KINDS.has(track.rows.kinds[at] ?? 'Routine'))
-    .map((at) => track.frame(at))
-    .filter(({ event }) => isAbout(event, harm));
-}
-
-function isAbout(event: SimulationEvent, { record: id, values: [value] }: RecordHarm): boolean {
-  if ('request' in id) return 'request' in event && event.request === id.request;
-  if (event.type === 'RecordsAppended') return event.batch.record === id.record;
-  // With acks=0, the producer never learns of a rejection, so only the broker's event tells of it.
-  if (event.type === 'ProduceRejected') return event.acks === '0' && event.values[0] === value;
-  return 'record' in event && event.record === id.record;
-}
-
-/** The newest batch that the record was stored in. */
-export function batchIn(frames: readonly Frame[]): Batch | undefined {
-  return frames
-    .flatMap(({ event }) => (event.type === 'RecordsAppended' ? event.batch : []))
-    .at(-1);
-}
-
-export function holdersOf({ brokers }: ClusterView, batch: Batch | undefined): readonly BrokerId[] {
-  return brokers.flatMap(({ brokerId, log }) => (batch && holdsBatch(log, batch) ? brokerId : []));
-}
 
 export function recordSteps(track: TrackHandle, harm: RecordHarm): readonly Step[] {
   const frames = framesOfRecord(track, harm);

@@ -3,16 +3,15 @@ import type { Command } from '#core/command';
 import { isOfRecords } from '#core/harms';
 import type { Ms } from '#core/ids';
 import { finalScoreboard, totalScoreboard } from '#engine/partitions/totals';
+import { whyWaiting } from '#engine/story/why-waiting';
 import type { TrackHandle } from '#engine/track-handle';
-import { paragraph, roundedDuration } from '#i18n/words';
+import { paragraph, roundedDuration, namedPartitions } from '#i18n/words';
 import { commandSentence, modelOf } from '#models/index';
-import { namedPartitions } from '#models/common/partition-sentences';
 import { debriefSteps as t } from '../messages/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
 import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';
 import { counterpartsIn, outcomesIn, RECURS_WITHIN_MS, type Outcome } from './outcomes';
 import { endMsOf, play, type Work } from './replays';
-import { whyWaiting } from './waits';
 
 /** Longer than it takes a leader to remove a follower, and a producer to notice a new leader, under the defaults. */
 const PATIENCE_MS = 90_000;

@@ -8,6 +8,7 @@ import { isOfRecords } from '#core/harms';
 import type { Ms } from '#core/ids';
 import { LimitError } from '#core/model';
 import { vanishedRecordsOf } from '#core/scoreboard-of';
+import { frameAt } from '#engine/frame-at-time';
 import { eachPartition } from '#engine/partitions/each-partition';
 import { finalScoreboard } from '#engine/partitions/totals';
 import type { TimelineModel } from '#engine/timeline-model';
@@ -22,7 +23,6 @@ import type { Verdict } from './causes';
 import { counterpartsAmong, lengthOf, outcomesOf, overlap, type Outcome } from './outcomes';
 import { asPart, play, type Work } from './replays';
 import { settingsToTry, type Setting } from './settings-to-try';
-import { frameAt } from './step';
 
 /** The replay runs on for this long, because under another setting the harm may come later. */
 const AFTERMATH_MS = 30_000;

@@ -2,13 +2,13 @@
 import { isOfRecords } from '#core/harms';
 import { logDirOf } from '#core/log-dir-view';
 import { brokerOf, type ClusterView } from '#core/view';
+import { frameAt } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
 import { debriefRemedies as t } from '../messages/debrief-remedies';
 import type { SettingChanges } from '../protocol';
 import type { Outcome } from './outcomes';
 import { overtakingOf } from './record-steps';
-import { frameAt } from './step';
 
 /** The default of replica.lag.time.max.ms before Kafka 2.5. */
 const SHORT_LAG_TIME_MS = 10_000;

@@ -1,5 +1,4 @@
-import { firstIndex } from '#core/first-index';
-import type { BrokerId, FrameIndex, Ms } from '#core/ids';
+import type { FrameIndex } from '#core/ids';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { firstSentence } from '#i18n/words';
@@ -8,33 +7,14 @@ import { firstSentence } from '#i18n/words';
 export interface Step {
   readonly frame: FrameIndex;
   readonly text: string;
+  /** The part of the text that says why, for a slide that has said what happened. */
+  readonly reason?: string;
   /** `wait` is a stretch of time, and the others are moments. */
   readonly role: 'cause' | 'repair' | 'election' | 'change' | 'record' | 'wait';
   /** For one of several causes: what it added to the outcome. */
   readonly share?: string;
-  /** The brokers that the step says have left the ISR. */
-  readonly leavers?: readonly BrokerId[];
-}
-
-/** Both ends are inclusive, and on the model's clock. */
-export interface Span {
-  readonly fromMs: Ms;
-  readonly toMs: Ms;
-}
-
-/** The last frame at or before a time, which shows what holds then. */
-export function frameAt({ rows: { nowMs } }: TrackHandle, ms: Ms): FrameIndex {
-  return Math.max(0, firstIndex(0, nowMs.length, (frame) => (nowMs[frame] ?? 0) > ms) - 1);
-}
-
-export function timeOf({ rows }: TrackHandle, frame: FrameIndex): Ms {
-  return rows.nowMs[frame] ?? 0;
-}
-
-/** The numbers of the frames in a span. */
-export function framesIn(track: TrackHandle, { fromMs, toMs }: Span): readonly FrameIndex[] {
-  const first = frameAt(track, fromMs - 1) + 1;
-  return Array.from({ length: frameAt(track, toMs) + 1 - first }, (_, index) => first + index);
+  /** Only for a step of the run's story: what it is in a replay, whose numbers can differ. */
+  readonly key?: string;
 }
 
 /** The model's caption of a frame, without the name of its partition. */

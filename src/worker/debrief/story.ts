@@ -6,6 +6,9 @@ import { isOfRecords } from '#core/harms';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { WhyNot } from '#core/why-not';
 import { forkAt } from '#engine/fork';
+import { frameAt, timeOf, type Span } from '#engine/frame-at-time';
+import { whyWaiting } from '#engine/story/why-waiting';
+import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, roundedDuration } from '#i18n/words';
 import { commandSentence } from '#models/index';
@@ -18,8 +21,8 @@ import { changesIn } from './changes';
 import type { Outcome } from './outcomes';
 import { recordSteps } from './record-steps';
 import { endMsOf, replayWithout, type Work } from './replays';
-import { frameAt, headlineOf, timeOf, type Span, type Step } from './step';
-import { joined, longestOf, obstacleOf, stretchesOfWaits, whyWaiting, type Stretch } from './waits';
+import { headlineOf, type Step } from './step';
+import { joined, longestOf, stretchesOfWaits, type Stretch } from './waits';
 
 /** Every write waits a moment for something. */
 export const WAIT_MS_MIN = 1_000;
@@ -90,11 +93,11 @@ function alsoIn(
   if (twin === null) return own;
   const others = changesOf(twin, SAME_STEP_MS);
   return own.filter(
-    ({ role, text, frame }) =>
+    ({ role, key, frame }) =>
       role === 'election' ||
       others.some(
         (other) =>
-          other.text === text &&
+          other.key === key &&
           Math.abs(timeOf(twin, other.frame) - timeOf(track, frame)) <= SAME_STEP_MS,
       ),
   );

@@ -3,7 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { sandboxWith, wait } from '#app/features/sandbox/testing/sandbox-with';
 import type { Command } from '#core/command';
 import type { MessageView } from '#core/view';
-import { obstacleOf, whyWaiting } from './waits';
+import { whyWaiting } from '#engine/story/why-waiting';
+import { obstacleOf } from '#engine/story/words/telling';
 
 describe('after every broker has crashed, lost records and restarted', () => {
   let answers: readonly { obstacle: string; messages: readonly MessageView[] }[] = [];

@@ -1,11 +1,9 @@
 /** Asks the model's Why not at many moments of a span, and merges the answers over time. */
 import type { FrameIndex, Ms } from '#core/ids';
-import type { Selection } from '#core/model';
-import { slice } from '#core/vector';
 import type { WhyNot } from '#core/why-not';
+import { frameAt, timeOf, type Span } from '#engine/frame-at-time';
+import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
-import { explainerOf } from '#models/explainers';
-import { frameAt, timeOf, type Span } from './step';
 
 /** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */
 const COARSE_SAMPLES = 12;
@@ -108,30 +106,6 @@ export function joined(stretches: readonly Stretch[]): readonly Stretch[] {
   return [...byObstacle.values()];
 }
 
-/** What tells one answer from another. */
-export function obstacleOf({ obstacle, reason }: WhyNot): string {
-  return obstacle ?? reason;
-}
-
 export function longestOf(stretches: readonly Stretch[]): Stretch | undefined {
   return stretches.toSorted((one, other) => other.ms - one.ms)[0];
-}
-
-/** What the producers, or else the consumers, of the partition that `track` shows are waiting for after a frame. */
-export function whyWaiting(
-  track: TrackHandle,
-  role: 'producer' | 'consumer',
-  frame: FrameIndex,
-): WhyNot | null {
-  const { clients } = track.end.view;
-  const names = (role === 'producer' ? clients?.producers : clients?.consumers) ?? [];
-  const explainer = explainerOf(track);
-  const firstAnswer = (selections: readonly Selection[]): WhyNot | null =>
-    selections.reduce<WhyNot | null>((found, one) => found ?? explainer.whyNotOf(frame, one), null);
-  const ofClient = firstAnswer(names.map(({ name }) => ({ kind: 'client', role, name })));
-  if (ofClient !== null || role === 'consumer') return ofClient;
-  if (track.end.history.produceRequests.promises.size === 0) return null;
-  const { promises } = track.frame(frame).after.history.produceRequests;
-  const request = slice(promises).find(({ status }) => status === 'pending')?.request;
-  return request === undefined ? null : firstAnswer([{ kind: 'request', request }]);
 }

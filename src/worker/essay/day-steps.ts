@@ -5,7 +5,8 @@ import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
 import { designTalk as t } from '../messages/design-talk';
 import type { Story } from '../protocol/essay';
-import { momentsOf, wordsFor } from '../runs/captioned-steps';
+import { wordsFor } from '../runs/chosen-steps';
+import { rankedMoments } from './day-moments';
 import { resendIn } from './figure-frames';
 
 /** Without the outcome. */
@@ -67,16 +68,19 @@ function stopsAmong(captions: readonly Caption[], track: TrackHandle): readonly 
       each === lastFault ||
       (each.importance >= IMPORTANCE.wait && each.importance < IMPORTANCE.fault),
   );
-  const part = { after: MORNING.length, needed: turns.map(({ from }) => from) };
+  const moments = rankedMoments(
+    track,
+    turns.map(({ from }) => from),
+  );
   // A moment that the story does not tell uses up no stop.
-  for (let most = momentsOf(track, { ...part, most: Infinity }).length; ; most -= 1) {
+  for (let most = moments.length; ; most -= 1) {
     const stops = new Set(
-      momentsOf(track, { ...part, most }).flatMap(({ from, to }) => {
+      moments.slice(0, most).flatMap(({ from, to }) => {
         const within = (each: Caption): boolean => each.from < to && from < each.to;
         const ranked = captions.filter(within).sort(byImportance);
         return turns.findLast(within) ?? ranked[0] ?? [];
       }),
     );
-    if (stops.size <= STOPS_MAX) return [...stops];
+    if (stops.size <= STOPS_MAX) return [...stops].sort((one, other) => one.from - other.from);
   }
 }

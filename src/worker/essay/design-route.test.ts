@@ -55,7 +55,7 @@ test.each(DESIGNS.flatMap((design) => NINE_DAYS.map((day) => ({ design, day })))
     expect(problemsOf(lesson, replayOf(track))).toEqual([]);
     expect(outcomeOf(track)).toEqual(outcome);
     const names = lesson.steps.flatMap(({ beat }) => beat?.name ?? []);
-    expect(names.join()).toMatch(/^Before,.*(Crash|Delete log|Network change).*,Outcome$/);
+    expect(names.join()).toMatch(/^Before,.*(crashes|Disk fault|Network fault).*,Outcome$/);
     const narration = texts.join(' ');
     for (const { text } of captions.filter(({ text }) => /crash|cut off|fails|“saved”/.test(text)))
       expect(narration).toContain(text);

@@ -3,10 +3,10 @@ import { firstIndex } from '#core/first-index';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { FrameTimes, PlayingAxis, TimeRange } from '#engine/frame-times';
 import { LONG_WAIT_MS, samplesOf } from '#engine/overview';
-import type { PlaybackPlan } from '#engine/playback/transition';
+import { hurriedShare, type PlaybackPlan } from '#engine/playback/transition';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
-import { shownTransition } from './frame-data';
+import { shownTransition } from './whole-cluster';
 
 /** Two fast-forwards with less playing time between them are marked as one. */
 const INTERRUPTION_MS = 500;
@@ -18,12 +18,19 @@ const INSTANT_REACH_MS = 0.4;
 
 /** The phases on the way to a frame, each with the positions of its ends. */
 function phasesTo(track: TrackHandle, index: FrameIndex, plan: PlaybackPlan) {
-  const { phases, durationMs } = shownTransition(track, track.frame(index), plan);
+  const transition = shownTransition(track, track.frame(index), plan);
+  const { phases, durationMs } = transition;
+  const share = hurriedShare(transition, plan.hurryAt?.(index));
   let playedMs = 0;
   return phases.map((phase) => {
     const from = index - 1 + playedMs / durationMs;
     playedMs += phase.durationMs;
-    return { ...phase, from, to: index - 1 + playedMs / durationMs };
+    return {
+      ...phase,
+      durationMs: phase.durationMs * share,
+      from,
+      to: index - 1 + playedMs / durationMs,
+    };
   });
 }
 

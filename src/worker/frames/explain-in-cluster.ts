@@ -24,7 +24,7 @@ export function explainInCluster(
   const explainers = eachPartition(track).map((one) => explainerOf(one));
   const ranks = explainers.map((explainer, partition) => {
     const closeness = closenessOf(selection, explainer.track.frame(frame).after.view);
-    const isWaiting = closeness > 0 && explainer.whyNotOf(frame, selection) !== null;
+    const isWaiting = closeness > 0 && explainer.track.whyNotOf(frame, selection) !== null;
     return (isWaiting ? 8 : 0) + 2 * closeness + Number(partition === own);
   });
   const chosen = ranks.indexOf(Math.max(...ranks));

@@ -26,7 +26,7 @@ export function explainSelection(
 ): Answer | null {
   const answer = answerOf(explainer, index, selection);
   const missing =
-    explainer.whyNotOf(index, selection) ?? waitingRequest(explainer, index, selection);
+    explainer.track.whyNotOf(index, selection) ?? waitingRequest(explainer, index, selection);
   if (answer === null || missing === null) return answer;
   return { ...answer, whyNot: explainClient().whyNot(capitalized(missing.reason), missing.remedy) };
 }
@@ -37,7 +37,9 @@ function waitingRequest(explainer: TrackExplainer, index: FrameIndex, selection:
   const { promises } = explainer.track.frame(index).after.history.produceRequests;
   const recent = slice(promises, Math.max(0, promises.size - REQUESTS_LOOKED_AT), promises.size);
   const request = recent.find(({ status }) => status === 'pending')?.request;
-  return request === undefined ? null : explainer.whyNotOf(index, { kind: 'request', request });
+  return request === undefined
+    ? null
+    : explainer.track.whyNotOf(index, { kind: 'request', request });
 }
 
 function answerOf(

@@ -1,20 +1,13 @@
 import type { SimulationEvent } from '#core/event';
 import type { FrameIndex } from '#core/ids';
 import type { Frame } from '#engine/frame';
-import { showsWholeCluster } from '#engine/playback/resting-flights';
 import type { TrackHandle } from '#engine/track-handle';
 import { localizeWhy } from '#models/common/operand-name';
 import type { Answer } from '../protocol';
-import { groupSentence } from './whole-cluster';
 
 /** The frame in one sentence. */
 export function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
   return track.sentenceOf(event, before.view, after.view);
-}
-
-/** The words under a frame's picture. */
-export function captionOf(track: TrackHandle, frame: Frame): string {
-  return showsWholeCluster(track) ? groupSentence(track, frame) : sentenceOfFrame(track, frame);
 }
 
 /** The name of the error that an event tells, or null. */

@@ -1,17 +1,19 @@
 import type { SimulationEvent } from '#core/event';
 import { stuckMsAt } from '#core/harms';
 import { readableEnd } from '#core/history';
-import type { Offset, PartitionIndex } from '#core/ids';
+import type { FrameIndex, Offset, PartitionIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
 import { METRIC_TILES_MAX } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import { partitionNameOf } from '#engine/partitions/each-partition';
 import { groupAround } from '#engine/partitions/frame-group';
+import { mainFrameOf } from '#engine/partitions/group-sentence';
 import { metricTotalsAt } from '#engine/partitions/metric-totals';
 import { showsWholeCluster } from '#engine/playback/resting-flights';
+import { captionAt, captionOfEvents, sentenceAt, type Caption } from '#engine/story/caption';
+import { stretchTo } from '#engine/stretch';
 import { modelOf } from '#models/index';
-import { withFlights, type PlaybackPlan, type Transition } from '#engine/playback/transition';
-import { transitionTo } from '#engine/playback/transition-to';
+import { withFlights } from '#engine/playback/transition';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '#engine/window';
@@ -20,10 +22,9 @@ import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { frameOnTopic, subjectOf } from './subject/subject';
-import { groupTransition, mainFrameOf, wholeClusterOf } from './whole-cluster';
+import { shownTransition, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '#engine/importance';
-import { captionOf, errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
-import { headlineAt } from './headline';
+import { errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
 import { violationsAt } from './violations';
 
 export interface FrameOptions {
@@ -54,20 +55,25 @@ export function frameData(
   const main = whole === null ? frame : mainFrameOf(track, whole);
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
-  const headline = headlineAt(track, last, script.stepEndingAt(last)?.firstFrame);
-  const explained = frameOnTopic(track, last, script.stepEndingAt(last)) ?? headline?.frame;
-  const summary = headline && {
-    sentence: headline.text,
-    frame: headline.frame?.index ?? null,
+  const caption = summaryAt(track, last, script);
+  const told = caption?.frame ?? null;
+  const explained =
+    frameOnTopic(track, last, script.stepEndingAt(last)) ??
+    (told === null ? undefined : track.frame(told));
+  const summary = caption && {
+    sentence: caption.text,
+    frame: told,
+    ...(caption.step && { isStep: true as const }),
     answer: explained === undefined ? null : frameAnswer(track, explained),
   };
   // That time has passed is nothing to tell.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';
   const own = (isOnlyTime ? summary : null) ?? {
-    sentence: captionOf(track, frame),
+    sentence: sentenceAt(track, frame.index),
     answer: frameAnswer(track, main),
   };
   const transition = shownTransition(track, frame, script.plan);
+  const hurry = script.plan.hurryAt?.(frame.index);
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   return {
     index: frame.index,
@@ -90,6 +96,7 @@ export function frameData(
     pausedAtMs: history.pausedAtMs,
     startMs: startMsOf(track),
     transition: script.drawn ? withFlights(transition, script.drawn) : transition,
+    ...(hurry !== undefined && { hurry }),
     subject: lightSubject(subject),
     staging: script.stagingAt(frame.index),
     tiles: metricTiles(track, frame, { named: step?.named.metrics ?? [], pinned: pinnedMetrics }),
@@ -102,6 +109,15 @@ export function frameData(
     ...(!view.capabilities.network &&
       track.rows.nowMs[track.frameCount - 1] === startMsOf(track) && { hidesClock: true }),
   };
+}
+
+/** Where an author's words are the caption, this is only what Why explains, and null within a command. */
+export function summaryAt(track: TrackHandle, frame: FrameIndex, script: Script): Caption | null {
+  if (frame >= script.captionedFrom) return captionAt(track, frame);
+  const from = script.stepEndingAt(frame)?.firstFrame;
+  if (from !== undefined) return captionOfEvents(track, { from, to: frame + 1 });
+  const endsCommand = track.lastFrameOf(track.stepOf(frame)) === frame;
+  return endsCommand ? captionOfEvents(track, stretchTo(track, frame)) : null;
 }
 
 /** Where the window must begin for a step that is about a truncation far behind the end of the logs. */
@@ -127,16 +143,9 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
   return { ...view, clients: { ...clients, producers } };
 }
 
-/** How playback reaches a frame's picture. */
-export function shownTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
-  return showsWholeCluster(track)
-    ? groupTransition(track, frame, plan)
-    : transitionTo(track, frame, plan);
-}
-
 /** A line of the Events list. */
-export function frameSentence(track: TrackHandle, frame: Frame): FrameSentence {
-  const headline = headlineAt(track, frame.index)?.text;
+export function frameSentence(track: TrackHandle, frame: Frame, script = NO_SCRIPT): FrameSentence {
+  const headline = summaryAt(track, frame.index, script)?.text;
   return {
     index: frame.index,
     step: frame.step,

@@ -39,13 +39,13 @@ test('the editor proposes the crash and the election as captions and names, not 
   expect(crashed).toBeGreaterThan(from);
   const atCrash = await tab.ask({ type: 'lessonCut', frame: crashed, from });
   expect([atCrash.name, atCrash.sentence]).toEqual([
-    'Crash',
+    'Broker 1 crashes',
     expect.stringMatching(/^Broker 1 crashes/),
   ]);
   const frame = await give(tab, { type: 'advanceClock', ms: 11_000 });
   const later = await tab.ask({ type: 'lessonCut', frame, from: crashed + 1 });
   expect([later.name, later.sentence]).toEqual([
-    'Election',
+    'Broker 2 is elected',
     expect.stringMatching(/^Broker 2.*leader/),
   ]);
 });
@@ -66,7 +66,8 @@ test('a crash is reported as a crash, not as the connections that others lose', 
   expect(sentences[0]?.error).toBe('CONNECTION_LOST');
   expect(await tab.ask({ type: 'outcome', at })).toMatchObject({
     error: null,
-    sentence: 'Broker 1 crashes.',
+    sentence:
+      'Broker 1 crashes. Broker 1 stays the leader until the controller has missed its heartbeats for 9 s.',
   });
   const refused = await give(tab, { type: 'crash', node: 9 });
   expect((await tab.ask({ type: 'outcome', at: refused })).error).toBe('KEY_ERROR');
@@ -128,7 +129,7 @@ test('a link’s change is named, and a run of the clock says what stopped it', 
     'partition epoch goes from 0 to 1',
     'ISR goes from {1, 2, 3} to {2, 3}',
   ]);
-  expect(sentence).toMatch(/^Broker 2, [^.]* becomes the leader/);
+  expect(sentence).toMatch(/^Broker 2 is elected leader/);
 });
 
 test('what an unclean election changes at the controller is named whole', async () => {
@@ -180,7 +181,7 @@ test('the commands of a run can be given again with routine shown, at the same s
   const { run, frame } = await tab.ask({ ...copy, config: { ...config, kafka }, copyAt: at });
   expect(run).toMatchObject({ steps: 2, title: 'Loud' });
   expect(run.frames).toBeGreaterThan(at + 30);
-  expect(frame).toBe(run.beats.find(({ step }) => step === 2)?.frame);
+  expect(frame).toBe(run.commands.find(({ step }) => step === 2)?.frame);
   const { sentences } = await tab.ask({ type: 'sentences', from: 0, to: run.frames });
   expect(sentences.filter(({ kind }) => kind === 'Routine').length).toBeGreaterThan(30);
 });

@@ -1,6 +1,7 @@
 import { isLive, type Command } from '#core/command';
 import type { EventType, SimulationEvent } from '#core/event';
 import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { captionOfStretch } from '#engine/story/caption';
 import { changedNumbers } from '#models/common/changes';
 import { requestFacts as t } from '../messages/request-facts';
 import { commandSentence } from '#models/index';
@@ -14,7 +15,6 @@ import { checkGrowth } from '../validation/growth-limits';
 import type { Outcome } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import type { PreviewedEvent } from '#engine/preview';
-import { headlineOf } from './headline';
 
 /** Longer than it takes to remove a follower from the ISR with Kafka's default replica.lag.time.max.ms. */
 export const LOOK_AHEAD_MS = 60_000;
@@ -101,7 +101,7 @@ export function outcomeResponse(
     type: 'outcome',
     step,
     command: command === undefined ? null : commandSentence(command),
-    sentence: headlineOf(track, { from: first.index, to: last.index + 1 }).text,
+    sentence: captionOfStretch(track, { from: first.index, to: last.index + 1 }).text,
     error: inCluster ? ownError(track, [reported], command) : errorOf(reported.event),
     changes: [...failures(track, failed), ...changesBetween(track, first.index, last.index)],
   };

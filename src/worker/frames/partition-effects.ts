@@ -3,7 +3,7 @@ import { healthOf, type PartitionHealth } from '#core/partition-health';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import type { ClusterView } from '#core/view';
 import type { PreviewedEvent } from '#engine/preview';
-import { namedPartitions } from '#models/common/partition-sentences';
+import { namedPartitions } from '#i18n/words';
 import { preview as t } from '../messages/preview';
 import { losesRecords, timeOf, type Consequence, type HandMade } from './consequences';
 

@@ -1,19 +1,19 @@
 import type { FrameIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
 import { PLAYING_AXIS_FRAMES_MAX, type TimeRange } from '#engine/frame-times';
-import { notableFrames } from '#engine/notable-frames';
 import { overviewOf } from '#engine/overview';
 import { lastMetricChanges } from '#engine/partitions/metric-totals';
+import { playingMs } from '#engine/playback/transition';
 import { modelOf } from '#models/index';
 import type { TrackHandle } from '#engine/track-handle';
 import type { FrameRange, FramesParams } from '../protocol';
 import { clusterAxisOf, framesAround, playingAxisOf } from './axes';
-import { frameSentence, shownTransition } from './frame-data';
+import { frameSentence } from './frame-data';
 import { framesWithPassages } from './passages';
 import type { Script } from './subject/script';
+import { shownTransition } from './whole-cluster';
 import { checkFrame } from '../validation/check-frame';
 import { wrongInput } from '../validation/rejection';
-import { playingCaption } from './headline';
 
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
@@ -44,26 +44,20 @@ export function columnsOf(columns: number): number {
 }
 
 /** At most {@link SENTENCES_MAX} lines of the Events list. */
-export function sentencesResponse(track: TrackHandle, range: FrameRange) {
+export function sentencesResponse(track: TrackHandle, range: FrameRange, script?: Script) {
   const frames = track.frames(rangeOf(range, SENTENCES_MAX));
   return {
     type: 'sentences',
-    sentences: frames.map((frame) => frameSentence(track, frame)),
+    sentences: frames.map((frame) => frameSentence(track, frame, script)),
   } as const;
-}
-
-/** The caption for frames that have just been played; null keeps the current one. */
-export function highlightResponse(track: TrackHandle, range: FrameRange) {
-  const { from, to } = rangeOf(range, track.frameCount);
-  const end = Math.min(to, track.frameCount);
-  const sentence = from < end ? playingCaption(track, { from, to: end }) : null;
-  return { type: 'highlight', highlight: sentence === null ? null : { sentence } } as const;
 }
 
 /** The playing time of the transitions to at most {@link SENTENCES_MAX} frames, in ms at normal speed. */
 export function durationsResponse(track: TrackHandle, range: FrameRange, { plan }: Script) {
   const frames = track.frames(rangeOf(range, SENTENCES_MAX));
-  const durations = frames.map((frame) => shownTransition(track, frame, plan).durationMs);
+  const durations = frames.map((frame) =>
+    playingMs(shownTransition(track, frame, plan), plan.hurryAt?.(frame.index)),
+  );
   return { type: 'durations', durations } as const;
 }
 
@@ -90,11 +84,6 @@ export function timeRangeResponse(
   const columns = clamp(params.columns, 'columns', COLUMNS_MAX);
   const overview = overviewOf(track.rows, columns, framesAround(track, params));
   return { type: 'timeRange', overview, times: clusterAxisOf(track, params, plan) } as const;
-}
-
-/** The frames that tell the story of a run without narration. */
-export function notableFramesResponse(track: TrackHandle) {
-  return { type: 'notableFrames', frames: notableFrames(track.rows) } as const;
 }
 
 /** The last frame, up to and including `frame`, at which each metric of `listMetrics` changed; null if it never did. */

@@ -6,11 +6,11 @@ import { isReplicaOffline } from '#core/log-dir-view';
 import { healthOf, isUnderReplicated } from '#core/partition-health';
 import { scoreboardOf } from '#core/scoreboard-of';
 import { brokerOf, effectiveMinIsrOf, type BrokerView, type ClusterView } from '#core/view';
-import { mostImportant } from '#engine/importance';
 import type { Frame } from '#engine/frame';
 import { groupAround, type FrameGroup } from '#engine/partitions/frame-group';
 import { situationsOf, totalScoreboard } from '#engine/partitions/totals';
 import { changeMs, movementMs, shareFor } from '#engine/playback/durations';
+import { showsWholeCluster } from '#engine/playback/resting-flights';
 import { transitionWith, type PlaybackPlan, type Transition } from '#engine/playback/transition';
 import { transitionTo } from '#engine/playback/transition-to';
 import type { TrackHandle } from '#engine/track-handle';
@@ -18,7 +18,7 @@ import { cutLog, produceWindow } from '#engine/window';
 import type { PartitionSummary, ReplicaSummary, WholeCluster } from '../protocol';
 import { columnPlanOf, partitionsChanged } from './column-plan';
 import { recordKeysAt } from './record-keys';
-import type { Script } from './subject/script';
+import type { Script } from './subject/script-shape';
 
 /** The most records that a replica shows in the cluster view. */
 const RECORDS_SHOWN = 6;
@@ -128,33 +128,12 @@ function roleOf(broker: BrokerView, { partition }: ClusterView): ReplicaSummary[
   return state === 'running' && believes?.leader === brokerId ? 'deposed' : 'outOfSync';
 }
 
-/** The frame that stands for its group. */
-export function mainFrameOf(track: TrackHandle, { first, last }: FrameGroup): Frame {
-  return track.frame(mostImportant(track.rows.importances, { from: first, to: last + 1 }) ?? last);
-}
-
-/** The one caption of a frame's group. */
-export function groupSentence(track: TrackHandle, frame: Frame): string {
-  const group = groupAround(track, frame.index);
-  const { event, before, after } = mainFrameOf(track, group);
-  const views = (index: number, side: 'before' | 'after') =>
-    situationsOf(track, track.frame(index), side).map(({ view }) => view);
-  return track.sentenceOfGroup({
-    names: track.partitionNames,
-    events: framesOf(track, group).map((each) => each.event),
-    main: event,
-    sentence: track.sentenceOf(event, before.view, after.view),
-    before: views(group.first, 'before'),
-    after: views(group.last, 'after'),
-  });
-}
-
 function changesLeader({ before, after }: Frame): boolean {
   return before.view.partition.leader !== after.view.partition.leader;
 }
 
 /** The first frame of a group makes all its changes, and playback passes the others. */
-export function groupTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
+function groupTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
   const group = groupAround(track, frame.index);
   if (group.first === group.last && !changesLeader(frame)) return transitionTo(track, frame, plan);
   const { flights } = transitionTo(track, track.frame(group.last), plan);
@@ -187,4 +166,11 @@ export function groupTransition(track: TrackHandle, frame: Frame, plan?: Playbac
     ),
     flights,
   );
+}
+
+/** How playback reaches a frame's picture. */
+export function shownTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
+  return showsWholeCluster(track)
+    ? groupTransition(track, frame, plan)
+    : transitionTo(track, frame, plan);
 }

@@ -98,13 +98,12 @@ function waitingIn(view: ClusterView): readonly Selection[] {
 test('at the end of every step of every scenario, whatever waits has one sentence on why', async () => {
   for (const { id, modelId, config, steps } of sampled(scenarios, 8, 3)) {
     const track = await openTrack(modelId, config);
-    const explainer = explainerOf(track);
     for (const { command, beat } of steps) {
       track.perform(command);
       if (beat === undefined) continue;
       const frame = track.frameCount - 1;
       for (const selection of waitingIn(track.end.view)) {
-        const found = explainer.whyNotOf(frame, selection);
+        const found = track.whyNotOf(frame, selection);
         const place = `${id}/${beat.label} ${JSON.stringify(selection)}`;
         expect(`${found?.reason}; ${found?.remedy}`, place).toMatch(
           /^(?!.*(undefined|NaN|\. ))\w.{20,}; \w.{8,}$/,

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Command } from '#core/command';
+import { isWait, type Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { finish } from '#engine/finish';
+import { timeOf } from '#engine/frame-at-time';
 import { IMPORTANCE } from '#engine/importance';
+import { stepsIn } from '#engine/story/step';
+import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';
@@ -12,11 +15,13 @@ import { withChallenge, withRestOfRun } from '#lessons/ending';
 import { holdsAfter } from '#lessons/goal';
 import { PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
 import type { Scenario } from '#lessons/scenario';
+import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { commandSentence, modelOf } from '#models/index';
 import { chance } from '#models/kafka/chance';
 import { openTrack } from '#models/load';
 import { commandsWith, messOf } from '../debrief/testing/mess';
-import { captionOf } from '../frames/frame-answer';
+import { durationsResponse } from '../frames/queries';
+import { scriptOf } from '../frames/subject/script';
 import { afterActions } from '../scenarios/attempt';
 import { conclusionOf } from '../scenarios/conclusion';
 import { verdictOf } from '../scenarios/verdict';
@@ -68,20 +73,24 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
   expect(eventsOf(played, IMPORTANCE.fault)).toEqual(eventsOf(run, IMPORTANCE.fault));
   const restored = await replayLesson(withRestOfRun(lesson));
   expect(eventsOf(restored, IMPORTANCE.request)).toEqual(eventsOf(run, IMPORTANCE.request));
+  const script = scriptOf({ ...lesson, id: `${GUEST_PREFIX}1` }, played, lesson.steps.length);
+  let from = 1;
   for (const { step, beat } of steps) {
-    const frames = played.frames({
-      from: played.lastFrameOf(step - 1) + 1,
-      to: played.lastFrameOf(step) + 1,
-    });
-    const nowMs = defined(frames.at(-1)).after.view.nowMs;
-    const recent = frames.filter(
-      ({ index, after }) =>
-        after.view.nowMs >= nowMs - 1_000 && played.rows.importances[index] !== IMPORTANCE.idle,
+    const last = played.lastFrameOf(step);
+    const told = stepsIn(played.story, from - 1, last).filter(
+      ({ to }) => timeOf(played, to) >= timeOf(played, last) - 1_000,
     );
-    if (recent.length === 0) continue;
-    expect(recent.map((frame) => firstSentence(captionOf(played, frame)))).toContain(
-      firstSentence(beat.text),
-    );
+    // The user's last action has a step even if nothing came of it.
+    if (told.length === 0) expect(step).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
+    else
+      expect(told.map((each) => textOfStep(played, each).headline)).toContain(
+        firstSentence(beat.text),
+      );
+    if (last - from < 1_000) {
+      const { durations } = durationsResponse(played, { from, to: last + 1 }, script);
+      expect(durations.reduce((sum, ms) => sum + ms, 0)).toBeLessThanOrEqual(10_000);
+    }
+    from = last + 1;
   }
 }
 
@@ -116,7 +125,8 @@ async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): 
       const proposed = finish(proposingChallenge(lesson, played, { frame, from: null }));
       if ('challenge' in proposed)
         expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
-      if (/^(Election|ISR|No leader)/.test(beat.name ?? '')) isGoal.push('challenge' in proposed);
+      if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(beat.name ?? ''))
+        isGoal.push('challenge' in proposed);
     }
   }
   // A state that passes by itself is rightly rejected, but most changes of a leader or an ISR last.

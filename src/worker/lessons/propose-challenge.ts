@@ -5,13 +5,12 @@
  * step is tried as the start, and the lesson's commands since then are replayed as a learner's moves. The first start wins
  * from which they reach the goal and waiting alone does not. Moves that the goal does not need are then left out.
  */
-import { isLive, type Command } from '#core/command';
+import { isLive, type Command, isWait } from '#core/command';
 import type { Ms, StepNumber } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
 import { lessonStepsOf } from '#lessons/check';
-import { isWait } from '#lessons/edit';
 import { withChallenge } from '#lessons/ending';
 import { goalsBetween } from '#lessons/goals-between';
 import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '#lessons/lesson-limits';

@@ -1,4 +1,5 @@
 /** Proposes the steps of a lesson for the part of its run that has none. */
+import { isWait } from '#core/command';
 import type { FrameIndex, StepNumber } from '#core/ids';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
@@ -9,7 +10,7 @@ import { LESSON_COMMANDS_MAX, PROPOSED_STEPS_MAX } from '#lessons/lesson-limits'
 import { breaksOf } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { ownLessons as t } from '../messages/own-lessons';
-import { momentsOf, wordsFor } from '../runs/captioned-steps';
+import { momentsOf, wordsFor } from '../runs/chosen-steps';
 import { withProgress } from '../tasks/long-task';
 import { replayLesson } from './replay-lesson';
 import { cutAt, replayOf } from './review';
@@ -18,7 +19,12 @@ import { cutAt, replayOf } from './review';
 export async function withProposedSteps(plain: Scenario, track: TrackHandle): Promise<Scenario> {
   const narrated = lessonStepsOf(plain).at(-1)?.step ?? 0;
   const room = Math.min(PROPOSED_STEPS_MAX, LESSON_COMMANDS_MAX - plain.steps.length);
-  const moments = momentsOf(track, { after: narrated, most: room });
+  // The lesson includes the user's last action, even if nothing came of it.
+  const acted = track.commands.findLastIndex((command) => !isWait(command)) + 1;
+  const isUntold =
+    acted > narrated && (track.story.at(-1)?.to ?? 0) < (track.stepStarts[acted] ?? 0);
+  const needed = isUntold ? [track.lastFrameOf(acted)] : [];
+  const moments = momentsOf(track, { after: narrated, most: room, needed });
   const split = await withProgress(splitting(plain, track, moments), t().proposingSteps);
   // A step can end a few frames after its event, so the words come from the run as it is played.
   const played = await replayLesson(split.lesson);

@@ -33,7 +33,7 @@ import { runsClock } from '#engine/runs-clock';
 import { withProgress } from '../tasks/long-task';
 import { proposingChallenge } from './propose-challenge';
 import { withProposedSteps } from './propose-steps';
-import { wordsFor } from '../runs/captioned-steps';
+import { wordsFor } from '../runs/chosen-steps';
 
 /** The requests about the user's lessons. */
 

@@ -6,27 +6,6 @@ export const debriefSteps = messages('debrief-steps', {
   writesWait: (time: Value, obstacle: Value) => `Writes wait ${time}, because ${obstacle}.`,
   consumerWaits: (time: Value, obstacle: Value) =>
     `The consumer gets nothing for ${time}, because ${obstacle}.`,
-  elected: (broker: Value) => `Broker ${broker} becomes the leader.`,
-  replacesFenced: (broker: Value, old: Value) =>
-    `Broker ${broker} becomes the leader, because broker ${old}’s session has expired.`,
-  electedPreferred: (broker: Value) =>
-    `Broker ${broker} becomes the leader in a preferred leader election.`,
-  electedUnclean: (broker: Value) => `Broker ${broker} becomes the leader in an unclean election.`,
-  electedLastKnown: (broker: Value) =>
-    `Broker ${broker} is elected as the last known leader, which is not guaranteed to be safe.`,
-  electedWhileDown: (broker: Value) =>
-    `The controller elects broker ${broker}, although that broker is down.`,
-  electedIncomplete: (broker: Value) =>
-    `Broker ${broker} wins a clean election, although its log lacks committed records.`,
-  losesLeader: 'The partition loses its leader.',
-  joins: (brokers: Value, count: number) => `${brokers} ${count === 1 ? 'joins' : 'join'} the ISR.`,
-  leaves: (brokers: Value, count: number) =>
-    `${brokers} ${count === 1 ? 'leaves' : 'leave'} the ISR.`,
-  sessionExpires: (broker: Value) =>
-    `Broker ${broker}’s session expires, so it is fenced and leaves the ISR.`,
-  lagsTooLong: (broker: Value) =>
-    `Broker ${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.`,
-  earlierObstacle: (obstacle: Value) => `The main obstacle until then: ${obstacle}.`,
   countedAsWritten: (record: Value) =>
     `The producer counts ${record} as written without a response, because acks=0.`,
   neverArrives: (record: Value) => `No broker ever receives ${record}.`,
@@ -46,6 +25,19 @@ export const debriefSteps = messages('debrief-steps', {
     `Broker ${broker} appends ${record} after a later record, because the producer is not idempotent.`,
   appendedAsNew: (broker: Value, record: Value) =>
     `Broker ${broker} appends ${record}, because it has no batch with that producer epoch and sequence number.`,
+  // The mechanism.
+  producerMechanism: (obstacle: Value) => `Writes wait, because ${obstacle}.`,
+  consumerMechanism: (obstacle: Value) => `The consumer gets nothing, because ${obstacle}.`,
+  failureMechanism: (record: Value, obstacle: Value) =>
+    `The write of ${record} fails, because ${obstacle}.`,
+  retryMechanism: (record: Value, obstacle: Value) =>
+    `The producer retries ${record} without idempotence, because ${obstacle}.`,
+  forgottenMechanism: (record: Value, obstacle: Value) =>
+    `The leader no longer knows the sequence number of ${record}, which the producer retries because ${obstacle}.`,
+  attemptFails: (error: Value) => `an attempt ends with ${error}`,
+  awaitsSession: (timeout: Value) =>
+    `the controller elects no other until broker.session.timeout.ms (${timeout}) has passed`,
+  both: (one: Value, other: Value) => `${one}, and ${other}`,
   // What one of several causes added.
   isNeeded: 'Without it, this would not happen.',
   lengthens: (time: Value) => `Without it, the wait would be ${time}.`,

@@ -6,21 +6,6 @@ export const debriefSteps: Translation<typeof english> = {
   operatorAsks: (command) => `运维人员下达命令：${command}`,
   writesWait: (time, obstacle) => joined(`写入等待了 ${time}，因为`, obstacle, '。'),
   consumerWaits: (time, obstacle) => joined(`消费者有 ${time} 读不到记录，因为`, obstacle, '。'),
-  elected: (broker) => `broker ${broker} 成为 leader。`,
-  replacesFenced: (broker, old) =>
-    `broker ${old} 的会话已过期，所以 broker ${broker} 成为 leader。`,
-  electedPreferred: (broker) => `broker ${broker} 在首选 leader 选举中成为 leader。`,
-  electedUnclean: (broker) => `broker ${broker} 通过 unclean 选举成为 leader。`,
-  electedLastKnown: (broker) => `broker ${broker} 作为最后已知的 leader 当选，这不保证安全。`,
-  electedWhileDown: (broker) => `controller 选出 broker ${broker}，尽管该 broker 已经停机。`,
-  electedIncomplete: (broker) =>
-    `broker ${broker} 在 clean 选举中当选，尽管它的日志缺少已提交的记录。`,
-  losesLeader: '分区失去了 leader。',
-  joins: (brokers) => `${brokers} 加入 ISR。`,
-  leaves: (brokers) => `${brokers} 离开 ISR。`,
-  sessionExpires: (broker) => `broker ${broker} 的会话过期，所以它被隔离并离开 ISR。`,
-  lagsTooLong: (broker) => `broker ${broker} 没能在 replica.lag.time.max.ms 内追上，所以离开 ISR。`,
-  earlierObstacle: (obstacle) => joined('此前的主要障碍是：', obstacle, '。'),
   countedAsWritten: (record) => `因为 acks=0，生产者不等响应就把 ${record} 算作已写入。`,
   neverArrives: (record) => `没有任何 broker 收到 ${record}。`,
   acknowledgedAtOnce: (broker, record) =>
@@ -36,6 +21,17 @@ export const debriefSteps: Translation<typeof english> = {
     `因为生产者不是幂等的，broker ${broker} 把 ${record} 追加在了更晚的记录之后。`,
   appendedAsNew: (broker, record) =>
     `broker ${broker} 没有带这个 producer epoch 和序列号的批次，所以追加了 ${record}。`,
+  producerMechanism: (obstacle) => joined('写入在等待，因为', obstacle, '。'),
+  consumerMechanism: (obstacle) => joined('消费者读不到记录，因为', obstacle, '。'),
+  failureMechanism: (record, obstacle) => joined(`${record} 写入失败，因为`, obstacle, '。'),
+  retryMechanism: (record, obstacle) =>
+    joined(`生产者在没有幂等性的情况下重试 ${record}，因为`, obstacle, '。'),
+  forgottenMechanism: (record, obstacle) =>
+    joined(`leader 已不记得 ${record} 的序列号，而生产者重试了它，因为`, obstacle, '。'),
+  attemptFails: (error) => `一次尝试以 ${error} 结束`,
+  awaitsSession: (timeout) =>
+    `controller 要等 broker.session.timeout.ms（${timeout}）过去才会另选 leader`,
+  both: (one, other) => joined(one, '，而且', other),
   isNeeded: '没有它，这就不会发生。',
   lengthens: (time) => `没有它，只需等待 ${time}。`,
   affectsMore: '没有它，受影响的记录会更少。',

@@ -19,6 +19,8 @@ export const whatIf = messages('what-if', {
   earlier: (text: Value) => `Earlier: ${text}`,
   later: (time: Value, text: Value) => `After ${time}: ${text}`,
   writesWait: (obstacle: Value) => `Writes wait, because ${obstacle}.`,
+  waitedEarlier: (time: Value, obstacle: Value) =>
+    `Writes had already waited ${time}, because ${obstacle}.`,
   consumerWaits: (obstacle: Value) => `The consumer gets nothing, because ${obstacle}.`,
   repeats: 'Then these changes start to repeat.',
   alsoPaused: (partitions: Value) => `Writes also had to wait in ${partitions}.`,

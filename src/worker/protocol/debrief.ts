@@ -42,8 +42,8 @@ export interface Debrief {
 
 /** What takes replays. */
 export interface Account {
-  /** The cause without which the outcome is shortest, or those that share that place. */
-  readonly mainCauses: readonly string[];
+  /** The setting and the fault that directly produced the outcome, in one sentence; null if neither is known. */
+  readonly mechanism: string | null;
   readonly lines: readonly DebriefLine[];
   /** Sentences on where else it happened, on what was not tried, and on why no cause is named. */
   readonly notes: readonly string[];

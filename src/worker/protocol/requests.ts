@@ -256,7 +256,7 @@ export interface SimulatorRequests {
 
   // Queries about an open run. frames/queries.ts describes each.
   frames: Call<OfPartition & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
-  notableFrames: Call<OfRun, Tagged<'notableFrames', { frames: readonly FrameIndex[] }>>;
+
   overview: Call<
     OfPartition & { columns: number; hasPlayingAxis?: boolean },
     Tagged<'overview', { overview: Overview }>
@@ -269,10 +269,6 @@ export interface SimulatorRequests {
   sentences: Call<
     OfPartition & FrameRange,
     Tagged<'sentences', { sentences: readonly FrameSentence[] }>
-  >;
-  highlight: Call<
-    OfPartition & FrameRange,
-    Tagged<'highlight', { highlight: { sentence: string } | null }>
   >;
   durations: Call<OfPartition & FrameRange, Tagged<'durations', { durations: readonly number[] }>>;
   explain: Call<

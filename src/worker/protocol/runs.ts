@@ -9,7 +9,8 @@ import type { ClusterView, LogWindow } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
 import type { Language } from '#i18n/messages';
-import type { Transition } from '#engine/playback/transition';
+import type { StepKind } from '#engine/story/step';
+import type { Hurry, Transition } from '#engine/playback/transition';
 import type { ProduceWindow } from '#engine/window';
 import type { MetricTotals } from '#core/metric';
 import type { FrameGroup } from '#engine/partitions/frame-group';
@@ -199,7 +200,10 @@ export interface RunInfo {
   readonly draftOf: string | null;
   /** Null unless the run is the user's or a Try it. */
   readonly faults: RunFaults | null;
+  /** An author's steps, and after them the newest steps of the run's story. */
   readonly beats: readonly StepInfo[];
+  /** The user's newest commands, apart from live play. Each is labelled with its type, and has no text. */
+  readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
   readonly conclusion: ConclusionInfo | null;
@@ -266,7 +270,7 @@ export interface RunBranch {
   readonly frames: number;
 }
 
-/** A labelled step; `frame` is its last frame. The user's steps are named after their command. */
+/** A labelled step; `frame` is its last frame. */
 export interface StepInfo {
   /** Identifies the step in URLs and files. */
   readonly label: string;
@@ -278,8 +282,25 @@ export interface StepInfo {
   /** Virtual time at that frame. */
   readonly nowMs: Ms;
   readonly text: string | null;
+  /** The frame from which the text is true. Without one, it is announced on the whole way to the step. */
+  readonly toldAt?: FrameIndex;
+  /** Set if the text of the step before stays true until `toldAt`, so that the run's story need not fill in. */
+  readonly keepsPrevious?: true;
+  /** Only for a step of the run's story. */
+  readonly automatic?: AutomaticStep;
   /** In MiniKafka, the calls that it stands for, and the line that the chapter's program prints after them. */
   readonly code?: { readonly calls: readonly string[]; readonly printed: string | null };
+}
+
+interface AutomaticStep {
+  readonly kind: StepKind;
+  /** Where its first occurrence is complete. Only repeats follow. */
+  readonly shownAt: FrameIndex;
+  readonly isCommanded: boolean;
+  /** Whether it is the run's first consequence of its kind, at which live play stops. */
+  readonly isDiscovery: boolean;
+  /** The names of the partitions that it concerns; null for all. */
+  readonly partitions: readonly string[] | null;
 }
 
 /** Asked while the playhead is just before `step`. */
@@ -340,7 +361,7 @@ export interface FrameData {
   readonly event: SimulationEvent;
   /** The event in words. Where only time has passed, this and `answer` are those of `summary`. */
   readonly sentence: string;
-  /** Null unless a command or a lesson's step ends here. */
+  /** Within a built-in scenario, null unless a command or a step ends here. */
   readonly summary: Summary | null;
   /** A lesson asks here what the ISR will be, so the picture must not say. */
   readonly isIsrAsked?: true;
@@ -371,6 +392,8 @@ export interface FrameData {
   readonly startMs: Ms;
   /** How playback reaches this frame from the one before. */
   readonly transition: Transition;
+  /** Only on the way to a step of the run's story, or of a user's lesson. */
+  readonly hurry?: Hurry;
   readonly subject: Subject;
   readonly staging: Staging;
   /** In a lesson: the two stills that playback passes between, and the second one's subject as far as it has come. */
@@ -396,11 +419,12 @@ export interface FrameData {
   readonly metricTotals?: MetricTotals;
 }
 
-/** The most important thing that happened on the way to a frame, or else the state of the cluster. */
+/** The step that has just happened, or else what a command did, or else what is in the way. */
 export interface Summary {
   readonly sentence: string;
   /** The frame that it tells; null for a state. */
   readonly frame: FrameIndex | null;
+  readonly isStep?: true;
   /** Null for a state, whose reason is the response to `explainState`. */
   readonly answer: Answer | null;
 }
@@ -435,7 +459,7 @@ export interface FrameSentence {
   readonly kind: SimulationEvent['type'];
   readonly importance: Importance;
   readonly sentence: string;
-  /** Where a command ends: the caption that sums it up. */
+  /** The sentence of the frame's summary, if it has one. */
   readonly headline?: string;
   readonly error: string | null;
 }

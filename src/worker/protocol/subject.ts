@@ -1,5 +1,6 @@
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
+import type { Internal } from '#core/internals';
 import type { MetricKind, MetricValue } from '#core/metric';
 import type { Topic } from '#core/subject';
 
@@ -23,6 +24,8 @@ export interface Staging {
   readonly named: readonly Topic[];
   /** The marks that have not been introduced yet. */
   readonly withheld: readonly Topic[];
+  /** Of its scenario's internals, those that the step is about; absent for all. */
+  readonly internals?: readonly Internal[];
   readonly unusedCards: readonly CardName[];
   /** Whether any step has metrics, for which the stage then keeps room. */
   readonly hasTiles: boolean;

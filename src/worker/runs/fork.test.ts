@@ -78,13 +78,13 @@ test('a branch inside the clock is stored, exported and taken back like any othe
   const tab = openTab(world);
   await tab.ask({ type: 'openScenario', scenarioId: 'frozen-leader', at: SHOWN });
   const { run } = await tab.ask({ type: 'perform', command: CRASH, after: 6 });
-  expect(run.beats.at(-1)?.nowMs).toBe(100_004);
+  expect(run.commands.at(-1)?.nowMs).toBe(100_004);
   const frames = await allFrames(tab, run.frames);
   const { text } = await tab.ask({ type: 'exportRun' });
   const reloaded = openTab(world);
   expect((await reloaded.ask({ type: 'openLast' })).run.storage.trouble).toBeNull();
   expect(await allFrames(reloaded, run.frames)).toEqual(frames);
-  expect((await reloaded.ask({ type: 'undo' })).run.beats.at(-1)?.nowMs).toBe(100_004);
+  expect((await reloaded.ask({ type: 'undo' })).run.commands.at(-1)?.nowMs).toBe(100_004);
   await reloaded.ask({ type: 'importRun', text });
   expect(await allFrames(reloaded, run.frames)).toEqual(frames);
 });

@@ -13,7 +13,7 @@ describe('free play', () => {
     expect(branch.run).toMatchObject({ title: 'Branch 1 of Shrink and recover', steps: 5 });
     expect(branch.run.forkedFrom).toEqual({ runId: lesson.run.runId, step: 4, frame: 7 });
     expect(branch.frame).toBe(branch.run.frames - 1);
-    expect(branch.run.beats.at(-1)).toMatchObject({ step: 5, text: null, frame: branch.frame });
+    expect(branch.run.commands.at(-1)).toMatchObject({ step: 5, text: null, frame: branch.frame });
     expect(branch.run.beats[1]).toMatchObject({ label: 'append', text: 'A.' });
     expect(branch.run.questions).toHaveLength(2);
     const longer = await tab.ask({ type: 'perform', command: fetchRound, after: branch.frame });

@@ -113,7 +113,7 @@ test('undo takes back the last action together with the live play after it', asy
   expect(before.undo).toBeNull();
   await act(tab, before);
   const after = await playTo(tab, startMs + 4_000);
-  expect(after.beats.map(({ label }) => label)).toEqual(['opening', 'crash']);
+  expect(after.commands.map(({ label }) => label)).toEqual(['crash']);
   expect((await tab.ask({ type: 'undo' })).run).toMatchObject({
     frames: before.frames,
     redo: 'crash',

@@ -33,7 +33,8 @@ export interface OpenRun {
 
 /** Takes the place of what a lesson says about its own run. */
 export interface Narration {
-  readonly script: Script;
+  /** `shown` is the run, or one of its partitions. */
+  scriptFor(shown: TrackHandle): Script;
   /** Only for a what-if: its question, after those that it builds on. */
   readonly asked?: readonly WhatIfAbout[];
   /** In the language that is chosen by then. */

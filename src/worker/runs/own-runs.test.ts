@@ -20,16 +20,16 @@ describe('runs of one’s own', () => {
     expect(next.run.runId).toBe(run.runId);
   });
 
-  test('the same experiment with another minimum names its steps by their commands', async () => {
+  test('the same experiment with another minimum lists its commands, and has none of the author’s steps', async () => {
     const tab = openTab();
     const config = { ...PAIR, minInsyncReplicas: 1 };
     const { run } = await tab.ask({ ...create, config, scenarioId: 'lesson' });
     expect(run.steps).toBe(4);
     // “refuse” would be wrong: with a minimum of 1 the request is accepted.
-    const labels = ['opening', 'produce', 'refreshIsr', 'produce', 'fetchFollowers'];
-    expect(run.beats.map(({ label }) => label)).toEqual(labels);
-    expect(run.beats[2]?.name).toBe('Refresh ISR');
-    expect(run.beats.every(({ text }) => text === null)).toBe(true);
+    const labels = ['produce', 'refreshIsr', 'produce', 'fetchFollowers'];
+    expect(run.commands.map(({ label }) => label)).toEqual(labels);
+    expect(run.commands[1]?.name).toBe('Refresh ISR');
+    expect(run.beats.slice(1).filter(({ automatic }) => automatic === undefined)).toEqual([]);
     expect(run.questions).toEqual([]);
     expect(run.exercises).toHaveLength(1);
   });

@@ -1,4 +1,5 @@
 import { symptomFrame } from '#content/course/guides';
+import { captionOfEvents } from '#engine/story/caption';
 import type { Grader } from '#lessons/grading';
 import type { StepNumber } from '#core/ids';
 import { last as newest } from '#core/vector';
@@ -7,7 +8,6 @@ import { textOf } from '#i18n/phrases';
 import { commandName, offeredTypes } from '#models/index';
 import type { Scenario } from '#lessons/scenario';
 import { endsFrom } from '#engine/runs-clock';
-import { playingCaption } from '../frames/headline';
 import { conclusionOf } from '../scenarios/conclusion';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
@@ -56,10 +56,11 @@ export function runInfo(
     draftOf: draftOf?.runId ?? null,
     faults: run.kind === 'own' || narration !== undefined ? faultBarsOf(track) : null,
     beats: lesson.beats,
+    commands: narration === undefined ? lesson.commands : [],
     questions: lesson.questions.map((question) => {
       const previous = lesson.beats.findLast(({ frame }) => frame <= question.askedAt)?.frame ?? 0;
       const way = { from: previous + 1, to: question.askedAt + 1 };
-      return { ...question, leadUp: way.from < way.to ? playingCaption(track, way) : null };
+      return { ...question, leadUp: way.from < way.to ? captionOfEvents(track, way).text : null };
     }),
     conclusion: conclusionOf(taught, track),
     otherSettings: otherSettingsOf(track),

@@ -9,6 +9,7 @@ import { overviewOf } from '#engine/overview';
 import { eachPartition } from '#engine/partitions/each-partition';
 import { groupAround } from '#engine/partitions/frame-group';
 import { finalScoreboard } from '#engine/partitions/totals';
+import { captionOfStretch, sentenceAt } from '#engine/story/caption';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
 import { newRunSettings } from '#models/kafka/defaults';
@@ -19,8 +20,6 @@ import { outcomesIn } from '../debrief/outcomes';
 import { read } from '../debrief/testing/read';
 import { explainInCluster } from '../frames/explain-in-cluster';
 import { previewResponse } from '../frames/preview';
-import { highlightResponse } from '../frames/queries';
-import { captionOf } from '../frames/frame-answer';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';
 
@@ -139,7 +138,7 @@ describe('a run with several partitions', () => {
     const changes = track.rows.kinds.flatMap((kind, at) => (kind === 'PartitionChanged' ? at : []));
     const { first, last } = groupAround(track, defined(changes[0]));
     expect(changes.filter((at) => at >= first && at <= last)).toHaveLength(3);
-    expect(new Set(changes.map((at) => captionOf(track, track.frame(at))))).toEqual(
+    expect(new Set(changes.map((at) => sentenceAt(track, at)))).toEqual(
       new Set(['Broker 2 is fenced, and two partitions get a new leader.']),
     );
   });
@@ -192,8 +191,8 @@ describe('a run with several partitions', () => {
     const from = track.frameCount;
     track.perform({ type: 'electLeader', election: 'preferred' });
     for (const command of [produce(0, 'a'), wait(1_000)]) track.perform(command);
-    expect(highlightResponse(track, { from, to: track.frameCount }).highlight?.sentence).toMatch(
-      /^The election fails for orders-1 and orders-2,/,
+    expect(captionOfStretch(track, { from, to: track.frameCount }).text).toMatch(
+      /^orders-1: The controller could not elect the preferred leader.* orders-2\.$/,
     );
   });
 
@@ -208,7 +207,7 @@ describe('a run with several partitions', () => {
       wait(100),
     ]);
     const captionAt = (kind: (typeof track.rows.kinds)[number]) =>
-      captionOf(track, track.frame(track.rows.kinds.lastIndexOf(kind)));
+      sentenceAt(track, track.rows.kinds.lastIndexOf(kind));
     expect(captionAt('PartitionChanged')).toContain('orders-3 is still not the preferred one.');
     expect(captionAt('ElectionAnswered')).toMatch(/fails for orders-3,.* succeeds for orders-0\.$/);
   });

@@ -26,7 +26,7 @@ describe('undo', () => {
     expect(run.frames).toBeLessThan(before.run.frames);
     expect(frame).toBe(run.frames - 1);
     expect((await allFrames(tab, 1_000)).length).toBe(run.frames);
-    expect(run.beats.at(-1)?.label).toBe('produce');
+    expect(run.commands.at(-1)?.label).toBe('produce');
   });
 
   test('and redo bring back the same frames', async () => {

@@ -1,5 +1,6 @@
 import { callsOf, printedLine } from '#content/chapter-code';
-import { isLive } from '#core/command';
+import { ONE_MINUTE } from '#content/one-minute';
+import { isLive, isWait } from '#core/command';
 import type { FrameIndex, StepNumber } from '#core/ids';
 import { commandName } from '#models/index';
 import { rightChoiceOf, type Grader } from '#lessons/grading';
@@ -12,13 +13,12 @@ import type { TrackHandle } from '#engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
 import { sameData } from '../storage/same-data';
-
-/** How many of the user's newest commands are listed as steps. A progress bar with more would be unreadable. */
-const USER_STEPS_MAX = 500;
+import { LISTED_STEPS_MAX, storyStepsOf, withToldAt } from './story-steps';
 
 /** The scenario's narration and questions for the steps that a run shares with it. */
 export interface Lesson {
   readonly beats: readonly StepInfo[];
+  readonly commands: readonly StepInfo[];
   readonly questions: readonly Omit<QuestionInfo, 'leadUp'>[];
   /** The language of the narration and the questions. */
   readonly language: Language;
@@ -30,18 +30,20 @@ export interface Lesson {
 
 /**
  * The lesson of a run. Leading steps that match the scenario get its labels, narration and questions. A run
- * with another configuration gets none, because those texts depend on the scenario's numbers. All later steps
- * are the user's and are named after their command. Throws if no choice of a built-in question is correct, which
+ * with another configuration gets none, because those texts depend on the scenario's numbers. The run's story
+ * tells the rest. Throws if no choice of a built-in question is correct, which
  * is a bug.
  */
 export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
   const shared = sharedSteps(taught, track);
+  const authored = scenarioSteps(taught, track, shared);
   return {
     beats: [
-      ...scenarioSteps(taught, track, shared),
-      ...userSteps(track, Math.max(shared, track.commands.length - USER_STEPS_MAX)),
+      ...timed(taught?.id ?? '', track, authored),
+      ...storyStepsOf(track, track.lastFrameOf(shared)),
     ],
+    commands: userSteps(track, Math.max(shared, track.commands.length - LISTED_STEPS_MAX)),
     questions: taught === null ? [] : questionsOf(taught, track, { shared, grade }),
     language: taught === null ? chosen().language : localizeScenario(taught).language,
     sources: taught?.sources ?? [],
@@ -49,6 +51,13 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: G
       track.stepOf(frame) <= shared &&
       (taught?.breaks.some((expected) => expected.invariant === invariant) ?? false),
   };
+}
+
+/** The course and the library announce each step under a label. The home page and a user's captions have none. */
+function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[]) {
+  if (scenarioId === ONE_MINUTE.scenarioId)
+    return withToldAt(track, steps, { keepsPrevious: true });
+  return isUserLessonId(scenarioId) ? withToldAt(track, steps) : steps;
 }
 
 /** How many leading steps of the run are the scenario's; none with another configuration. */
@@ -103,8 +112,7 @@ function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
     if (isLive(command)) return [];
     const { type } = command;
     const step = after + index + 1;
-    const isClock = type === 'advanceClock' || type === 'runUntil';
-    const name = isClock ? nameOfWait(track, step) : capitalized(commandName(type));
+    const name = isWait(command) ? nameOfWait(track, step) : capitalized(commandName(type));
     return stepInfo(track, step, { label: type, name, text: null });
   });
 }

@@ -11,9 +11,8 @@
  */
 import { WRITE } from '#content/course/guide';
 import { guidesOf } from '#content/course/guides';
-import type { Command } from '#core/command';
+import { type Command, isWait } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
-import { isWait } from '#lessons/edit';
 import type { Scenario } from '#lessons/scenario';
 import type { Verdict } from '../protocol';
 import { sameData } from '../storage/same-data';

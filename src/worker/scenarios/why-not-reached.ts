@@ -22,7 +22,6 @@ import {
   type Milestone,
   type PartitionCount,
 } from '#lessons/scenario';
-import { explainerOf } from '#models/explainers';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
@@ -130,7 +129,7 @@ function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
 }
 
 function whyNotAim(aim: Aim | null, track: TrackHandle): Obstacle | null {
-  return aim && explainerOf(track).whyNot(track.frameCount - 1, aim);
+  return aim && track.whyNot(track.frameCount - 1, aim);
 }
 
 function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {

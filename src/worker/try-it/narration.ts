@@ -34,16 +34,14 @@ interface Position {
 }
 
 export function narrationOf(position: Position): Narration {
-  return { script: scriptAt(position), info: () => infoAt(position) };
+  const script = scriptAt(position);
+  return { scriptFor: () => script, info: () => infoAt(position, script) };
 }
 
-function infoAt({
-  lesson,
-  tryIt: written,
-  key,
-  point,
-  track,
-}: Position): ReturnType<Narration['info']> {
+function infoAt(
+  { lesson, tryIt: written, key, point, track }: Position,
+  { captionedFrom }: Script,
+): ReturnType<Narration['info']> {
   const tryIt = withDefaultTexts(localizeTryIt(lesson.id, written));
   const { question, explanation, slider, regions } = tryIt;
   const { value, option, outcome, region, frame } = point;
@@ -59,6 +57,7 @@ function infoAt({
         firstFrame: 0,
         frame,
         nowMs: track.rows.nowMs[frame] ?? 0,
+        ...(captionedFrom === 0 && { toldAt: frame }),
       },
     ],
     tryIt: {
@@ -106,6 +105,8 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const step = named && { firstFrame, topics: named.topics ?? [], withheld: staging.withheld };
   return {
     ...NO_SCRIPT,
+    // The story speaks of the ISR and the high watermark, which the first lessons have not introduced.
+    captionedFrom: staging.withheld.length === 0 ? 0 : Infinity,
     plan: {
       ...NO_SCRIPT.plan,
       showsEpochs: staging.coloursEpochs,

@@ -77,7 +77,7 @@ export async function tryChart(
   const { sweep, narrated } = await sweepOf(lesson);
   const chart = await sweep.extend(option, ({ point, track }) => {
     // A picture's messages take another replay. The track caches it, so the slider's first visit does not wait for it.
-    const { script } = narrationOf({ ...narrated, point, track });
+    const script = narrationOf({ ...narrated, point, track }).scriptFor(track);
     framesResponse(
       track,
       { from: Math.max(0, point.frame - 1), to: point.frame + 1, columns: 1 },

@@ -1,27 +1,25 @@
 /** A what-if as a short lesson: the cluster before it, the fault, the important moments, and the outcome. */
 import type { NamedSubject } from '#core/subject';
 import type { FrameIndex } from '#core/ids';
-import { IMPORTANCE } from '#engine/importance';
+import { timeOf } from '#engine/frame-at-time';
+import { clusterStateAt } from '#engine/story/cluster-state';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 import { DEFAULT_PLAN } from '#engine/playback/transition';
 import { chosen } from '#i18n/messages';
 import { firstSentence, paragraph } from '#i18n/words';
 import { questionOf, type WhatIfAbout } from '#lessons/what-if-question';
-import { frameAt, timeOf } from '../debrief/step';
-import { clusterStateAt } from '../frames/cluster-state';
 import type { Script } from '../frames/subject/script';
+import { withStory } from '../frames/subject/story-script';
 import { whatIf as t } from '../messages/what-if';
 import type { Staging, StepInfo } from '../protocol';
-import { wordsFor } from '../runs/captioned-steps';
+import { wordsFor } from '../runs/chosen-steps';
 import type { Narration } from '../runs/open-run';
+import { withToldAt } from '../scenarios/story-steps';
 import type { WhatIfAnswer } from './answer';
 import { fits, fitted } from './slide';
 
 const OVERVIEW: NamedSubject = { topics: ['producer', 'isr', 'minIsr', 'highWatermark'] };
-
-/** An event's picture is taken this much later, when the brokers have learned of it. */
-const SETTLE_MS = 150;
 
 export interface Narrated {
   readonly track: TrackHandle;
@@ -40,19 +38,23 @@ export function narrationOf(
 ): Narration {
   const { track, start } = narrated;
   const end = track.frameCount - 1;
-  const moments = narrated.moments.filter(({ from }) => from < end);
+  const moments = narrated.moments.filter(({ to }) => to <= end);
   const stops = [
     { firstFrame: start, frame: start, named: OVERVIEW },
-    ...moments.map((moment, at) => ({
+    ...moments.map((moment) => ({
       firstFrame: moment.from,
-      frame: settled(track, moment, moments[at + 1]?.from ?? end),
+      frame: moment.to - 1,
       named: {},
     })),
     { firstFrame: end, frame: end, named: OVERVIEW },
   ];
   return {
     asked,
-    script: scriptOf(track, staging, stops),
+    scriptFor: (shown) =>
+      withStory(scriptOf(track, staging, stops), shown, {
+        authoredTo: end,
+        directedFrom: start + 1,
+      }),
     info() {
       const { outcome, context, heading, keepsHeading, reasons, causes } = narrated.answer();
       const question = questionOf(asked);
@@ -86,22 +88,9 @@ export function narrationOf(
         causes: lines,
         notes: [headline, ...causes, ...narrated.opening()],
       };
-      return { language: chosen().language, beats, tryIt: null, whatIf };
+      return { language: chosen().language, beats: withToldAt(track, beats), tryIt: null, whatIf };
     },
   };
-}
-
-/** The frame that shows a moment. It comes before `next`, before the next command, and before any further change. */
-function settled(track: TrackHandle, { to }: Stretch, next: FrameIndex): FrameIndex {
-  const last = Math.min(
-    next - 1,
-    track.lastFrameOf(track.stepOf(to - 1)),
-    frameAt(track, timeOf(track, to - 1) + SETTLE_MS),
-  );
-  const change = track.rows.importances
-    .slice(to, last + 1)
-    .findIndex((each) => each >= IMPORTANCE.isr);
-  return change === -1 ? last : to + change - 1;
 }
 
 function byCommand({ stepStarts }: TrackHandle, { from, to }: Stretch): readonly Stretch[] {
@@ -126,6 +115,7 @@ function scriptOf(track: TrackHandle, given: Staging, stops: Script['stops']): S
     stops,
     askedAt: [],
     isrAskedAt: [],
+    captionedFrom: Infinity,
     plan: { ...DEFAULT_PLAN, showsEpochs: staging.coloursEpochs },
     stagingAt: () => staging,
     stepEndingAt: (frame) => stops.find((stop) => stop.frame === frame),

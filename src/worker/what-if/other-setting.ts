@@ -11,17 +11,18 @@ import type { FrameIndex, Ms, StepNumber } from '#core/ids';
 import type { RecordValue } from '#core/log';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { slice } from '#core/vector';
+import { timeOf } from '#engine/frame-at-time';
 import { IMPORTANCE } from '#engine/importance';
 import { eachPartition } from '#engine/partitions/each-partition';
+import { clusterStateAt } from '#engine/story/cluster-state';
+import type { StoryStep } from '#engine/story/step';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 import { quoted, roundedDuration } from '#i18n/words';
 import { readSetting } from '#lessons/what-if';
 import type { Work } from '../debrief/replays';
-import { timeOf } from '../debrief/step';
-import { clusterStateAt } from '../frames/cluster-state';
 import { whatIf as t } from '../messages/what-if';
-import { momentsOf } from '../runs/captioned-steps';
+import { momentsOf } from '../runs/chosen-steps';
 import { replayInput } from '../runs/replay';
 import type { Run } from '../storage/run';
 import { checkConfig } from '../validation/check-input';
@@ -266,17 +267,17 @@ function stepWithFewestCopies(
 }
 
 /**
- * Whether a frame helps to explain the difference. Ordinary traffic does not. Network changes after the first matter
+ * Whether a step helps to explain the difference. Ordinary traffic does not. Network changes after the first matter
  * only through their effects, which have their own steps. After a loss, only the removal of a copy is left to show.
  */
 function relevanceIn(track: TrackHandle, start: FrameIndex, lost: WriteState | undefined) {
-  const { marks, importances, nowMs } = track.rows;
+  const { marks, nowMs } = track.rows;
   const firstLinkMs = nowMs[marks.indexOf('link', start + 1)];
-  return (frame: FrameIndex): boolean => {
-    if (lost && frame > lost.frame && marks[frame] !== 'lost')
+  return ({ main: { kind, frame } }: StoryStep): boolean => {
+    if (lost && frame > lost.frame && kind !== 'loss')
       return copiesAt(track, frame, lost) < copiesAt(track, frame - 1, lost);
     if (marks[frame] === 'link') return nowMs[frame] === firstLinkMs;
-    return (importances[frame] ?? 0) >= IMPORTANCE.failure;
+    return !['commit', 'advance', 'setting', 'stepDown', 'proposal'].includes(kind);
   };
 }
 

@@ -8,6 +8,7 @@
 import type { Command } from '#core/command';
 import type { FrameIndex, Ms, StepNumber } from '#core/ids';
 import { last, slice } from '#core/vector';
+import { timeOf } from '#engine/frame-at-time';
 import { IMPORTANCE } from '#engine/importance';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
@@ -15,7 +16,6 @@ import { modelOf } from '#models/index';
 import { letterValue } from '#models/common/letter-value';
 import { outcomesOf } from '../debrief/outcomes';
 import type { Work } from '../debrief/replays';
-import { timeOf } from '../debrief/step';
 import { faultsOf, type Fault } from '../vary/faults';
 
 const FIRST_WRITE: Command = { type: 'advanceClock', ms: 100 };

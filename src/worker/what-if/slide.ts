@@ -1,17 +1,7 @@
 /** Chooses the whole sentences that fit on a slide. The speaker's notes have the others. */
-import { capitalized, firstSentence } from '#i18n/words';
+import { capitalized, firstSentence, wordCount } from '#i18n/words';
 
 const SLIDE_WORDS_MAX = 25;
-const HAN = /\p{Script=Han}/gu;
-
-/** A Chinese word has about two characters. */
-function wordCount(text: string): number {
-  const words = text
-    .replace(HAN, ' ')
-    .split(/\s+/)
-    .filter((word) => /[\p{L}\p{N}]/u.test(word));
-  return words.length + (text.match(HAN)?.length ?? 0) / 2;
-}
 
 export function fits(texts: readonly string[]): boolean {
   return wordCount(texts.join(' ')) <= SLIDE_WORDS_MAX;

@@ -1,14 +1,18 @@
 /** What happened from a what-if's fault on, in order. Unlike a debrief, it tells the fault even if that did no harm. */
 import { isOfRecords } from '#core/harms';
+import { OUTAGE_AFTER_MS } from '#core/scoreboard';
+import { timeOf } from '#engine/frame-at-time';
+import { whyWaiting } from '#engine/story/why-waiting';
+import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
 import { capitalized, ended, paragraph, roundedDuration } from '#i18n/words';
 import { changesIn } from '../debrief/changes';
 import type { Outcome } from '../debrief/outcomes';
 import { recordSteps } from '../debrief/record-steps';
 import { endMsOf } from '../debrief/replays';
-import { headlineOf, timeOf, type Step } from '../debrief/step';
+import { headlineOf, type Step } from '../debrief/step';
 import { faultStep, inOrder, linesOf, WAIT_MS_MIN } from '../debrief/story';
-import { obstacleOf, stretchesOfWaits, whyWaiting } from '../debrief/waits';
+import { stretchesOfWaits, longestOf, stretchesOf } from '../debrief/waits';
 import { debriefOutcomes } from '../messages/debrief-outcomes';
 import { whatIf as t } from '../messages/what-if';
 import type { PlayedOut } from './play-out';
@@ -51,20 +55,37 @@ export function storyOf(
     outcome?.isOpen && first?.role === 'wait'
       ? changes.findLast(({ frame }) => frame <= first.frame)
       : (since.find(({ role }) => role === 'election') ?? changes[0]);
+  const hasEnded =
+    outcome?.isOpen === false && first?.role === 'wait' && change?.role === 'election';
   const reasons = [
     ...main.map(({ text, reason = text }) => reason),
-    ...(change ? [change.text] : []),
+    ...earlierWait(track, outcome, fromMs),
+    // An election ends a wait, so only what delayed that election explains the wait.
+    ...(change ? [(hasEnded ? change.reason : undefined) ?? change.text] : []),
   ];
   return { lines, reasons };
 }
 
-/** Of waits, the one that lasts comes first, or else the longest. Its `reason` is for a slide whose heading names the wait. */
+/** What was in the way before the what-if's fault, for a wait that began then. */
+function earlierWait(track: TrackHandle, outcome: Outcome | undefined, toMs: number): string[] {
+  if (outcome?.kind !== 'paused' || toMs - outcome.fromMs <= OUTAGE_AFTER_MS) return [];
+  const span = { fromMs: outcome.fromMs, toMs };
+  const longest = longestOf(
+    stretchesOf(track, span, (frame) => whyWaiting(track, 'producer', frame)),
+  );
+  const time = roundedDuration(toMs - outcome.fromMs);
+  return longest
+    ? [t().waitedEarlier(time, longest.whyNot.holdUp ?? obstacleOf(longest.whyNot))]
+    : [];
+}
+
+/** Of waits, the one that lasts comes first, or else the longest. */
 function harmSteps(
   track: TrackHandle,
   outcome: Outcome | undefined,
   sinceMs: number,
   changes: readonly Step[],
-): readonly (Step & { readonly reason?: string })[] {
+): readonly Step[] {
   if (outcome === undefined) return [];
   const record = outcome.harms.find(isOfRecords);
   if (record !== undefined) return recordSteps(track, record);

@@ -1,10 +1,11 @@
 import { faultsFor, readSetting, WHAT_IF_FAULTS, type AskedFault } from '#lessons/what-if';
 import { forkAt } from '#engine/fork';
 import { whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
+import type { StoryStep } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
 import { scriptOf } from '../frames/subject/script';
 import { whatIf as t } from '../messages/what-if';
-import { momentsOf } from '../runs/captioned-steps';
+import { momentsOf } from '../runs/chosen-steps';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';
 import type { RunContext } from '../runs/run-context';
@@ -33,7 +34,8 @@ export async function whatIfRun(
     throw notPossible();
   const lesson = scenarios.cached(origin.run.scenarioId);
   const shared = sharedSteps(lesson, origin.track);
-  const script = origin.narration?.script ?? scriptOf(lesson, origin.track, shared);
+  const script =
+    origin.narration?.scriptFor(origin.track) ?? scriptOf(lesson, origin.track, shared);
   const narrated =
     asked.fault === undefined
       ? await withProgress(
@@ -99,11 +101,23 @@ async function withFault(
     start,
     moments: [
       { from: before + 1, to: faultEnd + 1 },
-      ...momentsOf(track, { after: track.stepOf(faultEnd), most: MOMENTS_MAX, isProbed: true }),
+      ...momentsOf(track, {
+        after: track.stepOf(faultEnd),
+        most: MOMENTS_MAX,
+        isRelevant: firstOfEach(),
+      }),
     ],
     opening: () => [t().producerWrites(acks), ...(lasting.length > 0 ? [t().faultsLast] : [])],
     answer: () => answerOf(played, without, setting),
   };
+}
+
+/** The writes only probe the cluster, so neither their success nor their repeated effects get a step. */
+function firstOfEach(): (step: StoryStep) => boolean {
+  const seen = new Set<string>();
+  return ({ main: { kind, key, rejection } }) =>
+    !['commit', 'advance', 'setting', 'failure', 'stepDown'].includes(kind) &&
+    seen.size < seen.add(`${kind} ${rejection === undefined ? key : ''}`).size;
 }
 
 function acksOf(setting = ''): string | undefined {

@@ -3,13 +3,14 @@ import { scenarios } from '#content/catalogue';
 import { openWaits } from '#core/harms';
 import { defined } from '#core/testing/defined';
 import { slice } from '#core/vector';
+import { frameAt } from '#engine/frame-at-time';
 import { faultsFor, offeredFaults, targetsIn, WHAT_IF_FAULTS, type WhatIf } from '#lessons/what-if';
 import { finish } from '#engine/finish';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import { readWhatIfId, whatIfId } from '#lessons/what-if-id';
 import { sampled } from '#testing/sweep';
-import { frameAt, headlineOf } from '../debrief/step';
+import { headlineOf } from '../debrief/step';
 import { replay } from '../runs/replay';
 import { scenarioRun } from '../storage/run';
 import { testClient } from '../testing/worlds';
@@ -98,6 +99,15 @@ test('the length of a wait comes with the part that preceded the fault', async (
   expect(outcome).toMatch(/^Writes paused for 15 s \(starting 6.1 s before this what-if\)\./);
 });
 
+test('a wait that began before the fault names what was in the way then', async () => {
+  const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
+  const { causes } = await open({ fault: 'crash', target: 1 });
+  expect(causes).toEqual([
+    'The leader, broker 1, is down.',
+    'Writes had already waited 6.1 s, because broker 3 is disconnected from broker 1.',
+  ]);
+});
+
 test('a long reason keeps both of its parts', async () => {
   const { open } = await lessonOpenAt('watermark-goes-back', 'alone');
   expect(await open({ fault: 'shutdown', target: 2 })).toMatchObject({
@@ -112,11 +122,13 @@ test('a setting stops at what explains a loss, and ends when the copies are gone
   expect(beats.map(({ name }) => name)).toMatchInlineSnapshot(`
     [
       "Before",
-      "Network change",
-      "Write acknowledged",
-      "Election",
-      "Truncation",
-      "Truncation",
+      "Network fault",
+      "Write is acknowledged",
+      "Watermark stalls",
+      "Broker 2 is elected",
+      "Record is lost",
+      "Log is truncated",
+      "Log is truncated",
       "Outcome",
     ]
   `);
@@ -135,7 +147,7 @@ test('a difference of a few milliseconds does not end the replay before the faul
   const { open } = await lessonOpenAt('leader-failover', 'elected');
   const { beats } = await open({ setting: 'acks=1' });
   expect(beats.at(-1)?.text).toMatch(/after \d+ ms. Originally.*after \d+ ms/);
-  expect(beats.map(({ name }) => name)).toContain('Crash');
+  expect(beats.map(({ name }) => name)).toContain('Broker 1 crashes');
 });
 
 test('a setting holds for a fault, and the label names every change', async () => {
@@ -169,7 +181,7 @@ test('a wait that lasts is explained by the change that began it, not by an earl
   const { open } = await lessonOpenAt('follower-leaves-the-isr', 'lagging');
   expect((await open({ fault: 'crash', target: 2 })).causes).toEqual([
     'The ISR has 1 member and min.insync.replicas is 2.',
-    'Broker 2 has crashed, so it is fenced and leaves the ISR.',
+    'Broker 2 leaves the ISR, which shrinks to {1}.',
   ]);
 });
 

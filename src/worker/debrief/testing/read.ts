@@ -9,9 +9,10 @@ export function read(track: TrackHandle, of: DebriefQuery['of'], more: Partial<D
   const own = new DebriefCase(track, { of, upTo: track.frameCount - 1, partition: null, ...more });
   const debrief = own.debrief();
   if (debrief === null) throw new Error('the run has no such outcome');
-  const { lines, notes, recovery } = finish(own.account());
+  const { mechanism, lines, notes, recovery } = finish(own.account());
   return {
     ...debrief,
+    mechanism,
     causes: lines.flatMap(({ cause }) => cause ?? []),
     lines: lines.map(({ cause, share, text }) => [cause, share, text].filter(Boolean).join(' ')),
     notes,

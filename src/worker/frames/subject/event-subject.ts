@@ -3,13 +3,10 @@ import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import type { Topic } from '#core/subject';
 import type { ClusterView } from '#core/view';
+import { topicsOfError } from '#engine/story/subject';
 
 export function errorTopics(event: SimulationEvent): readonly Topic[] {
-  if (!('error' in event) || event.error === null) return [];
-  if (event.error.startsWith('NOT_ENOUGH_REPLICAS')) return ['isr', 'minIsr'];
-  if (event.error === 'KAFKA_STORAGE_ERROR') return ['logDirs'];
-  if (/SEQUENCE|PRODUCER/.test(event.error)) return ['sequenceNumbers'];
-  return event.error.endsWith('_LEADER_EPOCH') ? ['leaderEpoch'] : [];
+  return 'error' in event && event.error !== null ? topicsOfError(event.error) : [];
 }
 
 /** The fields by which events name brokers. Some also hold other nodes. */

@@ -8,31 +8,17 @@ import { topicOfMessage, TOPICS, type NamedSubject, type Topic } from '#core/sub
 import { DEFAULT_PLAN, type PlaybackPlan } from '#engine/playback/transition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
+import { isUserLessonId } from '#lessons/user-lesson';
 import { modelOf } from '#models/index';
 import type { CardName, Staging } from '../../protocol';
 import { progressOf } from '../../scenarios/conclusion';
 import { metricNamesIn } from './metric-tiles';
+import type { Script } from './script-shape';
+import { internalsNamedBy } from './step-internals';
+import { withStory } from './story-script';
 import type { EndingStep } from './subject';
 
-/** A still of a lesson: a step, or a question between two steps. */
-interface Stop extends EndingStep {
-  readonly frame: FrameIndex;
-  readonly isQuestion?: boolean;
-}
-
-export interface Script {
-  readonly plan: PlaybackPlan;
-  /** In the order of their frames, as far as the run follows its scenario. */
-  readonly stops: readonly Stop[];
-  /** The frames at which a question is asked. */
-  readonly askedAt: readonly FrameIndex[];
-  /** Those of them whose question is about the ISR. */
-  readonly isrAskedAt: readonly FrameIndex[];
-  /** How a message is drawn, if at all. Absent: as it is. */
-  readonly drawn?: (flight: Flight) => Flight | [];
-  stagingAt(frame: FrameIndex): Staging;
-  stepEndingAt(frame: FrameIndex): EndingStep | undefined;
-}
+export type { Script };
 
 const UNSTAGED: Staging = {
   use: 'free play',
@@ -45,12 +31,13 @@ const UNSTAGED: Staging = {
   coloursEpochs: true,
 };
 
-/** The script of a run without a scenario. */
+/** A script that says nothing. */
 export const NO_SCRIPT: Script = {
   plan: DEFAULT_PLAN,
   stops: [],
   askedAt: [],
   isrAskedAt: [],
+  captionedFrom: Infinity,
   stagingAt: () => UNSTAGED,
   stepEndingAt: () => undefined,
 };
@@ -59,9 +46,19 @@ const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
 
 export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
-/** `shared`: how many of the run's leading commands are the scenario's. */
+/** `track` shows the partition that is open, if one is. `shared`: how many of the run's leading commands are the scenario's. */
 export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
-  if (scenario === null || (shared === 0 && scenario.start.subject === undefined)) return NO_SCRIPT;
+  if (scenario === null || (shared === 0 && scenario.start.subject === undefined))
+    return withStory(NO_SCRIPT, track, { authoredTo: 0, directedFrom: 0 });
+  const authoredTo = track.lastFrameOf(shared);
+  const directedFrom = isUserLessonId(scenario.id) ? 0 : authoredTo + 1;
+  const script = authoredScript(scenario, track.inPartition(null), shared);
+  return directedFrom < track.frameCount
+    ? withStory(script, track, { authoredTo, directedFrom })
+    : script;
+}
+
+function authoredScript(scenario: Scenario, track: TrackHandle, shared: number): Script {
   const isScripted = shared === track.commands.length && shared === scenario.steps.length;
   // The challenge of a lesson is played on the lesson's own stage.
   const keepsStage = isScripted || scenario.conclusion?.challenge !== undefined;
@@ -72,7 +69,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   ].flatMap((beat, step) => {
     if (beat === undefined) return [];
     const named: NamedSubject = { metrics: metricNamesIn(beat.text), ...beat.subject };
-    const found = { firstFrame, frame: track.lastFrameOf(step), named };
+    const found = { firstFrame, frame: track.lastFrameOf(step), named, step, text: beat.text };
     firstFrame = found.frame + 1;
     return found;
   });
@@ -124,6 +121,18 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       : (scenario.withholds ?? []).filter(
           (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
         );
+  // A user has chosen the internals of a lesson, whose texts can be in any language.
+  const isBuiltIn = !isUserLessonId(scenario.id);
+  const internalsAt = (frame: FrameIndex): Pick<Staging, 'internals'> => {
+    const at = steps.findIndex((step) => step.frame >= frame);
+    const own = steps[at];
+    if (own === undefined || !isBuiltIn || scenario.internals === undefined) return {};
+    // A question on the way to the step, or right after it, needs what it asks about.
+    const asked = scenario.steps
+      .slice(steps[at - 1]?.step ?? 0, own.step + 1)
+      .map(({ question }) => question?.ask ?? '');
+    return { internals: internalsNamedBy([own.text, ...asked].join(' '), own.named.topics ?? []) };
+  };
   const plan: PlaybackPlan = {
     hasLeadIn:
       track.rows.capabilities.network &&
@@ -145,6 +154,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
   return {
     plan,
     stops,
+    captionedFrom: Infinity,
     ...(isFigure && { drawn: (flight: Flight) => inFigure(flight, invented) }),
     askedAt: scenario.steps
       .slice(0, shared)
@@ -158,6 +168,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
       use: isScripted ? 'lesson' : 'free play',
       named: steps.find((step) => step.frame >= frame)?.named.topics ?? [],
       withheld: withheldAt(frame),
+      ...internalsAt(frame),
       unusedCards,
       hasTiles,
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,

@@ -3,20 +3,21 @@ import { expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
+import { errorIn, type Flight } from '#core/flight';
 import { defined } from '#core/testing/defined';
-import { IMPORTANCE } from '#engine/importance';
 import { showsWholeCluster } from '#engine/playback/resting-flights';
+import { captionAt, captionOfStretch, sentenceAt } from '#engine/story/caption';
+import { clusterStateAt } from '#engine/story/cluster-state';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { kafka } from '#models/kafka/model';
+import { busyKafka } from '#models/kafka/testing/busy';
 import { crash, produce, wait } from '#models/kafka/testing/commands';
 import { configOf } from '#models/kafka/testing/options';
 import { anyTopicsWalk, anyWalk, anyZoneWalk, walk } from '#models/kafka/testing/walk';
 import { miniKafka } from '#models/minikafka/model';
 import { sampled } from '#testing/sweep';
 import { explainStateResponse } from '../investigate';
-import { clusterStateAt } from './cluster-state';
 import { frameData } from './frame-data';
-import { headlineAt } from './headline';
 import { scriptOf } from './subject/script';
 
 const ONLY_TIME = /^([\d.,]+ \w+ )+pass(es)?\.|^The clock stays/;
@@ -32,25 +33,31 @@ function trackOf(
 }
 
 function checkHeadlines(track: TrackHandle): void {
-  track.stepStarts.forEach((from, step) => {
-    const last = track.lastFrameOf(step);
-    const { text, frame } = defined(headlineAt(track, last) ?? undefined);
-    const { importances } = track.rows;
+  const script = scriptOf(null, track, 0);
+  for (const frame of track.frames({ from: 0, to: track.frameCount })) {
+    const { index, step, after } = frame;
+    const { text, step: told } = captionAt(track, index);
     expect(text).not.toMatch(ONLY_TIME);
-    expect(importances[frame?.index ?? -1] ?? IMPORTANCE.idle).toBe(
-      Math.max(...importances.slice(from, last + 1)),
-    );
-    expect(frameData(track, track.frame(last), { columns: 4 }).sentence).not.toMatch(ONLY_TIME);
-    if (showsWholeCluster(track)) return;
-    const { isr, leader } = track.frame(last).after.view.partition;
-    for (const caption of [text, headlineAt(track, last, 0)?.text ?? '']) {
+    const { type } = track.commands[step - 1] ?? {};
+    if (told === undefined && (type === 'advanceClock' || type === 'runUntil'))
+      expect(text).not.toBe(sentenceAt(track, index));
+    expect(told?.to ?? 0).toBeLessThanOrEqual(index);
+    const { phases } = frameData(track, frame, { columns: 4, script }).transition;
+    for (const { flights } of phases)
+      expect(flights.filter(isRejected).length).toBeLessThanOrEqual(1);
+    if (showsWholeCluster(track)) continue;
+    const { isr, leader } = after.view.partition;
+    for (const caption of [text, captionOfStretch(track, { from: 0, to: index + 1 }).text]) {
       const [, members = isr.join(', ')] = /ISR is (?:now )?\{([^}]*)\}/.exec(caption) ?? [];
       expect(members, caption).toBe(isr.join(', '));
-      const [, named = leader] =
-        /Broker (\d)[^.]* (?:becomes the|is elected) leader/.exec(caption) ?? [];
-      expect(`${named}`, caption).toBe(`${leader}`);
     }
-  });
+    const [, named = leader] = /Broker (\d) (?:is elected leader|leads)/.exec(text) ?? [];
+    expect(`${named}`, text).toBe(`${leader}`);
+  }
+}
+
+function isRejected({ message, check }: Flight): boolean {
+  return ![null, 'NEW_LEADER_ELECTED'].includes(errorIn(message) ?? check?.error ?? null);
 }
 
 const SEEDS = sampled(
@@ -63,7 +70,7 @@ test.each([
   ['zones', anyZoneWalk(12)],
   ['several partitions', anyTopicsWalk(8)],
 ])(
-  'in random runs with %s, a headline tells the most important event, agrees with the picture, and never says only that time passes',
+  'in random runs with %s, a caption agrees with its picture and is never a routine event, and one rejection is seen at a time',
   (_, walks) => {
     for (const seed of SEEDS) {
       const { config, wishes } = defined(fc.sample(walks, { seed, numRuns: 1 })[0]);
@@ -90,19 +97,22 @@ const SLOW_DISK: Command = { type: 'slowLogDir', broker: 3, dir: 0, delayMs: 60_
 
 test.each<[Command[], RegExp]>([
   [[crash(1)], /^Broker 1 crashes/],
-  [[produce('1', 'a'), wait(100), { type: 'crash', node: 1, keep: 0 }], /^Broker 1 crashes/],
   [
-    [{ type: 'setLink', from: 3, to: 1, state: 'open', delayMs: 5_000 }, wait(1), wait(0)],
-    /A network fault is in effect/,
+    [produce('1', 'a'), wait(100), { type: 'crash', node: 1, keep: 0 }],
+    /^Broker 1 crashes.* Broker 1’s log is truncated/,
   ],
-  [[crash(1), wait(11_000)], /^Broker 2, [^.]* becomes the leader/],
   [
-    [wait(1_000)],
-    /^Broker 1 leads, and every replica is in the ISR\. Nothing has changed for 1 s\.$/,
+    [{ type: 'setLink', from: 3, to: 1, state: 'open', delayMs: 5_000 }, wait(2_000), wait(0)],
+    /The link between broker 3 and broker 1 is slow/,
   ],
+  [
+    [crash(1), wait(11_000)],
+    /^Broker 2 leads, and broker 1 is out of the ISR\. Broker 1 is down\.$/,
+  ],
+  [[wait(1_000)], /^Broker 1 leads, and every replica is in the ISR\.$/],
   [
     [crash(1), wait(2_000), wait(1_000)],
-    /^Broker 1 is down, but it is still the registered leader\. Nothing/,
+    /^Broker 1 is down, but it is still the registered leader\.$/,
   ],
   [[crash(3), wait(2_000), wait(0)], /^Broker 3 is down, but still in the ISR\.$/],
   [
@@ -118,18 +128,20 @@ test.each<[Command[], RegExp]>([
     /^The ISR \{1\} is smaller than min.insync.replicas/,
   ],
   [[crash(1), crash(2), crash(3), wait(12_000), wait(1_000)], /^The partition has no leader/],
-  [[SLOW_DISK, produce('1', 'a'), wait(2_000), wait(1_000)], /^Broker 3 is not keeping up/],
+  [[SLOW_DISK, produce('1', 'a'), wait(2_000), wait(2_000)], /^Broker 3 is not keeping up/],
 ])('after %j, the headline matches %s', (commands, expected) => {
   const track = trackOf(configOf({ minIsr: 2 }), [wait(1_000), ...commands]);
-  expect(headlineAt(track, track.frameCount - 1)?.text).toMatch(expected);
+  expect(captionAt(track, track.frameCount - 1).text).toMatch(expected);
 });
 
 test('a headline leaves out an ISR that has changed again', () => {
   const commands: Command[] = [crash(1), wait(11_000), { type: 'start', node: 1 }, wait(9_000)];
   const track = trackOf(configOf({ minIsr: 2 }), commands);
-  expect(headlineAt(track, track.lastFrameOf(2), 0)?.text).toContain('The ISR is now {2, 3}');
-  expect(headlineAt(track, track.frameCount - 1, 0)?.text).toMatch(
-    /^Broker 2, [^.]* becomes the leader in epoch 1\. Broker 2 leads, and every replica is in the ISR\.$/,
+  expect(captionOfStretch(track, { from: 0, to: track.lastFrameOf(2) + 1 }).text).toContain(
+    'The ISR is now {2, 3}',
+  );
+  expect(captionOfStretch(track, { from: 0, to: track.frameCount }).text).toMatch(
+    /^Broker 2 is elected leader in epoch 1\. Broker 2 leads, and every replica is in the ISR\.$/,
   );
 });
 
@@ -140,7 +152,7 @@ test('the state of a cluster names the partitions without writes', () => {
     lesson.steps.map(({ command }) => command),
   );
   expect(clusterStateAt(track, 30).text).toMatch(
-    /No write is succeeding in orders-0( and orders-1)?\./,
+    /^orders-1: Writes are waiting, because the leader, broker 2, is down\./,
   );
 });
 
@@ -160,8 +172,29 @@ test('Why explains a step in which only the lag grows by the follower’s number
 test('the caption of an outage says that messages wait, unlike that of a dropped connection', () => {
   const captionAfter = (holds: boolean) => {
     const track = trackOf(configOf({}), [{ type: 'disconnect', node: 3, peer: 1, holds }]);
-    return headlineAt(track, track.frameCount - 1)?.text;
+    return captionAt(track, track.frameCount - 1).text;
   };
   expect(captionAfter(true)).toContain('Messages wait');
   expect(captionAfter(false)).not.toContain('Messages wait');
+});
+
+test('after an election, the caption says that the producer still waits for the old leader', () => {
+  const track = trackOf(busyKafka(2_000), [wait(5_000), { type: 'pause', node: 1 }, wait(20_000)]);
+  expect(captionAt(track, track.frameCount - 1).text).toBe(
+    'Writes are waiting, because the producer is still waiting for the old leader, broker 1.',
+  );
+});
+
+test('while two brokers think that they lead, every caption between the steps says so', () => {
+  const track = trackOf(busyKafka(2_000), [
+    wait(5_000),
+    { type: 'disconnect', node: 1 },
+    wait(30_000),
+  ]);
+  const captions = track.rows.believerMasks.flatMap((mask, frame) =>
+    mask === 0 ? [] : captionAt(track, frame),
+  );
+  const states = captions.filter(({ step }) => step === undefined);
+  expect(states.length).toBeGreaterThan(3);
+  for (const { text } of states) expect(text).toMatch(/^Brokers 1 and 2 each think that they lead/);
 });

@@ -1,0 +1,148 @@
+/** Lets a run's story direct the picture and its pace wherever no built-in scenario does. */
+import type { FrameIndex } from '#core/ids';
+import type { NamedSubject, Topic } from '#core/subject';
+import { lastUpTo } from '#engine/last-up-to';
+import type { PlaybackPlan } from '#engine/playback/transition';
+import { Passage, STEP_MS_MAX } from '#engine/story/pace';
+import {
+  concernsPartition,
+  stepAhead,
+  stepFrom,
+  stepsIn,
+  stepUpTo,
+  type StoryStep,
+} from '#engine/story/step';
+import { focused, isInChain, topicsOfStep, type Focus } from '#engine/story/subject';
+import type { TrackHandle } from '#engine/track-handle';
+import { errorOf } from '../frame-answer';
+import { shownTransition } from '../whole-cluster';
+import type { Script } from './script-shape';
+
+/** The playing time of a longer step is not worth adding up. */
+const MEASURED_FRAMES_MAX = 40;
+
+/**
+ * The script's own stops reach up to frame `authoredTo`, and the story's steps follow. Frames before `directedFrom` stay
+ * exactly as the script has them.
+ */
+export function withStory(
+  script: Script,
+  track: TrackHandle,
+  { authoredTo, directedFrom }: { authoredTo: FrameIndex; directedFrom: FrameIndex },
+): Script {
+  const { story } = track;
+  const subjectOf = (step: StoryStep): NamedSubject => ({ topics: topicsOfStep(track, step) });
+  // Users can hold the metadata update that announces an ISR change, so that update stays within reach.
+  const reachableIn = (step: StoryStep): readonly Topic[] => {
+    const isAnnounced = step.main.event.type === 'PartitionChanged';
+    return [...topicsOfStep(track, step), ...(isAnnounced ? (['metadata'] as const) : [])];
+  };
+  const stepAt = (frame: FrameIndex): StoryStep | undefined => {
+    const step = frame < directedFrom ? undefined : stepFrom(story, frame);
+    const isOwn = step && frame <= step.to && concernsPartition(step, track.partition);
+    return isOwn === true && isInChain(track, step, frame) ? step : undefined;
+  };
+
+  const stops = script.stops.map((stop) => {
+    const step = stepsIn(story, stop.firstFrame - 1, stop.frame).at(-1);
+    const isOpen = stop.frame >= directedFrom && stop.named.topics === undefined;
+    // A split of the clock adds a frame after the step.
+    return isOpen && step !== undefined && stop.frame - step.to <= 2
+      ? { ...stop, named: { ...stop.named, ...subjectOf(step) } }
+      : stop;
+  });
+  const passages = new Map<FrameIndex, Passage | null>();
+
+  /** Null where nothing needs to be hurried. */
+  function passageAt(frame: FrameIndex): Passage | null {
+    if (frame < Math.max(1, directedFrom)) return null;
+    const place = lastUpTo(stops, frame - 1, (stop) => stop.frame);
+    const step = frame > authoredTo ? stepAhead(story, frame) : undefined;
+    const to = frame > authoredTo ? step?.to : stops[place + 1]?.frame;
+    if (to === undefined) return null;
+    if (!passages.has(to)) {
+      const after = step
+        ? Math.max(0, authoredTo, story[step.previous]?.to ?? 0)
+        : (stops[place]?.frame ?? 0);
+      // Set first, because measuring a transition asks for its passage.
+      passages.set(to, null);
+      if (step !== undefined || !isBrief(after, to))
+        passages.set(to, new Passage(track, after, to));
+    }
+    return passages.get(to) ?? null;
+  }
+
+  /** An author's step keeps its pace if that is quick enough. */
+  function isBrief(after: FrameIndex, to: FrameIndex): boolean {
+    if (to - after > MEASURED_FRAMES_MAX) return false;
+    const frames = track.frames({ from: after + 1, to: to + 1 });
+    const durations = frames.map((frame) => shownTransition(track, frame, plan).durationMs);
+    return durations.reduce((sum, ms) => sum + ms, 0) <= STEP_MS_MAX;
+  }
+
+  function focusAt(frame: FrameIndex): Focus {
+    const step = stepAt(frame);
+    const isAuthored = frame <= authoredTo;
+    if (step === undefined) {
+      const error = errorOf(track.frame(frame).event);
+      // A rejection stays until the next step. A user's own run keeps every message within reach.
+      const { rejection = null } = stepFrom(story, frame)?.main ?? {};
+      const isLapse = isAuthored && passageAt(frame)?.isTimeLapse(frame) === true;
+      return isLapse
+        ? { topics: [], rejection: null }
+        : { topics: null, rejection: error === null ? rejection : { error } };
+    }
+    const topics = isAuthored
+      ? [...topicsOfStep(track, step), ...(script.plan.stepAt(frame)?.topics ?? [])]
+      : reachableIn(step);
+    const soFar = stepUpTo(story, frame);
+    // After a rejection, a retry would be mistaken for the rejected request.
+    const isRejected = step.main.rejection !== undefined && frame > step.main.frame;
+    return {
+      topics: step.isCommanded ? null : isRejected ? [] : topics,
+      rejection: step.main.rejection ?? failureIn(step),
+      rejected: soFar?.from === step.from ? soFar.main.count : 1,
+    };
+  }
+
+  const plan: PlaybackPlan = {
+    ...script.plan,
+    stepAt(frame) {
+      if (frame <= authoredTo) return script.plan.stepAt(frame);
+      const step = stepAt(frame);
+      const { withheld } = script.stagingAt(frame);
+      return step && { firstFrame: step.from, topics: reachableIn(step), withheld };
+    },
+    drawnAt(frame) {
+      if (frame < directedFrom) return undefined;
+      const focus = focusAt(frame);
+      return (flights) => focused(flights, focus);
+    },
+    hurryAt(frame) {
+      const passage = passageAt(frame);
+      return passage
+        ? { mostMs: passage.mostMs(frame), chainAt: passage.chainFrom(frame) }
+        : undefined;
+    },
+  };
+  return {
+    ...script,
+    plan,
+    stops,
+    captionedFrom: Math.min(directedFrom, script.captionedFrom),
+    stepEndingAt(frame) {
+      const own = script.stepEndingAt(frame);
+      if (own !== undefined || frame <= authoredTo)
+        return stops.find((stop) => stop.frame === frame) ?? own;
+      const step = stepAt(frame);
+      if (step === undefined || (frame !== step.to && frame !== step.shownAt)) return undefined;
+      const topics = step.isCommanded ? [] : topicsOfStep(track, step);
+      return { firstFrame: step.from, named: { topics } };
+    },
+  };
+}
+
+function failureIn({ main }: StoryStep): Focus['rejection'] {
+  const error = errorOf(main.event);
+  return error === null ? null : { error };
+}

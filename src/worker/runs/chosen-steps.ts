@@ -1,0 +1,77 @@
+/** Chooses among the steps of a run's story, for the editor and what-ifs, which have room for few. */
+import { isWait } from '#core/command';
+import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import { timeOf } from '#engine/frame-at-time';
+import { captionOfStretch } from '#engine/story/caption';
+import { ACKNOWLEDGEMENTS } from '#engine/story/record-frames';
+import { byGravity, stepsIn, type StoryStep } from '#engine/story/step';
+import { nameOfStep } from '#engine/story/step-name';
+import type { Stretch } from '#engine/stretch';
+import type { TrackHandle } from '#engine/track-handle';
+import { roundedDuration, capitalized } from '#i18n/words';
+import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
+import { commandName } from '#models/index';
+import { startMsOf } from '../frames/frame-answer';
+import { ownLessons as t } from '../messages/own-lessons';
+
+interface Part {
+  /** The commands up to this one have their steps already. */
+  readonly after: StepNumber;
+  readonly most: number;
+  /** Frames that the run is shown for, whether or not a step has them. */
+  readonly needed?: readonly FrameIndex[];
+  readonly isRelevant?: (step: StoryStep) => boolean;
+}
+
+/**
+ * The stretches of the chosen steps, in order. If there are too many, the needed ones and the last stay. Then come the
+ * user's faults and repairs with the first step of each kind, the gravest first.
+ */
+export function momentsOf(
+  track: TrackHandle,
+  { after, most, needed = [], isRelevant = () => true }: Part,
+): readonly Stretch[] {
+  const steps = stepsIn(track.story, track.lastFrameOf(after)).filter(isRelevant);
+  const has = ({ keyEvents: [first], shownAt }: StoryStep, frame: FrameIndex) =>
+    (first?.frame ?? shownAt) <= frame && frame <= shownAt;
+  const further = needed.filter((frame) => !steps.some((step) => has(step, frame)));
+  const seen = new Map<string, number>();
+  const ranked = steps.map((step) => {
+    const repeats = seen.get(step.main.kind) ?? 0;
+    seen.set(step.main.kind, repeats + 1);
+    const stays = step === steps.at(-1) || needed.some((frame) => has(step, frame));
+    return { step, rank: stays ? -1 : step.isCommanded ? 0 : repeats };
+  });
+  const chosen = ranked
+    .sort((one, other) => one.rank - other.rank || byGravity(one.step.main, other.step.main))
+    .slice(0, Math.max(0, most - further.length))
+    .map(({ step: { from, shownAt } }) => ({
+      from: Math.max(from, ...further.flatMap((frame) => (frame < shownAt ? frame + 1 : []))),
+      to: shownAt + 1,
+    }));
+  return [...chosen, ...further.map((frame) => ({ from: frame, to: frame + 1 }))].sort(
+    (one, other) => one.from - other.from,
+  );
+}
+
+/** A first caption and name for the step that ends a stretch. A time counts from `sinceMs`. */
+export function wordsFor(
+  track: TrackHandle,
+  stretch: Stretch,
+  sinceMs: Ms = startMsOf(track),
+): { readonly name: string; readonly text: string } {
+  const { text, step, frame } = captionOfStretch(track, stretch);
+  const ms = timeOf(track, stretch.to - 1) - sinceMs;
+  const name = step
+    ? nameOfStep(step)
+    : (nameOfAction(track, frame) ?? t().timeName(roundedDuration(ms)));
+  return { name, text: text.slice(0, LESSON_TEXT_MAX) };
+}
+
+/** For an event that is no step of the story: what a producer hears, or else the command that was given. */
+function nameOfAction(track: TrackHandle, frame: FrameIndex | null): string | null {
+  if (frame === null) return null;
+  if (ACKNOWLEDGEMENTS.includes(track.rows.kinds[frame] ?? 'Routine')) return t().acknowledgedName;
+  const command = track.commands[track.stepOf(frame) - 1];
+  return command && !isWait(command) ? capitalized(commandName(command.type)) : null;
+}

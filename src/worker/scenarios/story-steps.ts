@@ -1,0 +1,64 @@
+import type { FrameIndex } from '#core/ids';
+import { timeOf } from '#engine/frame-at-time';
+import { concernsPartition, stepsIn, type StepKind } from '#engine/story/step';
+import { nameOfStep } from '#engine/story/step-name';
+import { textOfStep } from '#engine/story/step-text';
+import type { TrackHandle } from '#engine/track-handle';
+import type { StepInfo } from '../protocol';
+
+/** Every change of a run sends its steps to the page, so only the newest are listed. All have their captions. */
+export const LISTED_STEPS_MAX = 500;
+
+/** These are causes or ordinary business, and no consequence of a fault. */
+const NO_DISCOVERIES: readonly StepKind[] = [
+  'fault',
+  'repair',
+  'setting',
+  'commit',
+  'proposal',
+  'stepDown',
+  'reassignment',
+];
+
+/** The steps of a run's story that end after a frame. */
+export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly StepInfo[] {
+  const steps = stepsIn(track.story, after);
+  const seen = new Set(NO_DISCOVERIES);
+  const discoveries = new Set(
+    steps.filter(({ main, isCommanded }) => !isCommanded && seen.size < seen.add(main.kind).size),
+  );
+  return steps.slice(-LISTED_STEPS_MAX).map((step) => {
+    const { from, to, shownAt, main, isCommanded } = step;
+    const names = track.partitionNames.filter((_, index) => concernsPartition(step, index));
+    return {
+      label: `${main.kind}-${main.frame}`,
+      name: nameOfStep(step),
+      text: textOfStep(track, step).text,
+      step: track.stepOf(to),
+      firstFrame: Math.max(from, after + 1),
+      frame: to,
+      nowMs: timeOf(track, to),
+      toldAt: main.frame,
+      automatic: {
+        kind: main.kind,
+        shownAt,
+        isCommanded,
+        isDiscovery: discoveries.has(step),
+        partitions: names.length === track.partitionNames.length ? null : names,
+      },
+    };
+  });
+}
+
+/** The steps with captions that wait for their last key event, instead of announcing it. */
+export function withToldAt(
+  track: TrackHandle,
+  steps: readonly StepInfo[],
+  added: Pick<StepInfo, 'keepsPrevious'> = {},
+): readonly StepInfo[] {
+  return steps.map((info, at) => {
+    const after = steps[at - 1]?.frame ?? 0;
+    const toldAt = stepsIn(track.story, after, info.frame).at(-1)?.main.frame ?? 0;
+    return toldAt > after ? { ...info, toldAt, ...added } : info;
+  });
+}
