@@ -63,9 +63,7 @@ test('a cross-origin host controls the embed with messages and receives its posi
     'beat',
   ]);
   // The message names the frame's event, and the caption has the headline of its step.
-  await expect(host.frame.getByTestId('spoken-sentence')).toHaveText(
-    String(first.data['sentence']),
-  );
+  expect(first.data['sentence']).toMatch(/^Broker 1 acknowledges “a” at offset 0/);
   await expect(host.frame.getByTestId('sentence')).toHaveText(/^Record “a” is replicated/);
   await host.waitForMessage({ type: 'beat', label: 'healthy' });
   // Seek by frame and by step.

@@ -35,6 +35,12 @@ test('two clicks crash the leader of a live cluster, and the failover survives a
   await page.getByRole('menuitem', { name: 'Crash broker 1', exact: true }).click();
   const newLeader = page.locator('[data-timeline]').getByLabel(/^Broker 2, from frame \d+: leader/);
   await expect(newLeader.first()).toBeAttached();
+  // Live play waits at each new kind of consequence.
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await expect(button('Replay')).toBeVisible();
+  await expect(simulator.captionText).toContainText('Broker 2 is elected leader');
+  await expect(page.getByTestId('timeline-step').filter({ hasText: 'is elected' })).toBeVisible();
+  await button('Continue').click();
   await expect(page.getByTestId('live')).toHaveText('Live');
   await expect(simulator.title).toHaveText(RUN.title);
 

@@ -97,7 +97,7 @@ test('the view moves the playhead and shares the selection @rest', async ({ simu
     await page.mouse.up();
     await simulator.idle();
     expect(second).toBeGreaterThan(first + 2);
-    await expect(simulator.sentence).not.toBeEmpty();
+    await expect(simulator.captionText).not.toBeEmpty();
     const from = Number(await diagram(simulator).getAttribute('data-from'));
     await simulator.press('ArrowRight', 12);
     expect(await simulator.frame()).toBe(second + 12);

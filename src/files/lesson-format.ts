@@ -1,9 +1,8 @@
-import { isLive } from '#core/command';
+import { isLive, isWait } from '#core/command';
 import { jmxNamesOf } from '#core/metric-name';
 import { InputError } from '#core/model';
 import { series } from '#i18n/words';
 import { validate } from '#input/validate';
-import { isWait } from '#lessons/edit';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
 import { checkTryIt } from '#lessons/try-it/check-try-it';

@@ -16,10 +16,6 @@ export interface Cut {
   readonly inside: { readonly ms: Ms; readonly stopAfter?: number } | null;
 }
 
-export function isWait({ type }: Command): boolean {
-  return type === 'advanceClock' || type === 'runUntil';
-}
-
 export function beatAt(lesson: Scenario, step: StepNumber): LessonStep | undefined {
   return step === 0 ? lesson.start : lesson.steps[step - 1]?.beat;
 }

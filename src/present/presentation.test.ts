@@ -299,7 +299,7 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
   for (const caption of [
     /producer keeps writing/,
     /^Broker 1 crashes/,
-    /^Broker 2.* becomes the leader/,
+    /^Broker 2 is elected leader/,
     /^Writes paused/,
   ]) {
     await other.presentation.follow(presentation.state() ?? expect.unreachable());
@@ -309,7 +309,7 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
     }
     await go(1);
   }
-  expect(presentation.slide?.text).toContain('because broker 1’s session has expired');
+  expect(presentation.slide?.text).toContain('The controller got no heartbeat from broker 1');
 
   presentation.ask({ fault: 'crash', target: 2 });
   await arrived();

@@ -35,7 +35,7 @@ test('a sweep shows every value, and its chapters and captions follow the region
   expect(transcriptOf(script, shots)).toContain('- 4 s: The producer waits 4 s');
   // The sweep opened and closed the page's own position too.
   expect(await session.frameAt(0)).not.toBeNull();
-  await expect(session.request({ type: 'notableFrames' })).resolves.toBeDefined();
+  await expect(session.request({ type: 'sentences', from: 0, to: 1 })).resolves.toBeDefined();
 });
 
 test('a sweep keeps the switch as it is, and can be cancelled', async () => {

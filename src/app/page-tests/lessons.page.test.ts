@@ -32,11 +32,18 @@ const countOf = async (role: string, part: string) =>
 test('a URL opens a scenario at its opening step, or at the step that it names', async () => {
   await open(EXPERIMENT);
   await expectText('title', 'ISR shrink, recovery and fencing in MiniKafka');
-  await expectSentence('The ISR size is 1, and min.insync.replicas is 2');
+  await expectText('caption-text', 'The leader rejects an acks=all write');
   await expectAbsent('inspector');
   await open(`${EXPERIMENT}/promote`);
-  await expectSentence('reset to just broker 2');
+  await expectText('caption-text', 'Broker 2 is promoted to leader');
   expect(frame()).toBe(9);
+});
+
+test('a screen reader hears a step’s caption once, without its last event', async () => {
+  await open(`${EXPERIMENT}/promote`);
+  await expectText('spoken', /^Frame 9\.?\s*Broker 2 is promoted to leader/);
+  await press('ArrowLeft');
+  await expectSentence(/\w/);
 });
 
 test.each([
@@ -199,7 +206,7 @@ test('a lost record’s notice opens its debrief, which finds the causes', async
   );
   await expectText(
     'debrief',
-    /^[^.]*lost[^.]*\.\s*Main causes?: .*Broker 1 crashes.*Step by step/s,
+    /^[^.]*lost[^.]*\.\s*“c” was lost, because acks=1 [^.]*broker 1 crashed\.\s*.*Step by step/s,
   );
   expect((await find('debrief')).querySelector('details')).not.toHaveAttribute('open');
 });

@@ -16,6 +16,7 @@ import { RunActions } from './run-actions';
 import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';
 import type { Simulator } from './simulator';
+import { StoryPlayer } from './story-player.svelte';
 import { ViewSetting } from './view-setting.svelte';
 
 /** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
@@ -27,6 +28,7 @@ export interface RunContext {
   readonly commands: Commands;
   readonly debriefing: Debriefing;
   readonly selector: Selector;
+  readonly story: StoryPlayer;
   readonly narrative: Narrative;
   readonly caption: RunCaption;
   readonly predictions: Predictions;
@@ -76,6 +78,13 @@ export function createRunContext(options: RunOptions): RunContext {
     () => selector,
     { predictions, opening, prompts, discovery },
   );
+  const story: StoryPlayer = new StoryPlayer(
+    session,
+    () => player,
+    (text) => {
+      notify(text);
+    },
+  );
   const { onplay, ontakeover } = caption;
   const player = new RunPlayer(session, {
     reducedMotion,
@@ -83,6 +92,7 @@ export function createRunContext(options: RunOptions): RunContext {
     onplay,
     ontakeover,
     prompts,
+    story,
     turn: (direction) => prompts.turn(direction),
     beforePlaying: () => (opening.isShown ? opening.rewind() : undefined),
   });
@@ -102,6 +112,7 @@ export function createRunContext(options: RunOptions): RunContext {
     simulator,
     session,
     player,
+    story,
     narrative,
     caption,
     debriefing,

@@ -26,11 +26,15 @@ afterEach(() => {
 });
 
 /** A sandbox that has just started to play, on a fake clock. */
-async function playing(config: ClusterConfig, { modelId = 'kafka', reducedMotion = false } = {}) {
+async function playing(
+  config: ClusterConfig,
+  { modelId = 'kafka', reducedMotion = false, stops = false } = {},
+) {
   const requests: string[] = [];
   const { simulator } = realSimulator(({ type }) => void requests.push(type));
   const { run } = createAppState(simulator, () => reducedMotion);
   const { session, player } = run;
+  run.story.stopsAtDiscoveries = stops;
   await session.create(modelId, config, { scenarioId: null, title: 'Live' });
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   player.goLive();
@@ -54,7 +58,7 @@ test.each([
 ])('the clock of %s keeps running, never goes back, and keeps up', async (_, config, modelId) => {
   const { session, player, shownMs } = await playing(config, { modelId });
   const times = [];
-  for (let paint = 0; paint < 400; paint += 1) {
+  for (let paint = 0; paint < 600; paint += 1) {
     await pass(PAINT_MS);
     times.push(shownMs());
   }
@@ -77,13 +81,85 @@ test.each(sampled([false, true], 2))(
     const atMs = Math.floor(shownMs());
     commands.perform({ type: 'crash', node: 1 });
     await pass(40_000);
-    const crash = session.run?.beats.at(-1);
+    const crash = session.run?.commands.at(-1);
     expect((crash?.nowMs ?? 0) - (session.overview?.startMs ?? 0)).toBe(atMs);
     expect(session.run).toMatchObject({ runId, steps: 3 });
     expect(session.moment?.frame.view.partition.leader).toBe(2);
     expect([player.isLive, session.failure]).toEqual([true, null]);
   },
 );
+
+test('live play stops at the first election, and only slows down at the second', async () => {
+  const { session, player, commands, story, caption } = await playing(busyKafka(2_000), {
+    stops: true,
+  });
+  player.setSpeed(4);
+  await pass(4_000);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(500);
+  // Neither the first commit nor the user's own command stops it.
+  expect([player.isLive, story.awaited]).toEqual([true, null]);
+  await pass(10_000);
+  const { awaited } = story;
+  expect([player.playing, awaited?.name]).toEqual([false, 'Broker 2 is elected']);
+  expect(session.restsAt).toBe(awaited?.frame);
+  expect(caption.text).toMatch(/^Broker 2 is elected leader.*because broker 1 has crashed/);
+  expect(commands.continues).toBe(true);
+
+  story.replay();
+  await pass(PAINT_MS);
+  expect(session.position).toBeLessThan(awaited?.firstFrame ?? 0);
+  await pass(5_000);
+  expect([session.restsAt, story.awaited?.label]).toEqual([awaited?.frame, awaited?.label]);
+
+  const stopped = new Set<string>();
+  const playFor = async (seconds: number) => {
+    for (let second = 0; second < seconds; second += 1) {
+      if (story.awaited !== null) {
+        stopped.add(story.awaited.label);
+        story.resume();
+      }
+      await pass(1_000);
+    }
+  };
+  await playFor(5);
+  commands.perform({ type: 'crash', node: 2 });
+  await playFor(15);
+  expect(session.moment?.frame.view.partition.leader).toBe(3);
+  expect([...stopped].filter((label) => label.startsWith('election'))).toEqual([awaited?.label]);
+  expect(session.run?.forkedFrom).toBeNull();
+});
+
+test('live play never stops in a recording', async () => {
+  const { session, player, commands, story } = await playing(busyKafka(2_000), { stops: true });
+  story.mayStop = false;
+  player.setSpeed(5);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(8_000);
+  expect([session.moment?.frame.view.partition.leader, player.isLive]).toEqual([2, true]);
+});
+
+test('Skip to what happens runs the clock to the next step, and leaves a quiet run as it is', async () => {
+  const { session, commands, story, shownMs } = await playing(busyKafka(2_000));
+  await pass(12_000);
+  const skipped = async () => {
+    void story.skip();
+    await pass(12_000);
+    return story.awaited?.name;
+  };
+  const atMs = shownMs();
+  expect(await skipped()).toBeUndefined();
+  expect(Math.abs(shownMs() - atMs)).toBeLessThan(100);
+  commands.perform({ type: 'disconnect', node: 3, peer: 1 });
+  await pass(PAINT_MS);
+  expect([await skipped(), await skipped(), await skipped()]).toEqual([
+    'Watermark stalls',
+    'Write times out',
+    'ISR shrinks',
+  ]);
+  expect(session.moment?.frame.view.partition.isr).toEqual([1, 2]);
+  expect(story.canSkip).toBe(true);
+});
 
 test('a busy cluster does not hurry through an ISR shrink', async () => {
   const { session, commands } = await playing(busyKafka(200, '1'));

@@ -1,9 +1,11 @@
 import type { FrameIndex, Ms } from '#core/ids';
-import type { FrameData, LiveMoment } from '#worker/protocol/index';
+import { playingMs } from '#engine/playback/transition';
+import type { FrameData, LiveMoment, StepInfo } from '#worker/protocol/index';
 import { LivePace, playedUntil } from './live-pace';
 import { motionOf } from './motion';
 import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS } from './pacing';
 import type { Session } from './session.svelte';
+import { shownSteps } from './shown-steps';
 
 /** The clock runs at least this far ahead of the playhead at normal speed, in cluster time, or else by these frames. */
 const AHEAD_MS = 2_500;
@@ -11,7 +13,16 @@ const AHEAD_FRAMES = 400;
 /** A pause keeps the frame that is being animated to, unless it is further off than this in cluster time. */
 export const NEAR_MS = 50;
 
-interface World {
+/** Live play rests this long on a step at which it does not stop, so that its headline can be read. */
+const STEP_REST_MS = 1_200;
+
+/** The steps at which live play waits for the user. */
+export interface Discoveries {
+  stopsAt(step: StepInfo): boolean;
+  waitAt(step: StepInfo): void;
+}
+
+interface World extends Pick<Discoveries, 'stopsAt'> {
   readonly rate: () => number;
   readonly reducedMotion: () => boolean;
   readonly isCancelled: () => boolean;
@@ -36,11 +47,13 @@ export class LivePlayback {
   private tick: Promise<void> | null = null;
   private hasTicked = false;
   private hasFailed = false;
+  private discovery: StepInfo | null = null;
   /** The run and its end before this stretch. Nothing before that end is trimmed. */
   private readonly start: {
     readonly runId: string;
     readonly endMs: Ms;
     readonly endsFrom: FrameIndex;
+    readonly position: number;
   };
 
   constructor(
@@ -48,12 +61,12 @@ export class LivePlayback {
     private readonly world: World,
   ) {
     const { runId = '', live, endsFrom = 0 } = session.run ?? {};
-    this.start = { runId, endMs: live?.endMs ?? 0, endsFrom };
+    this.start = { runId, endMs: live?.endMs ?? 0, endsFrom, position: session.wanted };
     this.index = Math.ceil(session.wanted);
   }
 
-  /** Plays until it is cancelled, a tick fails, or the run is full and has been shown to its end. */
-  async play(): Promise<void> {
+  /** Plays until it is cancelled, a tick fails, or a full run has ended. Resolves with the discovery at which it stopped, if any. */
+  async play(): Promise<StepInfo | null> {
     const { session, world } = this;
     const share = session.wanted - (this.index - 1);
     this.frame = await session.frameAt(this.index);
@@ -64,19 +77,22 @@ export class LivePlayback {
       this.runAhead();
       const skipToMs = pace.skipToMs;
       // A skip restarts a transition, so the last one would never end.
-      if (skipToMs !== null && this.index < world.until && !this.isDeciding)
+      if (skipToMs !== null && this.index < world.until && !this.isInChain)
         await this.skipTo(skipToMs);
       if (!(await this.findFrame())) break;
-      if (world.isCancelled()) return;
+      if (world.isCancelled()) return null;
       if (this.index >= this.start.endsFrom) world.onedge();
       this.show(paintedAt);
       const now = await nextPaint();
       const passedMs = now - paintedAt > PAINT_MAX_MS ? 0 : Math.max(0, now - paintedAt);
       paintedAt = now;
-      pace.advance(passedMs * world.rate(), this.nowMs);
-      this.playedMs += passedMs * world.rate() * (this.isDeciding ? 1 : pace.hurry);
+      // A step plays at a lesson's pace, and its time is not made up for.
+      const { isInChain } = this;
+      pace.advance(isInChain ? 0 : passedMs * world.rate(), this.nowMs);
+      this.playedMs += passedMs * world.rate() * (isInChain ? this.chainSpeed : pace.hurry);
     }
     if (!world.isCancelled()) await session.seek(this.index);
+    return this.discovery;
   }
 
   /**
@@ -99,12 +115,23 @@ export class LivePlayback {
     void session.trimLive(start.runId, at);
   }
 
-  /** A decision of the controller is what the user waits for, so what follows it makes up the time instead. */
-  private get isDeciding(): boolean {
-    const { event, cluster, view } = this.frame ?? {};
-    const isDecision =
-      event?.type === 'PartitionChanged' || event?.type === 'AlterPartitionAnswered';
-    return isDecision && cluster === undefined && (view?.nowMs ?? 0) - this.nowMs < NEAR_MS;
+  private get isInChain(): boolean {
+    return this.frame?.hurry?.chainAt === this.index;
+  }
+
+  private get chainSpeed(): number {
+    const { transition, hurry } = this.frame ?? {};
+    const isMoving = transition !== undefined && this.playedMs < transition.durationMs;
+    return isMoving ? transition.durationMs / playingMs(transition, hurry) : 1;
+  }
+
+  /** The consequence that is complete at the frame that is being animated to, unless playback began there. */
+  private get arrivingStep(): StepInfo | undefined {
+    const { index, start } = this;
+    if (index <= start.position || this.frame?.summary?.isStep !== true) return undefined;
+    return shownSteps(this.session).findLast(
+      ({ automatic }) => automatic?.shownAt === index && !automatic.isCommanded,
+    );
   }
 
   /** The cluster time of the playhead. */
@@ -149,11 +176,19 @@ export class LivePlayback {
       this.frame = frame;
       const { durationMs } = frame.transition;
       if (this.playedMs < durationMs) return true;
+      const step = this.arrivingStep;
+      const isNew = this.index >= this.start.endsFrom && this.world.canGrow();
+      if (step !== undefined && isNew && this.world.stopsAt(step)) {
+        this.discovery = step;
+        return false;
+      }
+      const restMs = step === undefined ? 0 : STEP_REST_MS;
+      if (this.playedMs < durationMs + restMs) return true;
       if (this.index >= Math.min(session.lastFrame, this.world.until)) {
-        this.playedMs = durationMs;
+        this.playedMs = durationMs + restMs;
         return this.world.canGrow();
       }
-      this.playedMs -= durationMs;
+      this.playedMs -= durationMs + restMs;
       this.index += 1;
     }
   }
@@ -163,7 +198,13 @@ export class LivePlayback {
     await session.attempt(async () => {
       const { frame } = await session.request({ type: 'skipAhead', from: this.index, toMs });
       if (frame === this.index) return;
-      this.index = Math.min(frame + 1, this.world.until);
+      const next = shownSteps(session).find(
+        ({ automatic }) => (automatic?.shownAt ?? -1) >= this.index,
+      );
+      const sceneAt = Math.max(next?.firstFrame ?? Infinity, this.frame?.hurry?.chainAt ?? 0);
+      const index = Math.min(frame + 1, this.world.until, sceneAt);
+      if (index <= this.index) return;
+      this.index = index;
       this.playedMs = 0;
     });
   }
@@ -177,7 +218,7 @@ export class LivePlayback {
     } else if (frame !== null && now - this.shownAt >= STILL_MS) {
       this.shownAt = now;
       const { pace } = motionOf({ before: null, frame, progress: share });
-      const still = pace === 'slow-motion' ? index - 1 : position;
+      const still = pace === 'slow-motion' && share < 1 ? index - 1 : position;
       void session.seek(Math.max(still, session.wanted));
     }
   }

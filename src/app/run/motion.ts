@@ -61,3 +61,9 @@ export function motionOf(moment: Moment): Motion {
     share,
   };
 }
+
+/** The frame that a caption may tell: the one before, until the change to the next is plain to see. */
+export function reachedFrame(moment: Moment): FrameData {
+  const shown = shownFrame(moment);
+  return shown === moment.frame && placeOf(moment).share < 0.5 ? (moment.before ?? shown) : shown;
+}

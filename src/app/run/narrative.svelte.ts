@@ -22,9 +22,9 @@ export class Narrative {
     const step = steps[lastUpTo(steps, this.index, ({ firstFrame }) => firstFrame)] ?? null;
     return step === null || step.frame < this.index ? null : step;
   });
-  /** The narration of the step that ends at exactly this frame. */
+  /** The author's narration of the step that ends at exactly this frame. */
   readonly narration: string | null = $derived.by(() =>
-    this.step?.frame === this.index ? this.step.text : null,
+    this.step?.frame === this.index && this.step.automatic === undefined ? this.step.text : null,
   );
   /** The invariants that are first violated in a shown partition at this frame, each with that violation. */
   readonly violations: readonly InvariantInfo[] = $derived.by(() => {

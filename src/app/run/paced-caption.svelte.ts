@@ -12,16 +12,15 @@ interface Playback<Caption> {
   generation(): number;
   /** The caption of a lesson's step, which needs no pacing; null in free play. */
   narration(): Caption | null;
+  /** Whether the picture shows a step that this caption does not tell, which cannot wait for a reader. */
+  isOvertaken?(caption: Caption | null): boolean;
   /** The caption after the frames `from` to `to` (exclusive); null keeps the current one. */
   highlight(range: { from: number; to: number }): Promise<Caption | null>;
 }
 
 /**
  * The caption of free play. Events come faster than anyone reads, so each caption stays for `CAPTION_MS`, and the next
- * one names the most important event since, or else the state of the cluster.
- *
- *     events     fetch  append  crash  fetch  clock        elected  fetch
- *     caption    fetch ---------------------| crash ------------------| elected ---
+ * one tells what the picture has come to. Only a step does not wait.
  *
  * When playback ends by itself, the last caption stays for its time. When the user takes over, it ends at once.
  */
@@ -63,9 +62,10 @@ export class PacedCaption<Caption> {
         this.current = narration;
         covered = reached;
       }
-      if (performance.now() < this.changesAt) continue;
+      const isOvertaken = playback.isOvertaken?.(this.current) === true;
+      if (performance.now() < this.changesAt && !isOvertaken) continue;
       if (!isPlaying) break;
-      if (reached <= covered) continue;
+      if (reached <= covered && !isOvertaken) continue;
       const caption = await playback.highlight({ from: covered + 1, to: reached + 1 });
       covered = reached;
       if (turn !== this.turn || caption === null) continue;

@@ -1,9 +1,11 @@
+import { playingMs, type Hurry } from '#engine/playback/transition';
 import type { FrameData } from '#worker/protocol/index';
 import { CAPTION_MS, readingHoldMs } from './pacing';
 import type { Playable } from './playable';
 import type { Session } from './session.svelte';
+import { shownSteps } from './shown-steps';
 
-/** A session's run. Its stops are the steps and questions of its lesson. */
+/** A session's run. Its stops are the steps of its lesson and of its story, and the lesson's questions. */
 export class PlayableRun implements Playable {
   readonly leastHoldMs = CAPTION_MS;
 
@@ -30,7 +32,7 @@ export class PlayableRun implements Playable {
   }
 
   get stops(): readonly number[] {
-    const steps = this.session.run?.beats.map(({ frame }) => frame) ?? [];
+    const steps = shownSteps(this.session).map(({ frame }) => frame);
     return [...steps, ...this.questions].sort((a, b) => a - b);
   }
 
@@ -42,14 +44,22 @@ export class PlayableRun implements Playable {
     return this.session.seek(position);
   }
 
-  async transitionMs(frame: number): Promise<number | null> {
-    return (await this.session.frameAt(frame))?.transition.durationMs ?? null;
+  async transitionMs(index: number, isPlaying = false): Promise<number | null> {
+    const frame = await this.session.frameAt(index);
+    return frame && playingMs(frame.transition, isPlaying ? frame.hurry : undefined);
+  }
+
+  async hurryAt(index: number): Promise<Hurry | undefined> {
+    return (await this.session.frameAt(index))?.hurry;
   }
 
   holdMs(frame: number, playedMs: number): number {
     if (this.questions.includes(frame)) return Infinity;
-    const narration = this.session.run?.beats.find((beat) => beat.frame === frame)?.text ?? null;
-    return narration === null ? 0 : readingHoldMs(narration, playedMs);
+    const step = this.session.run?.beats.find((beat) => beat.frame === frame);
+    if (step === undefined || step.text === null) return 0;
+    // A caption that waits for its event has not been read on the way, unless it stays on the way to the next.
+    const isUnread = step.toldAt !== undefined && step.keepsPrevious !== true;
+    return readingHoldMs(step.text, isUnread ? 0 : playedMs);
   }
 
   groupOf(frame: number): FrameData['group'] {
@@ -57,7 +67,8 @@ export class PlayableRun implements Playable {
   }
 
   stillMs(): number {
-    return this.session.moment?.frame.transition.durationMs ?? 0;
+    const frame = this.session.moment?.frame;
+    return frame === undefined ? 0 : playingMs(frame.transition, frame.hurry);
   }
 
   /** The frames at which a question is asked. */

@@ -1,3 +1,5 @@
+import type { Hurry } from '#engine/playback/transition';
+
 /**
  * What a `Player` plays: a run, a comparison or the events of an incident. Positions count frames from 0, and a fraction
  * is the progress of the transition to the next frame. Times are in ms at normal speed, and lists are in order.
@@ -20,8 +22,10 @@ export interface Playable {
   readonly leastHoldMs?: number;
   /** Shows a position, clamped to the frames. Resolves once it is on screen, or has failed to load. */
   seek(position: number): Promise<void>;
-  /** The playing time of the transition to a frame; null if the frame cannot be loaded. */
-  transitionMs(frame: number): Promise<number | null>;
+  /** The playing time of the transition to a frame; null if the frame cannot be loaded. Only playing is hurried. */
+  transitionMs(frame: number, isPlaying?: boolean): Promise<number | null>;
+  /** Undefined where playing keeps a frame's own pace. */
+  hurryAt?(frame: number): Promise<Hurry | undefined>;
   /** How long Play stays at one of `holds`, or at the start when it starts over. The way there took `playedMs`. Infinity pauses there. */
   holdMs(frame: number, playedMs: number): number;
   /** The frames that a step passes at once with this one, both inclusive; undefined if it is alone. */

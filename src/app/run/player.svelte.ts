@@ -4,6 +4,9 @@ import { nearestFrame, type Playable } from './playable';
 /** Playing speeds by number key. */
 const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
+/** Of a longer fast-forward, the beginning is skipped, because loading its frames would take too long. */
+const FAST_FORWARD_FRAMES = 300;
+
 /** Number of a speed, as on the keys: 1 to 5. */
 export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
@@ -267,7 +270,9 @@ export class Player {
     // Carried over from one transition to the next, so that short ones cost no extra paint.
     let playedMs = 0;
     for (let index = first; index <= target; index += 1) {
-      const durationMs = await playable.transitionMs(index);
+      const { chainAt = 0 } = (this.playing ? await playable.hurryAt?.(index) : null) ?? {};
+      index = Math.max(index, Math.min(target, chainAt) - FAST_FORWARD_FRAMES);
+      const durationMs = await playable.transitionMs(index, this.playing);
       if (this.isCancelled(request)) return;
       if (durationMs === null) {
         this.stop();
@@ -290,11 +295,22 @@ export class Player {
   private async playTo(target: number): Promise<void> {
     const { request, playable } = this;
     if (!this.options.reducedMotion()) return this.animate(target);
+    // A still can stay longer than a hurried frame may, so later frames are left out to make up for it.
+    let lateMs = 0;
     for (let index = Math.floor(playable.wanted) + 1; index <= target; index += 1) {
+      index = Math.min(target, (await playable.hurryAt?.(index))?.chainAt ?? index);
+      const { mostMs = Infinity } = (await playable.hurryAt?.(index)) ?? {};
+      if (this.isCancelled(request)) return;
       index = Math.min(target, playable.groupOf?.(index)?.last ?? index);
+      if (index < target && lateMs >= mostMs) {
+        lateMs -= mostMs;
+        continue;
+      }
       await playable.seek(index);
       if (this.isCancelled(request) || index === target) return;
-      await wait(Math.max(STILL_MS, playable.stillMs?.() ?? 0) / this.rate);
+      const stillMs = Math.max(STILL_MS, playable.stillMs?.() ?? 0);
+      lateMs = Math.max(0, lateMs + stillMs - mostMs);
+      await wait(stillMs / this.rate);
       if (this.isCancelled(request)) return;
     }
   }

@@ -9,7 +9,6 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'timeRange',
   'spaceTime',
   'sentences',
-  'highlight',
   'durations',
   'explain',
   'explainState',
@@ -20,7 +19,6 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
 /** The requests that mean something only in the run that was on screen when they were made. */
 const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   ...OF_PARTITION,
-  'notableFrames',
   'debrief',
   'verdict',
   'challengeClock',

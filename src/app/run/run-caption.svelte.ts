@@ -1,7 +1,7 @@
 import { firstSentence } from '#i18n/words';
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '#worker/protocol/index';
 import type { Discovery } from './discovery.svelte';
-import { phaseOf, shownFrame } from './motion';
+import { phaseOf, reachedFrame } from './motion';
 import type { Opening } from './opening.svelte';
 import { PacedCaption } from './paced-caption.svelte';
 import type { Predictions } from './predictions.svelte';
@@ -14,14 +14,15 @@ interface Words {
   readonly text: string;
   /** The step whose narration this is; null for the sentence of an event. */
   readonly step: StepInfo | null;
+  /** For a summary, the frame whose event it tells. */
+  readonly tells?: number | null;
 }
 
 /**
  * The words under the stage.
  *
- * - A lesson that plays, or is dragged through, shows the narration of the step that it is heading for.
- * - Free play shows its most important events at a reader's pace, and between them the state of the cluster.
- * - At rest after a command, it tells the most important thing that the command did.
+ * - A lesson that plays, or is dragged through, announces the step that it is heading for. A user's caption waits for its event.
+ * - Any other run shows the summary of its picture: a step of its story, or what is in the way. In motion, that changes at a reader's pace.
  * - Stepping names an event before its movement begins, and a jump once it is in the picture. A step's narration replaces its last event.
  * - A selected message is the subject of the picture, and so of the caption.
  */
@@ -32,7 +33,7 @@ export class RunCaption {
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
     if (moment === null) return null;
-    return this.player().hasSteppedTo(moment.frame.index) ? moment.frame : shownFrame(moment);
+    return this.player().hasSteppedTo(moment.frame.index) ? moment.frame : reachedFrame(moment);
   });
   /** Null at a frame that speaks for itself. */
   readonly summary: Summary | null = $derived.by(() => {
@@ -57,7 +58,7 @@ export class RunCaption {
       ? this.lesson.predictions.open.find(({ askedAt }) => askedAt < index)
       : undefined;
     if (passed !== undefined) return { text: passed.ask, step: null };
-    if (playing || isBetweenFrames) return wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
+    if (playing || isBetweenFrames) return this.wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
     return narrationOf(
       run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
     );
@@ -68,11 +69,17 @@ export class RunCaption {
     const isInFlight = this.pictured?.view.messages.some(({ id }) => id === highlighted.message);
     return isInFlight === true ? { text: answer.sentence, step: null } : null;
   });
+  /** Null within a built-in scenario's command, which has only its events. */
+  private readonly ofPicture: Words | null = $derived.by(() => {
+    const { summary } = this;
+    return summary && { text: summary.sentence, step: null, tells: summary.frame };
+  });
   private readonly words: Words = $derived.by(
     () =>
       this.aboutMessage ??
       this.narration ??
-      this.paced.current ?? { text: (this.summary ?? this.pictured)?.sentence ?? '', step: null },
+      this.paced.current ??
+      this.ofPicture ?? { text: this.pictured?.sentence ?? '', step: null },
   );
   readonly text: string = $derived.by(() => {
     const { text, step } = this.words;
@@ -98,7 +105,13 @@ export class RunCaption {
     return ((this.player().hasSteppedTo(frame.index) ? null : frame.summary) ?? frame).answer;
   });
   /** Whether playback is on the way to the step that is narrated, so that the words are ahead of the picture. */
-  readonly isAhead: boolean = $derived((this.step?.frame ?? 0) > (this.pictured?.index ?? 0));
+  readonly isAhead: boolean = $derived(
+    (this.step?.toldAt ?? this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
+  );
+  /** Whether it tells a step of the run's story. */
+  readonly isStoryStep: boolean = $derived(
+    this.summary?.isStep === true && this.summary.sentence === this.text,
+  );
 
   constructor(
     private readonly session: Session,
@@ -116,12 +129,13 @@ export class RunCaption {
       reached: () => this.pictured?.index ?? 0,
       generation: () => session.generation,
       narration: () => this.narrationToPace(),
-      highlight: async (range) => {
-        // A failure of the worker is reported by the playback itself.
-        const response = await session.request({ type: 'highlight', ...range }).catch(() => null);
-        const text = response?.highlight?.sentence ?? null;
-        return text === null ? null : { text, step: null };
+      isOvertaken: (words) => {
+        const { isStep, frame, sentence } = this.pictured?.summary ?? {};
+        // The repeats of a step change its text, and can wait until playback rests.
+        const isRepeat = words?.tells === frame && player().playing;
+        return isStep === true && this.narration === null && !isRepeat && words?.text !== sentence;
       },
+      highlight: () => Promise.resolve(this.ofPicture),
     });
   }
 
@@ -141,20 +155,26 @@ export class RunCaption {
     const { run, index } = this.session;
     if (run === null) return null;
     const isAsking = run.questions.some(({ askedAt }) => askedAt === index);
-    return isAsking && !this.player().playing ? this.words : wordsOnTheWay(run, index);
+    return isAsking && !this.player().playing ? this.words : this.wordsOnTheWay(run, index);
+  }
+
+  /** The narration while playing to a frame; null if its step has none yet. A question that comes first has its own. */
+  private wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
+    const next = beats.find(({ frame }) => frame >= index);
+    const question = questions.find(
+      ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
+    );
+    if (question !== undefined)
+      return question.leadUp === null ? null : { text: question.leadUp, step: null };
+    if ((this.pictured?.index ?? 0) >= (next?.toldAt ?? 0)) return narrationOf(next);
+    return next?.keepsPrevious === true
+      ? narrationOf(beats.findLast(({ frame }) => frame < index))
+      : null;
   }
 }
 
+/** An automatic step is told by the summaries of its frames, which know the open partition and how far it has come. */
 function narrationOf(step: StepInfo | undefined): Words | null {
-  return step === undefined || step.text === null ? null : { text: step.text, step };
-}
-
-/** The narration while playing to a frame; null if its step has none. A question that comes first has its own. */
-function wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
-  const next = beats.find(({ frame }) => frame >= index);
-  const question = questions.find(
-    ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
-  );
-  if (question === undefined) return narrationOf(next);
-  return question.leadUp === null ? null : { text: question.leadUp, step: null };
+  if (step === undefined || step.automatic !== undefined) return null;
+  return step.text === null ? null : { text: step.text, step };
 }

@@ -44,10 +44,6 @@ const during = (ms: number) => {
   return () => performance.now() < end;
 };
 
-/** The least time between two captions. The first one was there before playback. */
-const shortestStay = (seen: readonly { at: number }[]): number =>
-  Math.min(...seen.slice(2).map(({ at }, index) => at - (seen[index + 1]?.at ?? 0)));
-
 test.each([false, true])(
   'after the lead-in, Next shows only the caption of the step that it plays to (reduced motion: %s)',
   async (reducedMotion) => {
@@ -124,35 +120,34 @@ test.each([2, 5] as const)(
     const { session, player, commands } = context;
     const { modelId, config, title } = newSandbox();
     await session.create(modelId, config, { scenarioId: null, title });
+    context.story.stopsAtDiscoveries = false;
     player.setSpeed(speed);
     player.goLive();
-    const seen = await watch(context, during(3_000));
+    const seen = await watch(context, during(speed === 2 ? 14_000 : 4_000));
     commands.perform({ type: 'crash', node: 3 });
     seen.push(
-      ...(await watch(context, during(5_000))).filter(
+      ...(await watch(context, during(9_000))).filter(
         ({ text }, at) => at > 0 || text !== seen.at(-1)?.text,
       ),
     );
-    const { sentences } = await session.request({
-      type: 'sentences',
-      from: 0,
-      to: session.index + 1,
-    });
     expect(seen.length).toBeGreaterThan(2);
-    expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
-    const crash = sentences.find(({ sentence }) => sentence.includes('Broker 3 crashe'));
-    const position = seen.findIndex(({ text }) => text === crash?.sentence);
-    expect(seen[position]?.pictured).toBeGreaterThanOrEqual(crash?.index ?? Infinity);
+    const steps = session.run?.beats.filter(({ automatic }) => automatic) ?? [];
+    seen.slice(1).forEach(({ text, at, pictured }, before) => {
+      const step = steps.find((each) => each.text === text);
+      // Only a step cuts another caption short, and only a step names a record.
+      if (step !== undefined) expect(pictured).toBeGreaterThanOrEqual(step.toldAt ?? Infinity);
+      else expect(text).not.toContain('“');
+      if (step === undefined && before > 0)
+        expect(at - (seen[before]?.at ?? 0)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
+    });
+    const position = seen.findIndex(({ text }) => text.startsWith('Broker 3 crashes.'));
     expect(seen[position - 1]?.text).toBe('Broker 1 leads, and every replica is in the ISR.');
-    expect(seen[position + 1]?.text).toMatch(
-      /^Broker 3 is down, but still in the ISR|removes|fences/,
-    );
-    // Records come and go faster than a caption does.
-    expect(seen.slice(1).filter(({ text }) => text.includes('“'))).toEqual([]);
+    const later = seen.slice(position + 1).map(({ text }) => text);
+    expect(later).toContainEqual(expect.stringMatching(/^The high watermark stalls/));
   },
 );
 
-test('after a command’s replay, the caption stays on the election, and a step back and forth tells no passing of time', async () => {
+test('after a command’s replay, the caption has told the election, and then says what lasts', async () => {
   const context = await open('leader-and-followers');
   const { session, caption, commands } = context;
   await session.seek(session.lastFrame);
@@ -164,15 +159,11 @@ test('after a command’s replay, the caption stays on the election, and a step 
   await session.seek(session.lastFrame);
   commands.perform({ type: 'advanceClock', ms: 12_000 });
   const seen = await watch(context, during(10_000));
-  expect(seen.findIndex(({ text }) => text.includes('becomes the leader'))).toBe(seen.length - 1);
-  expect(shortestStay(seen)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
-  expect(caption.text).toMatch(/becomes the leader/);
-  context.player.step(-1);
+  expect(seen.at(-2)?.text).toMatch(/^Broker 2 is elected leader/);
+  expect(caption.text).toBe('Broker 2 leads, and broker 1 is out of the ISR. Broker 1 is down.');
+  context.player.jump(-1);
   await pass(PAINT_MS);
-  expect(caption.text).not.toMatch(/becomes the leader/);
-  context.player.step(1);
-  await pass(10_000);
-  expect(caption.text).toMatch(/becomes the leader/);
+  expect(caption.text).toMatch(/^Broker 2 is elected leader/);
 });
 
 test('at rest after a crash, the caption tells the crash, and stepping tells each of its effects', async () => {
@@ -188,3 +179,33 @@ test('at rest after a crash, the caption tells the crash, and stepping tells eac
   await pass(PAINT_MS);
   expect(caption.text).toMatch(/fetch from broker 1 gets no response/);
 });
+
+test.each([false, true])(
+  'Next goes through the steps of an imported run, each within 10 s and never ahead of its picture (reduced motion: %s)',
+  async (reducedMotion) => {
+    const context = await open('leader-and-followers', { reducedMotion });
+    const { session, player, caption } = context;
+    const wait = (ms: number) => ({ type: 'advanceClock', ms });
+    const commands = [
+      ...[wait(30_000), { type: 'pause', node: 1 }, wait(20_000)],
+      ...[{ type: 'resume', node: 1 }, wait(5_000)],
+    ];
+    const text = JSON.stringify({ config: newSandbox().config, commands });
+    await session.open({ type: 'importRun', text });
+    await session.seek(0);
+    const steps = session.run?.beats.slice(1) ?? [];
+    expect(steps.map(({ name }) => name)).toEqual(
+      expect.arrayContaining(['Broker 1 is paused', 'Broker 2 is elected', 'Request is fenced']),
+    );
+    for (const step of steps) {
+      const startedAt = performance.now();
+      player.playToNextStop();
+      const seen = await watch(context, () => player.playing);
+      expect(performance.now() - startedAt, step.name).toBeLessThanOrEqual(10_000);
+      await pass(PAINT_MS);
+      expect([session.restsAt, caption.text]).toEqual([step.frame, step.text]);
+      for (const { pictured } of seen.filter((each) => each.text === step.text))
+        expect(pictured).toBeGreaterThanOrEqual(step.toldAt ?? Infinity);
+    }
+  },
+);

@@ -1,5 +1,5 @@
 import type { Ms } from '#core/ids';
-import { LivePlayback, NEAR_MS } from './live-playback';
+import { LivePlayback, NEAR_MS, type Discoveries } from './live-playback';
 import { motionOf } from './motion';
 import { JUST_STARTED, nextPaint, STILL_MS, wait, readingHoldMs } from './pacing';
 import { PlayableRun } from './playable-run';
@@ -27,6 +27,7 @@ interface RunPlayerOptions extends PlayerOptions {
   readonly asks: () => boolean;
   /** What a frame has to show besides its step. */
   readonly prompts?: Pick<Prompts, 'current' | 'turn' | 'pose'>;
+  readonly story?: Discoveries;
 }
 
 /** The player of a run, with the two moves that only a run has: live play at its end, and the replay of a command. */
@@ -245,12 +246,16 @@ export class RunPlayer extends Player {
       isCancelled: () => this.isCancelled(request),
       canGrow,
       until,
+      stopsAt: (step) => this.world.story?.stopsAt(step) ?? false,
       onedge: () => {
         this.isLive ||= canGrow();
         session.isLive = this.isLive;
       },
     });
-    await this.livePlayback.play();
+    const discovery = await this.livePlayback.play();
+    if (discovery === null || this.isCancelled(request)) return;
+    this.pause();
+    this.world.story?.waitAt(discovery);
   }
 
   private async rewind(frame: number, ms: number): Promise<void> {

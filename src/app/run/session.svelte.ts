@@ -239,7 +239,8 @@ export class Session {
     const done = await this.change(async () => {
       const opened = await this.request({ type: 'perform', command, after: this.index, ...how });
       const { run, frame } = opened;
-      const firstNew = run.beats.find((step) => step.frame === frame)?.firstFrame ?? frame;
+      const firstNew =
+        [...run.commands, ...run.beats].find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
       onshown?.();
     });

@@ -42,6 +42,7 @@
 
   const windowKind = isRecorded() ? 'recording' : isPresenterWindow() ? 'presenter' : 'audience';
   app.run.commands.staysPaused = windowKind === 'recording';
+  app.run.story.mayStop = windowKind !== 'recording';
   if (windowKind !== 'recording') session.enablePins();
   presentation.active = windowKind === 'recording';
   const started = router.start(location.hash, {

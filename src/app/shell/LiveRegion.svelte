@@ -3,7 +3,7 @@
   import { foreign } from '#i18n/format';
   import { getRunContext } from '../run/context';
 
-  /** Announces the frame to screen readers once the playhead rests: its sentence, its narration and an open question. */
+  /** Announces the frame to screen readers once the playhead rests: its narration or else its sentence, and an open question. While a run plays, it announces each step. */
   const { silent = false }: { silent?: boolean } = $props();
   const { session, player, narrative, predictions, prompts, caption } = getRunContext();
   const { run, moment } = $derived(session);
@@ -25,15 +25,17 @@
     narrative.index === 0 && prompts.separatesProblem ? caption.text : narrative.narration,
   );
   const isAsking = $derived(prompts.current === 'question');
+  const sentence = $derived.by(() => {
+    if (!rests) return player.playing && !silent && caption.isStoryStep ? caption.text : '';
+    // A narration has said all that its last event could, unless a question takes its place.
+    if (result !== null || (isAsking ? caption.isState : narration !== null)) return '';
+    return ((narration === null ? caption.summary : null) ?? moment?.frame)?.sentence;
+  });
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
   {rests && result === null ? t().frameNumber(narrative.index) : ''}
-  <span data-testid="spoken-sentence">
-    {rests && result === null && !(isAsking && caption.isState)
-      ? ((narrative.narration === null ? caption.summary : null) ?? moment?.frame)?.sentence
-      : ''}
-  </span>
+  <span data-testid="spoken-sentence">{sentence}</span>
   <span lang={run && foreign(run.language)}>
     {rests && !isAsking ? (result ?? narration) : ''}
     {rests && isAsking ? predictions.question?.ask : ''}

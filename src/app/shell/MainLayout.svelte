@@ -303,7 +303,7 @@
           {#key shown}<parts.DebriefPanel {shown} />{/key}
         {:else}
           <Caption
-            hasSteps={!isLive}
+            {isLive}
             hasLegend={(stacked.current || isNarrowed) && !inSpaceTime}
             hasPlay={stacked.current && hasSidePanel}
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}

@@ -39,8 +39,7 @@ test('commands and undo happen in the order of their presses, in one run', async
   app.run.commands.undoOrRedo('undo');
   await expect.poll(() => session.run?.redo).toBe('advance clock');
   expect(session.run?.title).toBe('Mine');
-  expect(session.run?.beats.map(({ label }) => label)).toEqual([
-    'opening',
+  expect(session.run?.commands.map(({ label }) => label)).toEqual([
     'produce',
     'advanceClock',
     'crash',
@@ -77,7 +76,7 @@ describe.each<[string, (run: RunContext) => void]>([
     const { commands, session, player } = run;
     before(run);
     commands.perform({ type: 'configureProducer', client: 'producer', config: { acks: '1' } });
-    await expect.poll(() => session.run?.beats.at(-1)?.label).toBe('configureProducer');
+    await expect.poll(() => session.run?.commands.at(-1)?.label).toBe('configureProducer');
     player.stop();
     expect([session.run?.title, session.moment?.frame.view.partition.isr.length]).toEqual([
       'Mine',
@@ -95,7 +94,7 @@ describe.each<[string, (run: RunContext) => void]>([
 /** The title of the run that the experiment ends up in. */
 async function runAfterSlowFollower({ commands, session, player }: RunContext) {
   commands.runExperiment('slowFollower');
-  await waitUntil(() => session.run?.beats.some(({ label }) => label === 'setLink'));
+  await waitUntil(() => session.run?.commands.some(({ label }) => label === 'setLink'));
   await waitUntil(() => player.playing);
   player.stop();
   return session.run?.title;

@@ -178,6 +178,11 @@ function shotsWith(
     }
     chapter = chapterOf(script, part) ?? chapter;
     const words = captionOf(script, part);
+    if (beat?.automatic !== undefined) {
+      const [leadUp, rest] = untilTold(script, motion, beat);
+      add(leadUp);
+      motion = rest;
+    }
     if (script.isSweep) add(regionShots(script, part, spokenMs));
     // Time that passes without an event needs no new caption.
     else if (words === null && previous?.words.kind === 'text')
@@ -348,6 +353,19 @@ function earlyStart(
   ];
 }
 
+/** An automatic step's caption comes with its event. Until then, the caption says what is in the way. */
+function untilTold(
+  script: VideoScript,
+  motion: readonly Move[],
+  { toldAt = 0 }: StepInfo,
+): readonly [readonly Cut[], readonly Move[]] {
+  const told = motion.findIndex(
+    ({ frame, kind }) => frame > toldAt || (frame === toldAt && kind === 'change'),
+  );
+  const words = headlineAt(script, toldAt - 1);
+  return [motion.slice(0, told).map((move) => ({ ...move, words })), motion.slice(told)];
+}
+
 /** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
 function regionShots(
   script: VideoScript,
@@ -373,21 +391,19 @@ function regionShots(
 }
 
 /**
- * The step's narration. Without one, a lesson shows the step's name or the right choice, and any other run its most
- * important event. Null if only time passes between two steps.
+ * The step's narration. Without one, a lesson shows the step's name or the right choice, and any other run the summary
+ * of its last frame. Null if only time passes between two steps.
  */
 function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
   const main = keyEventOf(script, { from, to });
   if (beat === null && answers === null) {
-    return main === undefined
-      ? null
-      : { kind: 'text', text: main.sentence, at: main.index, letter: null };
+    return main === undefined ? null : headlineAt(script, to);
   }
   const last = headlineAt(script, to);
   const letter = answers === null ? null : letterOf(answers.right);
   const fallback = script.isLesson
     ? (beat?.name ?? answers?.choices[answers.right]?.label)
-    : main?.sentence;
+    : undefined;
   const text = beat?.text ?? fallback ?? last.text;
   // The title card has shown the problem.
   return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };

@@ -1,5 +1,6 @@
 import type { Movement } from '#app/drawing/parts';
 import { clamp } from '#app/ui/layout/geometry';
+import { hurriedShare } from '#engine/playback/transition';
 import type { FrameData } from '#worker/protocol/index';
 import type { Span } from './script';
 
@@ -12,11 +13,13 @@ const CHECKING_SLOWDOWN_MAX = 1.5;
 
 /** The transition to a frame, phase by phase. The spans add up to its playing time. */
 export function spansOf(
-  { transition, passage, subject, event }: FrameData,
+  { transition, hurry, passage, subject, event }: FrameData,
   movementIn: (phase: number) => Movement,
 ): readonly Span[] {
   const [topic] = (passage?.subject ?? subject).topics;
-  return transition.phases.map(({ kind, durationMs: ms, flights }, phase): Span => {
+  const share = hurriedShare(transition, hurry);
+  return transition.phases.map(({ kind, durationMs, flights }, phase): Span => {
+    const ms = durationMs * share;
     const { distance, comparison, truncation } = movementIn(phase);
     // An accepted request is routine, unless the step is about it. Its effect needs the whole stage again.
     const isRoutine =
@@ -33,8 +36,10 @@ export function spansOf(
               max: isChecking ? CHECKING_SLOWDOWN_MAX : Infinity,
             });
     const boxes = [...truncation, ...(isRoutine ? [] : comparison)];
+    // What an accepted request changes is elsewhere on the stage, so the camera does not move in on it.
+    const isRejected = flights.some(({ check }) => typeof check?.error === 'string');
     const isNew =
-      (isChecking && !isRoutine && comparison.length > 0) ||
+      (isChecking && isRejected && comparison.length > 0) ||
       (kind === 'change' && event.type === 'LogTruncated');
     return { ms, kind, slowdownMax, ...(boxes.length > 0 && { detail: { boxes, isNew } }) };
   });

@@ -23,8 +23,8 @@
     readonly collapsed: boolean;
     /** Play takes the legend's place while a sheet covers the timeline. */
     readonly hasPlay?: boolean;
-    /** False where the run has no steps to go through, so that Back and Next are left out. */
-    readonly hasSteps: boolean;
+    /** True in a sandbox, whose captions change by themselves and must not move anything. */
+    readonly isLive: boolean;
     /** False where a scoreboard counts the lost records, or a challenge judges them. */
     readonly showsLosses: boolean;
     /** False in a challenge, which has its own verdict. */
@@ -44,16 +44,17 @@
     notice,
     collapsed,
     hasPlay = false,
-    hasSteps,
+    isLive,
     showsLosses,
     showsInvariants,
     hasLegend = false,
     back,
-    next,
+    next: givenNext,
     onstep,
     oninspect,
   }: Props = $props();
-  const { session, player, narrative, caption, detail, debriefing, prompts } = getRunContext();
+  const { session, player, story, narrative, caption, detail, debriefing, prompts } =
+    getRunContext();
   /** A headline with more characters than this gets smaller type. */
   const LONG_HEADLINE = 90;
 
@@ -88,6 +89,15 @@
       ) === true,
   );
 
+  /** Where the run has yet to be computed, Next runs the clock. */
+  const next: CaptionButton | undefined = $derived.by(() => {
+    if (givenNext !== undefined || prompt !== undefined) return givenNext;
+    if (story.awaited !== null)
+      return { label: t().continueButton, isPrimary: true, perform: story.resume };
+    if (!story.canSkip) return undefined;
+    return { label: t().skipButton, isPrimary: false, perform: () => void story.skip() };
+  });
+
   let hadReason = true;
   /** Whether Why has more to say than the caption, which is assumed of a state. Playback does not change it, so that the button does not flicker. */
   const hasReason = $derived.by(() => {
@@ -116,7 +126,8 @@
   class="caption"
   class:collapsed
   class:whole={prompts.current === 'question' || Boolean(session.run?.tryIt)}
-  class:beside={!hasSteps && !collapsed && lossNotice === null && violatedSoFar.length === 0}
+  class:playing={player.playing}
+  class:live={isLive && !collapsed && lossNotice === null && violatedSoFar.length === 0}
   aria-label={t().region}
   data-testid="caption"
   tabindex="-1"
@@ -193,33 +204,36 @@
           {hasReason ? t().whyButton : t().eventsButton}
         </button>
       {/if}
-      {#if hasSteps}
-        <button
-          type="button"
-          aria-disabled={atStart && back === undefined}
-          onclick={() => {
-            onstep();
-            if (back === undefined) player.jump(-1);
-            else back.perform();
-          }}
-        >
-          <span aria-hidden="true">‹</span>
-          {back?.label ?? t().backButton}
-        </button>
-        <button
-          type="button"
-          id="next-button"
-          class:primary={next === undefined ? !atEnd && !isGuessing : next.isPrimary}
-          aria-disabled={atEnd && next === undefined}
-          onclick={() => {
-            onstep();
-            if (next !== undefined) next.perform();
-            else if (!atEnd) player.playToNextStop();
-          }}
-        >
-          {next?.label ?? t().nextButton} <span aria-hidden="true">›</span>
+      <button
+        type="button"
+        aria-disabled={atStart && back === undefined}
+        onclick={() => {
+          onstep();
+          if (back === undefined) player.jump(-1);
+          else back.perform();
+        }}
+      >
+        <span aria-hidden="true">‹</span>
+        {back?.label ?? t().backButton}
+      </button>
+      {#if story.awaited !== null && givenNext === undefined && prompt === undefined}
+        <button type="button" onclick={story.replay}>
+          {t().replayButton}
         </button>
       {/if}
+      <button
+        type="button"
+        id="next-button"
+        class:primary={next === undefined ? !atEnd && !isGuessing : next.isPrimary}
+        aria-disabled={atEnd && next === undefined}
+        onclick={() => {
+          onstep();
+          if (next !== undefined) next.perform();
+          else if (!atEnd) player.playToNextStop();
+        }}
+      >
+        {next?.label ?? t().nextButton} <span aria-hidden="true">›</span>
+      </button>
     </div>
   </div>
 </section>
@@ -342,27 +356,21 @@
     .buttons button {
       min-height: 44px;
     }
-    /* Without Back and Next, the buttons fit beside the text, which leaves the timeline in view. Live captions must not move it. */
-    .beside {
-      grid-template: 106px / minmax(0, 1fr) auto;
-    }
-    /* Every line has the same height, so the box ends between two lines. */
-    .beside .text {
+    /* Every line has the same height, so the box ends between two lines. It grows only at rest, when no finger is on the way to a button. */
+    .live .text {
       gap: 0;
-      height: calc(5 * 19px);
+      min-height: calc(4 * 19px);
       margin-top: 6px;
       padding-block: 0;
-      padding-right: 0;
+    }
+    .live.playing .text {
+      height: calc(4 * 19px);
       overflow: auto;
     }
-    .beside .text :is(h2, p) {
+    .live .text :is(h2, p) {
       margin: 0;
       font-size: var(--text-m);
       line-height: 19px;
-    }
-    .beside .buttons {
-      display: grid;
-      gap: 6px;
     }
     .collapsed :is(.text, .alerts) {
       display: none;

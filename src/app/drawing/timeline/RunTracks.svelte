@@ -23,7 +23,7 @@
   import Zoom from './Zoom.svelte';
   import { motionOf } from '../../run/motion';
   import { drawnRun } from './layout/drawn-run';
-  import { isUserLessonId } from '#lessons/user-lesson';
+  import { shownSteps } from '../../run/shown-steps';
 
   /** The tracks of the run in context. */
   interface Props {
@@ -86,7 +86,7 @@
       range: zoom.range,
       details: zoom.details,
       unrevealed: prompts.unrevealed,
-      isUserLesson: isUserLessonId(run.scenarioId ?? ''),
+      steps: shownSteps({ run, partition: session.partition }),
       hasWatermark,
       width,
       detailed,

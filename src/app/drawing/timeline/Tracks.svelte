@@ -4,7 +4,9 @@
   import Bands from './Bands.svelte';
   import EventGlyphs from './EventGlyphs.svelte';
   import FastForwards from './FastForwards.svelte';
+  import StepNames from './StepNames.svelte';
   import Steps from './Steps.svelte';
+  import { hasDot, namesAbove } from './layout/step-names';
   import { chooseLabels, withCurrent } from './layout/steps';
   import { targetAt, type Drawn, type Target } from './layout/target';
   import { timeline as t } from './messages/timeline';
@@ -56,9 +58,18 @@
   }: Props = $props();
 
   const { layout, scale, bands, idle, markers, marks = [], fastForwards = [] } = $derived(drawn);
-  const fixedLabels = $derived(chooseLabels(markers, scale));
-  const current = $derived(markers[reachedStep(markers, captioned ?? index) ?? -1]);
-  const labels = $derived(hasLabels ? withCurrent(fixedLabels, current, scale) : []);
+  const { namesY } = $derived(layout);
+  const fixedLabels = $derived((namesY === null ? chooseLabels : namesAbove)(markers, scale));
+  const stops = $derived(namesY === null ? markers : markers.filter(hasDot));
+  const current = $derived(stops[reachedStep(stops, captioned ?? index) ?? -1]);
+  const labels = $derived.by(() => {
+    if (namesY === null) return hasLabels ? withCurrent(fixedLabels, current, scale) : [];
+    const isNamed =
+      current === undefined || fixedLabels.some(({ frame }) => frame === current.frame);
+    return isNamed ? fixedLabels : namesAbove(markers, scale, current);
+  });
+  /** The playhead's handle stays below the names. */
+  const handleTop = $derived(namesY === null ? 0 : layout.topY - 11);
   // In most paints it moves by less than a pixel, which is not worth the browser's work.
   const playheadX = $derived(Math.round(scale.center(position)));
 
@@ -79,11 +90,19 @@
     <svg width="100%" height={layout.ticksTop} role="presentation">
       <EventGlyphs {marks} y={layout.marksY} isGraded={layout.details !== null} />
     </svg>
-    <Steps {markers} {labels} {current} {index} {layout} />
+    <Steps {markers} labels={namesY === null ? labels : []} {current} {index} {layout} />
+    {#if namesY !== null}
+      {@const hasDots = marks.length === 0 || layout.details !== null}
+      <StepNames {markers} {labels} {current} {layout} {namesY} {hasDots} />
+    {/if}
   </div>
   <!-- The element that moves has almost no style, because that is computed again for every paint. -->
   <div class="playhead" data-playhead style:transform="translateX({playheadX}px)">
-    <div class="needle" style:height="{layout.ticksTop + 2}px"></div>
+    <div
+      class="needle"
+      style:top="{handleTop}px"
+      style:height="{layout.ticksTop + 2 - handleTop}px"
+    ></div>
   </div>
   <div
     class="slider"
@@ -153,6 +172,7 @@
     will-change: transform;
   }
   .needle {
+    position: relative;
     width: 2px;
     background: var(--ink);
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { firstSentence, paragraph } from '#i18n/words';
+  import { firstSentence } from '#i18n/words';
   import type { DebriefReport } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import type { ShownDebrief } from '../../run/debriefing.svelte';
@@ -66,8 +66,7 @@
     {#if among !== null && among.count > 1}<p>{t().caseOf(among.number, among.count)}</p>{/if}
     <h2 id="debrief-outcome">{lead}</h2>
     <p aria-live="polite">
-      {#if account !== null && account.mainCauses.length > 0}
-        <b>{t().mainCause(account.mainCauses.length)}</b> {paragraph(account.mainCauses)}
+      {#if account?.mechanism}{account.mechanism}
       {:else if account === null && isBusy}{t().findingCauses}{/if}
     </p>
     <details bind:open={isUnfolded}>

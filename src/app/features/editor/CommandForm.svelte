@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Command } from '#core/command';
   import { CLUSTER_STEP_MS_MAX } from '#core/limits';
-  import { isWait, moveCommand, moveToTime, removeCommand } from '#lessons/edit';
+  import { isWait } from '#core/command';
+  import { moveCommand, moveToTime, removeCommand } from '#lessons/edit';
   import { offeredCommand, offeredTypes } from '#models/index';
   import type { Edit, LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';

@@ -1,7 +1,7 @@
 import { positionAt, timeAt, type FrameTimes } from '#engine/frame-times';
 import type { Story } from '#worker/protocol/essay';
 import type { Moment } from '../../run/moment';
-import { shownFrame } from '../../run/motion';
+import { reachedFrame } from '../../run/motion';
 import { CAPTION_MS } from '../../run/pacing';
 import type { Playable } from '../../run/playable';
 
@@ -28,7 +28,7 @@ export class PlayableStory implements Playable {
 
   /** Null before the first one. */
   readonly caption: string | null = $derived.by(() => {
-    const shown = this.story.frames.indexOf(shownFrame(this.moment));
+    const shown = this.story.frames.indexOf(reachedFrame(this.moment));
     return this.story.captions.findLast(({ first }) => first <= shown)?.text ?? null;
   });
 

@@ -39,7 +39,7 @@ export class LessonEnding {
   /** Whether moves have been made since the clock last ran. */
   readonly hasMoves: boolean = $derived.by(() => {
     const { session } = this.context;
-    const last = session.run?.isOwn === true ? session.run.beats.at(-1) : undefined;
+    const last = session.run?.isOwn === true ? session.run.commands.at(-1) : undefined;
     return last?.frame === session.lastFrame && !['advanceClock', 'runUntil'].includes(last.label);
   });
 

@@ -27,7 +27,7 @@
     </p>
   {:else}
     <ol class="stack" lang={foreign(run.language)}>
-      {#each narrated as beat (beat.step)}
+      {#each narrated as beat (beat.frame)}
         <li
           aria-current={beat === here ? 'step' : undefined}
           {@attach beat === here ? revealLine : null}

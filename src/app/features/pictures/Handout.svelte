@@ -7,21 +7,19 @@
   import Figure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
-  import { handoutFigures, type HandoutFigure } from './layout/handout';
   import { pictures as t } from './messages/pictures';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
 
-  /** The steps or the notable frames of a run as figures with their captions, for printing. */
+  /** The steps of a run as figures with their captions, for printing. */
   const { run }: { run: RunInfo } = $props();
   const { session, detail } = getRunContext();
   /** Figures that are drawn at once. A longer run continues on request. */
   const BATCH = 60;
 
-  let planned = $state.raw<readonly HandoutFigure[]>([]);
   let figures = $state.raw<readonly LoadedFigure[]>([]);
   let showsAnswers = $state(true);
   let isLoading = $state(false);
-  const remaining = $derived(planned.length - figures.length);
+  const remaining = $derived(run.beats.length - figures.length);
   const takeaway = $derived(run.isOwn ? undefined : run.conclusion?.takeaway);
 
   async function loadMore(): Promise<void> {
@@ -29,10 +27,9 @@
     const { generation } = session;
     isLoading = true;
     await session.attempt(async () => {
-      planned = handoutFigures(run, (await session.request({ type: 'notableFrames' })).frames);
-      for (const figure of planned.slice(figures.length, figures.length + BATCH)) {
+      for (const step of run.beats.slice(figures.length, figures.length + BATCH)) {
         if (session.generation !== generation) return;
-        const loaded = await loadFigure({ session, moments }, run, figure);
+        const loaded = await loadFigure({ session, moments }, run, step);
         figures = [...figures, loaded];
       }
     });

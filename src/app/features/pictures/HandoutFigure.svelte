@@ -3,13 +3,12 @@
   import { foreign } from '#i18n/format';
   import type { Language } from '#i18n/messages';
   import { paragraph } from '#i18n/words';
-  import { captionText, clockText } from '../../drawing/layout';
   import { answerLine } from '#present/stops';
   import HandoutChoices from './HandoutChoices.svelte';
   import Slide from './Slide.svelte';
   import type { LoadedFigure } from './slide-moments';
 
-  /** One step or frame of a handout. */
+  /** One step of a handout. */
   interface Props {
     readonly figure: LoadedFigure;
     readonly number: number;
@@ -49,22 +48,11 @@
         : paragraph([charted.tryIt.question, charted.tryIt.result.headline])}
     />
     <figcaption lang={foreign(language)}>
-      {#if step === null}
-        {@const { headline, explanation } = captionText(moment.frame.sentence)}
-        <h3>{number}. {headline}</h3>
-        <p>
-          <span class="time muted">
-            {clockText(moment.frame.view.nowMs - moment.frame.startMs, false)}
-          </span>
-          {explanation}
-        </p>
-      {:else}
-        <h3>{number}. {step.name}</h3>
-        {#if question !== undefined}
-          <p class="muted"><bdi>{question.ask}</bdi> <b>{answerLine(question)}</b></p>
-        {/if}
-        <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
+      <h3>{number}. {step.name}</h3>
+      {#if question !== undefined}
+        <p class="muted"><bdi>{question.ask}</bdi> <b>{answerLine(question)}</b></p>
       {/if}
+      <p>{step.text ?? (moment.frame.summary ?? moment.frame).sentence}</p>
     </figcaption>
   </figure>
 {/if}
@@ -76,9 +64,6 @@
   }
   h3 {
     margin-top: var(--space-2);
-  }
-  .time {
-    margin-right: var(--space-1);
   }
   @media print {
     /* Three steps fit a sheet of A4 or Letter. */

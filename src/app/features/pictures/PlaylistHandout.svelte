@@ -55,7 +55,7 @@
       const step = run?.beats.find(({ label }) => run.tryIt !== null || label === beat);
       if (!isOpen || run === null || step === undefined) return;
       const moments = slideMoments(session, run);
-      const figure = await loadFigure({ session, moments }, run, { frame: step.frame, step });
+      const figure = await loadFigure({ session, moments }, run, step);
       parts = [...parts, { figure, run }];
     }
   }

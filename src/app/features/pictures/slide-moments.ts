@@ -1,12 +1,11 @@
 import { symptomFrame } from '#content/course/guides';
-import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
+import type { QuestionInfo, RunInfo, StepInfo } from '#worker/protocol/index';
 import type { Moment } from '../../run/moment';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
 import { presentationScale, PROJECTOR_STAGE } from '#present/layout/audience-view';
 import { stageColumns } from '../../drawing/layout';
 import { chartedTry, figureMoments, type ChartedTry } from '../try-it/figure-data';
-import type { HandoutFigure } from './layout/handout';
 
 /** A slide's stage is that of a presentation, whatever the size of the window. */
 export const SLIDE_STAGE = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
@@ -17,7 +16,8 @@ export function slideMoments(session: Session, run: RunInfo): Moments {
   return new Moments(session, stageColumns({ ...SLIDE_STAGE, brokers: run.config.brokers }));
 }
 
-export interface LoadedFigure extends HandoutFigure {
+export interface LoadedFigure {
+  readonly step: StepInfo;
   readonly scenarioId: string | null;
   readonly moment: Moment;
   readonly charted: ChartedTry | null;
@@ -29,14 +29,14 @@ export interface LoadedFigure extends HandoutFigure {
 export async function loadFigure(
   { session, moments }: { session: Session; moments: Moments },
   run: RunInfo,
-  figure: HandoutFigure,
+  step: StepInfo,
 ): Promise<LoadedFigure> {
-  // The chart belongs to the step of a Try it, and not to the frames after it.
-  const charted = figure.step === null ? null : await chartedTry(session, run);
-  const question = run.questions.find(({ answeredAt }) => answeredAt === figure.frame);
+  // The chart belongs to the step of a Try it, and not to the steps of a branch.
+  const charted = step.automatic ? null : await chartedTry(session, run);
+  const question = run.questions.find(({ answeredAt }) => answeredAt === step.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
   // A lesson's first caption is about its problem.
   const { scenarioId, beats } = run;
-  const shown = figure.frame === 0 ? (symptomFrame(scenarioId, beats) ?? 0) : figure.frame;
-  return { ...figure, scenarioId, moment: await moments.at(shown), charted, question, asked };
+  const shown = step.frame === 0 ? (symptomFrame(scenarioId, beats) ?? 0) : step.frame;
+  return { step, scenarioId, moment: await moments.at(shown), charted, question, asked };
 }

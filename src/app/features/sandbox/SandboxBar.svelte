@@ -5,6 +5,7 @@
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { quickCommands } from './command-groups';
+  import { discoveryItem } from './discovery-item';
   import { callItem, commandItem, formItem, type MenuItem } from './menu-item';
   import MenuButton from './MenuButton.svelte';
   import { sandboxBar as t } from './messages/sandbox-bar';
@@ -13,7 +14,7 @@
 
   /** The controls of a run of one's own that does not play by itself, such as a branch of a lesson. */
   const { run }: { run: RunInfo } = $props();
-  const { session, commands, runs } = getRunContext();
+  const { session, commands, runs, story } = getRunContext();
 
   /** With a network, a command only sends a message, and its result appears when the clock runs. */
   const hasNetwork = $derived(modelOf(run.modelId).capabilities.network);
@@ -52,6 +53,7 @@
       callItem(t().allCommands, () => {
         commands.choose(null);
       }),
+      discoveryItem(story),
       ...(session.catalogue?.models ?? []).map(({ id, name }) =>
         callItem(t().newRun(name), () => {
           const title = t().newRunTitle(name);

@@ -18,5 +18,6 @@ export const run = messages('run', {
   noRun: 'No run is open.',
   noMessagesInFlight: (model: Value) =>
     `${model} has no messages in flight, because every call completes immediately.`,
+  nothingHappens: 'Nothing new happens in the next minute. Cause a fault, or repair one.',
   onlyBackgroundTraffic: 'Only background traffic is scheduled for the next minute.',
 });

@@ -16,5 +16,6 @@ export const run: Translation<typeof english> = {
   runReplaced: '运行在此期间已经改变。',
   noRun: '没有打开的运行。',
   noMessagesInFlight: (title) => `${title} 中没有在途的东西：它的每次调用都立即完成。`,
+  nothingHappens: '接下来一分钟不会有新情况。请制造或修复一个故障。',
   onlyBackgroundTraffic: '一分钟之内只有后台流量。',
 };

@@ -3,7 +3,7 @@ import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/em
 import { embed as t } from '../../features/embed/messages/embed';
 import type { Language } from '#i18n/messages';
 import { readTryPosition, tryLabelAt } from '#input/try-position';
-import type { StepInfo, FrameSentence } from '#worker/protocol/index';
+import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
 import type { Guess } from '../../run/predictions.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import type { Simulator } from '../../run/simulator';
@@ -218,7 +218,7 @@ export class Embedding {
     if (run === null) return false;
     if (result.opened) {
       this.offersTryIt = this.given.offersTryIt;
-      this.lessonSteps = run.tryIt === null ? run.beats.map(({ label }) => label) : [];
+      this.lessonSteps = run.tryIt === null ? labelledIn(run).map(({ label }) => label) : [];
       this.reportedFrame = this.reportedStep = null;
       this.host.tell({
         type: 'ready',
@@ -226,7 +226,7 @@ export class Embedding {
         scenario: run.scenarioId ?? '',
         title: run.title,
         frames: run.frames,
-        beats: run.beats.map(({ label, name, frame }) => ({ label, name, frame })),
+        beats: labelledIn(run).map(({ label, name, frame }) => ({ label, name, frame })),
       });
     }
     this.opened = true;
@@ -303,7 +303,7 @@ export class Embedding {
       return;
     }
     if (run === null) return;
-    const beat = run.beats.find(({ label }) => label === to);
+    const beat = labelledIn(run).find(({ label }) => label === to);
     const isInTryIt = run.tryIt !== null;
     // A Try it's own steps may have the labels of the lesson's. The host means those that it was told of.
     const isOnScreen = beat !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
@@ -324,4 +324,9 @@ export class Embedding {
 /** The URL of the full application for a hash. A null `language` leaves the choice to the reader. */
 export function ownUrl(hash: string, language: Language | null): string {
   return `${location.pathname}${language === null ? '' : `?lang=${language}`}${hash}`;
+}
+
+/** A host can also name a user's command, by its type. */
+function labelledIn({ beats, commands }: RunInfo): readonly StepInfo[] {
+  return [...beats, ...commands].sort((one, other) => one.frame - other.frame);
 }

@@ -8,6 +8,9 @@ export const caption = messages('caption', {
   eventsButton: 'Events',
   backButton: 'Back',
   nextButton: 'Next',
+  skipButton: 'Skip to what happens',
+  replayButton: 'Replay',
+  continueButton: 'Continue',
   showCauses: 'Show the causes',
   invariantsViolated: (count: number) =>
     count === 1 ? '1 invariant violated' : `${count} invariants violated`,

@@ -17,6 +17,8 @@ export interface Batch extends Cell, Tweened<Cell> {
 export function batchOf(
   message: MessageView,
   look: { size: number; emphasis: Emphasis },
+  /** How many like requests the message stands for. */
+  requests = 1,
 ): Batch | null {
   const { records, summary, kind } = message;
   const {
@@ -31,20 +33,22 @@ export function batchOf(
   const values = `${first.value}${count === 2 ? ',' : '–'}${records.at(-1)?.value}`;
   const offsets =
     first.offset === null ? `×${count}` : `${first.offset}–${first.offset + count - 1}`;
-  const text =
+  const own =
     count === 1
       ? (first.value ?? 'null')
       : count === records.length && values.length <= 5
         ? values
         : offsets;
-  const width = clamp(widthOf({ text, mono: true }) + 5, { min: size, max: count > 1 ? 120 : 66 });
+  const text = requests > 1 ? `×${requests}` : own;
+  const isStack = count > 1 || requests > 1;
+  const width = clamp(widthOf({ text, mono: true }) + 5, { min: size, max: isStack ? 120 : 66 });
   const box = boxAt({ x: 0, y: 0 }, { width, height: size });
   return {
     box,
     ...cellText(text, { box: { ...box, height: size * 1.3 } }),
     epoch: coloursEpochs || first.leaderEpoch === null ? first.leaderEpoch : 0,
     corner: null,
-    isStack: count > 1,
+    isStack,
     isCommitted:
       kind === 'ClientReply' ||
       withheld.includes('uncommitted') ||

@@ -14,6 +14,8 @@ export interface Emphasis
     Pick<Keyframe, 'isStop' | 'isLeadIn'> {
   /** Internals: everything is drawn. */
   readonly isComplete: boolean;
+  /** Of the internals that have room, those that are drawn. */
+  readonly internals: readonly Internal[];
   /** The picture points at its subject. While it plays it does not, or it would flicker. */
   readonly isFocused: boolean;
   /** The outcome of a Try it, which leaves out the controller's traffic unless that is its subject. */
@@ -36,12 +38,15 @@ export function isComplete(internals: readonly Internal[]): boolean {
 
 export function emphasisOf(
   { frame: { staging, subject }, isStop, isLeadIn }: Keyframe,
-  internals: readonly Internal[],
+  available: readonly Internal[],
   { isOverview = false, selected = null }: Attention = {},
 ): Emphasis {
   const { named, use, withheld, unusedCards, lessonTopics } = staging;
   const { topics, brokers, isNamed } = subject;
-  const complete = isComplete(internals);
+  const complete = isComplete(available);
+  const internals = available.filter(
+    (each) => complete || (staging.internals?.includes(each) ?? true),
+  );
   return {
     use,
     topics,
@@ -51,8 +56,9 @@ export function emphasisOf(
     isLeadIn,
     selected,
     lessonTopics: use === 'lesson' ? lessonTopics : [],
-    coloursEpochs: staging.coloursEpochs || internals.includes('epochCache'),
+    coloursEpochs: staging.coloursEpochs || available.includes('epochCache'),
     isComplete: complete,
+    internals,
     isOutcome: staging.isTryIt === true && isStop && isNamed && !complete,
     isFocused: isStop && !isOverview,
     added: [

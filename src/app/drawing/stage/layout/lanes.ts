@@ -115,7 +115,7 @@ export function laneMark(given: LaneContext): LaneMark {
   const leads = view.partition.leader === brokerId;
   const details = [
     ...(leads ? capturedLines(frame) : []),
-    ...brokerDetails(view, broker, layout.internals),
+    ...brokerDetails(view, broker, emphasis.internals),
   ];
   return {
     brokerId,

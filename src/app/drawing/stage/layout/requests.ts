@@ -81,7 +81,7 @@ export function shapeOf(
     epoch === null ? [] : [epochText(epoch, { x: width / 2 - beside / 2 - 2, y: 0 }, epochSize)];
   if (message.kind === 'ProduceReply' && check === null)
     return { ...ENVELOPE, form: 'sign', ...square(Math.min(30, size - 4)) };
-  const batch = batchOf(message, look);
+  const batch = batchOf(message, look, flight.count);
   if (batch !== null) {
     const frame = epoch === null ? 0 : 8;
     const width = batch.box.width + beside + frame;

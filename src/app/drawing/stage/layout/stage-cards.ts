@@ -32,9 +32,10 @@ export function cardsOf(
 ): readonly Card[] {
   if (!layout.hasCards) return [];
   const { view } = frame;
-  const { internals, stacked, controller: box } = layout;
+  const { stacked, controller: box } = layout;
+  const { internals } = emphasis;
   const draw = (name: CardName, place: Box, contentOf: () => CardContent): Card[] => {
-    const isTrimmed = name !== 'controller' || internals.length === 0;
+    const isTrimmed = name !== 'controller' || layout.internals.length === 0;
     if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
     const usual = isTrimmed ? trimmed(name, contentOf(), emphasis) : contentOf();
     const content = emphasis.wording?.card(usual, frame) ?? usual;

@@ -105,7 +105,7 @@ export function bandOf(
 }
 
 /** Whether a broker's process ends at this frame because a log directory has gone offline. A sampled run may not tell. */
-export function isHalt({ marks }: Pick<Overview, 'marks'>, at: FrameIndex): boolean {
+function isHalt({ marks }: Pick<Overview, 'marks'>, at: FrameIndex): boolean {
   return marks.some(({ frame, mark }) => frame === at - 1 && mark === 'logDirOffline');
 }
 

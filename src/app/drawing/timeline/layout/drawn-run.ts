@@ -11,6 +11,7 @@ import { layoutOf } from './layout';
 import { notableGaps, roomFor } from './live';
 import { placeMarks } from './marks';
 import { frameScale } from './scale';
+import { withDotsApart } from './step-names';
 import { markersOf } from './steps';
 import { playingScale, timeScale } from './time-axis';
 import { underReplicatedName } from './under-replicated';
@@ -28,7 +29,8 @@ interface Given {
   readonly range: TimeRange | null;
   readonly details: { readonly overview: Overview; readonly times: FrameTimes } | null;
   readonly unrevealed: readonly QuestionInfo[];
-  readonly isUserLesson: boolean;
+  /** Those that concern what is shown. */
+  readonly steps: RunInfo['beats'];
   readonly hasWatermark: boolean;
   readonly width: number;
   readonly detailed: boolean;
@@ -57,6 +59,7 @@ export function drawnRun(given: Given) {
     detailed,
     touch,
     isWholeCluster,
+    hasNamesOnTop: run.isOwn,
     zooms: given.wholeMs !== null,
   });
   const { scale, byTime, playing } = axisOf(given, {
@@ -64,8 +67,13 @@ export function drawnRun(given: Given) {
     width: layout.width,
     frames: known,
   });
-  const beats = stepsWithoutAnswers(run.beats, unrevealed);
-  const { isUserLesson } = given;
+  const beats = stepsWithoutAnswers(given.steps, unrevealed);
+  const hasFaultBars = (run.faults?.bars.length ?? 0) > 0;
+  const markers = markersOf({ ...run, beats, hasFaultBars }, overview, scale, known);
+  // In a user's run, the dots of the steps take the row of the key events.
+  const keyMarks = run.isOwn
+    ? []
+    : marks.filter(({ mark }) => given.hasWatermark || mark !== 'highWatermark');
   return {
     overview,
     upTo,
@@ -82,11 +90,8 @@ export function drawnRun(given: Given) {
     marks:
       detailed || (range !== null && range.toMs - range.fromMs <= EVENT_SPAN_MS)
         ? placeMarks(marks, scale)
-        : keyMarksOf(
-            marks.filter(({ mark }) => given.hasWatermark || mark !== 'highWatermark'),
-            scale,
-          ),
-    markers: markersOf({ ...run, beats, isUserLesson }, overview, scale, known),
+        : keyMarksOf(keyMarks, scale),
+    markers: run.isOwn ? withDotsApart(markers, scale) : markers,
   };
 }
 

@@ -33,8 +33,9 @@ export interface Layout {
   readonly marksY: number;
   /** Where the last row ends and the ticks of the steps begin. */
   readonly ticksTop: number;
-  /** The middle of the step labels. */
+  /** The middle of the row under the ticks, and of the one on top if the names of steps are there instead. */
   readonly stepsY: number;
+  readonly namesY: number | null;
 }
 
 /** The room above the bands. A detailed timeline has a line of its own there for the lengths of idle time. */
@@ -43,6 +44,7 @@ const TOP = { basic: 22, detailed: 28 };
 const BANDS_HEIGHT = 51;
 const OFFSETS_HEIGHT = 40;
 const EVENTS_HEIGHT = 20;
+const NAMES_HEIGHT = 20;
 const ZOOM_WIDTH = 58;
 
 export function layoutOf(options: {
@@ -56,8 +58,10 @@ export function layoutOf(options: {
   touch: boolean;
   /** Leaves room on the right for the zoom's buttons. */
   zooms?: boolean;
+  /** Gives the names of steps a row above all others, because the faults take theirs. */
+  hasNamesOnTop?: boolean;
 }): Layout {
-  const { names, detailed, touch, isWholeCluster = false } = options;
+  const { names, detailed, touch, isWholeCluster = false, hasNamesOnTop = false } = options;
   const count = isWholeCluster ? 1 : names.length;
   const pitch = isWholeCluster
     ? BANDS_HEIGHT
@@ -69,7 +73,7 @@ export function layoutOf(options: {
           ? 15
           : 14;
   const gap = count <= 3 ? 2 : count < 6 ? 1 : 0;
-  const top = detailed ? TOP.detailed : TOP.basic;
+  const top = (detailed ? TOP.detailed : TOP.basic) + (hasNamesOnTop ? NAMES_HEIGHT : 0);
   const first = top + Math.max(0, Math.floor((BANDS_HEIGHT - count * pitch) / 2));
   const bandsEnd = top + Math.max(BANDS_HEIGHT, count * pitch) - gap;
   const offsets = {
@@ -96,6 +100,7 @@ export function layoutOf(options: {
     marksY: detailed ? (events.top + events.bottom) / 2 : top - 11,
     ticksTop,
     stepsY: ticksTop + (touch ? 22 : 17),
+    namesY: hasNamesOnTop ? NAMES_HEIGHT / 2 : null,
   };
 }
 

@@ -3,10 +3,10 @@ import type { QuestionInfo, StepInfo } from '#worker/protocol/index';
 import { labelWidth } from './layout';
 import { frameScale } from './scale';
 import { chooseLabels, markerAt, markersOf, withCurrent, type Marker } from './steps';
-import { chapterOverview, chapterSteps, marked, stepsAt } from './testing/chapter';
+import { chapterOverview, chapterSteps, stepsAt } from './testing/chapter';
 
 const scale = frameScale({ left: 100, width: 1100, frames: 11 });
-const lesson = { beats: chapterSteps, questions: [], isOwn: false };
+const lesson = { beats: chapterSteps, commands: [], questions: [] };
 const names = (markers: readonly Marker[]): string[] => markers.map(({ name }) => name);
 const askedAt = (frame: number): QuestionInfo => ({ askedAt: frame }) as QuestionInfo;
 const commands = (at: Record<string, number>): StepInfo[] =>
@@ -22,39 +22,25 @@ describe('markersOf', () => {
     ]);
   });
 
-  it('lists the key events and commands of a run without a lesson', () => {
-    const run = { beats: commands({ produce: 2, promote: 8 }), questions: [], isOwn: true };
-    const markers = markersOf(run, chapterOverview, scale, 9);
-    expect(names(markers)).toEqual([
-      'Produce',
-      'ISR shrinks',
-      'Write rejected',
-      'ISR expands',
-      'Election',
-    ]);
-    expect(names(chooseLabels(markers, scale))).not.toContain('Produce');
-  });
-
-  it('names a zone failure instead of its crashes, and a later crash as such', () => {
-    const run = { beats: commands({ fail: 3, crash: 5 }), questions: [], isOwn: true };
-    const marks = [
-      marked('zoneFailed', 1),
-      ...[2, 3, 5].map((frame) => marked('crashed', frame)),
-    ] as const;
-    const events = markersOf(run, { marks, unassigned: [] }, scale, 9).filter(
-      ({ kind }) => kind === 'event',
+  it('labels the steps of a run’s story, but not its commands', () => {
+    const automatic = {
+      kind: 'election',
+      shownAt: 7,
+      isCommanded: false,
+      isDiscovery: true,
+      partitions: null,
+    } as const;
+    const beats = stepsAt({ start: 0, 'Broker 2 is elected': 8 }).map((step) =>
+      step.frame === 0 ? step : { ...step, automatic },
     );
-    expect(names(events)).toEqual(['Zone fails', 'Crash']);
-  });
-
-  it('changes from steps to key events where a branch leaves the lesson', () => {
-    const run = { beats: stepsAt({ start: 0, refuse: 5 }), questions: [], isOwn: true };
-    expect(names(markersOf(run, chapterOverview, scale, 9))).toEqual([
-      'Start',
-      'Refuse',
-      'ISR expands',
-      'Election',
+    const run = { beats, commands: commands({ produce: 2 }), questions: [] };
+    const markers = markersOf(run, chapterOverview, scale, 9);
+    expect(markers.map(({ name, frame }) => [name, frame])).toEqual([
+      ['Start', 0],
+      ['Produce', 2],
+      ['Broker 2 is elected', 7],
     ]);
+    expect(names(chooseLabels(markers, scale))).toEqual(['Start', 'Broker 2 is elected']);
   });
 
   it('marks questions at and between steps, and nothing in the hidden frames', () => {

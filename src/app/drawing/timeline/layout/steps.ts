@@ -1,20 +1,17 @@
 import { groups, least } from 'd3';
 import type { FrameIndex } from '#core/ids';
+import { STEP_KINDS, type StepKind } from '#engine/story/step';
 import type { Overview, RunInfo } from '#worker/protocol/index';
-import { timeline as t } from '../messages/timeline';
 import { isKey } from './key-marks';
 import { labelWidth } from './layout';
 import type { FrameScale } from './scale';
-import { isHalt } from './bands';
-import { IMPORTANCE } from '#engine/importance';
-import { GLYPHS, type Glyph } from './glyphs';
-import { nameOfMark } from '#engine/mark';
+import type { Glyph } from './glyphs';
 
 /** A frame that the row of steps offers to jump to. */
 export interface Marker {
   readonly frame: FrameIndex;
   readonly x: number;
-  /** A lesson step, a key event, or one of the user's commands. */
+  /** A lesson's step, a step of the run's story, or one of the user's commands. */
   readonly kind: 'step' | 'event' | 'command';
   /** Empty for a question that is asked between two steps. */
   readonly name: string;
@@ -37,19 +34,30 @@ const MOST_LABELS = 6;
 /** The same for words, since a step's name has several. */
 const MOST_WORDS = 10;
 /** A step with the run's first ISR shrink, election or the like gets its label before the other steps. */
-const KEY_STEP_RANK = IMPORTANCE.loss;
+const KEY_STEP_RANK = 1;
 const DOT_RADIUS = 8;
 const LABEL_GAP = 12;
 /** How far from a tick a click still hits it, in px. */
 const TICK_REACH = 8;
 
-/**
- * The markers before frame `until`, at most one per frame, in order. Where a run has no lesson, or has left it,
- * its key events take the place of the lesson's steps. A user's lesson has both, since its steps may leave events out.
- */
+const TONES: Partial<Record<StepKind, Glyph['tone']>> = {
+  loss: 'bad',
+  duplicate: 'bad',
+  leaderless: 'bad',
+  truncation: 'bad',
+  fenced: 'bad',
+  rejection: 'bad',
+  failure: 'bad',
+  twoLeaders: 'warning',
+  shrink: 'warning',
+  stall: 'warning',
+  fault: 'warning',
+};
+
+/** The markers before frame `until`, at most one per frame, in order. `hasFaultBars` if those name the faults already. */
 export function markersOf(
-  run: Pick<RunInfo, 'beats' | 'questions' | 'isOwn'> & { readonly isUserLesson?: boolean },
-  overview: Pick<Overview, 'marks' | 'unassigned' | 'underReplicated'>,
+  run: Pick<RunInfo, 'beats' | 'commands' | 'questions'> & { readonly hasFaultBars?: boolean },
+  overview: Pick<Overview, 'marks'>,
   scale: FrameScale,
   until: number,
 ): readonly Marker[] {
@@ -62,58 +70,31 @@ export function markersOf(
     const x = scale.center(frame);
     byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
   };
-  const lessonSteps = run.beats.filter(({ text }) => text !== null);
-  const keepsEvents = run.isUserLesson === true;
-  const lessonEnd = keepsEvents ? -1 : (lessonSteps.at(-1)?.frame ?? -1);
-
   // A later marker replaces an earlier one at the same frame.
-  for (const { frame, name, text } of run.beats) {
-    if (text === null) add(frame, { kind: 'command', name: asLabel(name), rank: Infinity });
-  }
-  // A zone's failure names the crashes that it causes, up to the last frame of its command.
-  let zoneFailureEnd = -1;
-  const showsEvents = run.isOwn || lessonEnd < 0;
-  // In a whole cluster, the brokers without a replica are those of any one partition.
-  const reassignments = (overview.underReplicated === undefined ? overview.unassigned : [])
-    .flatMap(({ from, to }) => [from, to])
-    .filter((frame) => showsEvents && frame > Math.max(0, lessonEnd));
-  // Fetches fail until every broker has heard of a reassignment. That is news only if a fault has come since.
-  let lastFault = -1;
-  for (const { frame, mark, importance } of showsEvents ? overview.marks : []) {
-    const { tone, isFault } = GLYPHS[mark];
-    if (isFault === true) lastFault = frame;
-    if (mark === 'fetchFailed' && reassignments.some((at) => lastFault < at && at <= frame))
-      continue;
-    if (mark === 'zoneFailed')
-      zoneFailureEnd = run.beats.find((step) => step.frame >= frame)?.frame ?? -1;
-    if (mark === 'crashed' && frame <= zoneFailureEnd) continue;
-    const name = mark === 'crashed' && isHalt(overview, frame) ? t().haltedEvent : nameOfMark(mark);
-    if (name === null || frame <= lessonEnd) continue;
-    add(frame, {
-      kind: 'event',
-      name,
-      tone,
-      rank: 1 + IMPORTANCE.loss - importance,
-    });
-  }
-  for (const frame of reassignments) {
-    add(frame, { kind: 'event', name: t().reassignmentEvent, rank: 1 });
-  }
+  for (const { frame, name } of [...run.commands, ...run.beats.filter(({ text }) => text === null)])
+    add(frame, { kind: 'command', name: asLabel(name), rank: Infinity });
   const firstOfEachKind = groups(overview.marks.filter(isKey), ({ mark }) => mark).flatMap(
     ([, [first]]) => first ?? [],
   );
   let previous = -1;
-  for (const { frame, name } of lessonSteps) {
-    // A step that is named after one of its events takes the place of that event's marker.
-    const events = [...byFrame.values()].filter(
-      (one) => one.kind === 'event' && one.frame > previous && one.frame <= frame,
-    );
-    const same = events.findLast((one) => one.name === name);
-    if (same !== undefined) byFrame.delete(same.frame);
-    const isKeyStep = firstOfEachKind.some((mark) => mark.frame > previous && mark.frame <= frame);
-    const rank = keepsEvents ? 1 : isKeyStep ? KEY_STEP_RANK : KEY_STEP_RANK + 1;
-    add(frame, { kind: 'step', name: asLabel(name), tone: same?.tone ?? 'accent', rank });
-    previous = frame;
+  for (const { frame, name, text, automatic } of run.beats) {
+    if (automatic !== undefined) {
+      const { kind, shownAt, isCommanded } = automatic;
+      const isNamedBelow = isCommanded && run.hasFaultBars === true;
+      const rank = STEP_KINDS.indexOf(kind) + (isNamedBelow ? STEP_KINDS.length : 0);
+      add(shownAt, {
+        kind: 'event',
+        name,
+        tone: TONES[kind] ?? 'accent',
+        rank: 2 + KEY_STEP_RANK + rank,
+      });
+    } else if (text !== null) {
+      const isKeyStep = firstOfEachKind.some(
+        (mark) => mark.frame > previous && mark.frame <= frame,
+      );
+      add(frame, { kind: 'step', name: asLabel(name), rank: KEY_STEP_RANK + (isKeyStep ? 0 : 1) });
+      previous = frame;
+    }
   }
   for (const { askedAt } of run.questions) {
     add(askedAt, { kind: 'step', ...byFrame.get(askedAt), hasQuestion: true, rank: 0 });
@@ -146,7 +127,7 @@ export function chooseLabels(
   for (const marker of candidates.toSorted((one, other) => one.rank - other.rank)) {
     const label = labelOf(marker, scale);
     if (label === null || chosen.some((other) => crowds(label, other))) continue;
-    if (wordsIn([...chosen, label]) > MOST_WORDS) continue;
+    if (label.kind === 'step' && wordsIn([...chosen, label]) > MOST_WORDS) continue;
     chosen.push(label);
     if (chosen.length === MOST_LABELS) break;
   }

@@ -47,9 +47,12 @@ const TICKS_HEIGHT = 8;
 
 export function targetAt(point: { x: number; y: number }, drawn: Drawn): Target {
   const { layout, scale, markers, labels, marks = [] } = drawn;
-  if (point.y >= layout.ticksTop) {
+  const { namesY, ticksTop } = layout;
+  const isOnNames = namesY !== null && point.y <= namesY + REACH;
+  const isOnDots = namesY !== null && marks.length === 0 && point.y <= layout.topY + REACH;
+  if (point.y >= ticksTop || isOnNames || isOnDots) {
     // The ticks stay clickable above the label of another step.
-    const onLabels = point.y >= layout.ticksTop + TICKS_HEIGHT;
+    const onLabels = namesY === null ? point.y >= ticksTop + TICKS_HEIGHT : isOnNames;
     const marker = markerAt(point.x, markers, onLabels ? labels : []);
     if (marker !== null) {
       const { frame, name } = marker;

@@ -11,6 +11,6 @@ export const debrief = messages('debrief', {
   findingCauses: 'Replaying the run without each fault…',
   checking: 'Trying other settings…',
   caseOf: (number: Value, count: Value) => `Case ${number} of ${count} in this run`,
-  mainCause: (count: number): string => (count === 1 ? 'Main cause:' : 'Main causes:'),
+
   details: 'Step by step',
 });

@@ -11,6 +11,6 @@ export const debrief: Translation<typeof english> = {
   findingCauses: '正在逐个去掉故障并重放…',
   checking: '正在尝试其他设置…',
   caseOf: (number, count) => `共发生 ${count} 次，这是第 ${number} 次`,
-  mainCause: () => '主要原因：',
+
   details: '详细经过',
 };

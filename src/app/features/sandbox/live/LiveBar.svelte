@@ -6,6 +6,7 @@
   import { getRunContext } from '../../../run/context';
   import { shownFrame } from '../../../run/motion';
   import { keepFocus } from '../../../ui/keep-focus';
+  import { discoveryItem } from '../discovery-item';
   import { callItem, submenu, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import { liveSandbox as t } from '../messages/live-sandbox';
@@ -83,6 +84,7 @@
             description: t().startsNewCluster,
           }),
         })),
+      discoveryItem(context.story),
       callItem(t().allSettings, () => (showsSettings = true)),
       callItem(sandboxBar().startFresh, startFresh),
     ];

@@ -4,6 +4,10 @@ import { zoneName } from '#i18n/zone-name';
 /** The settings, experiments and scoreboard of the sandbox. */
 export const liveSandbox = messages('live-sandbox', {
   settings: 'Settings',
+  stopAtDiscoveries: 'Stop when something new happens',
+  neverStop: 'Do not stop when something new happens',
+  stopsNow: 'Live play now waits at the first election, the first stall, and so on.',
+  runsOnNow: 'Live play now only slows down.',
   allSettings: 'All settings…',
   newRunStarted: 'A new run has started.',
   previousRun: 'Previous run',

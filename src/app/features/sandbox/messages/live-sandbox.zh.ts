@@ -4,6 +4,10 @@ import { zoneName } from '#i18n/zone-name';
 
 export const liveSandbox: Translation<typeof english> = {
   settings: '设置',
+  stopAtDiscoveries: '出现新情况时停下',
+  neverStop: '出现新情况时不要停下',
+  stopsNow: '目前，实时播放会在第一次选举、第一次停滞等处等待。',
+  runsOnNow: '目前，实时播放只会放慢。',
   allSettings: '全部设置…',
   newRunStarted: '已开始新的运行。',
   previousRun: '上一次运行',

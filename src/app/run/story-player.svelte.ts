@@ -1,0 +1,107 @@
+import type { StepInfo } from '#worker/protocol/index';
+import { readSaved, writeSaved } from '../ui/local-storage';
+import { run as t } from './messages/run';
+import type { RunPlayer } from './run-player.svelte';
+import type { Session } from './session.svelte';
+import { shownSteps } from './shown-steps';
+
+const STOPS_KEY = 'isrscope.stopsAtDiscoveries';
+/** Longer than it takes to remove a follower from the ISR with Kafka's defaults. */
+const LOOK_AHEAD_MS = 60_000;
+const TICK_MS = 5_000;
+
+/** Where live play waits for the user: at the first consequence of each kind, and after a skip. */
+export class StoryPlayer {
+  /** False in a live recording, whose script decides when to pause. */
+  mayStop = true;
+  private isOn = $state(readSaved(STOPS_KEY) !== 'off');
+  private stop = $state.raw<{ readonly label: string; readonly generation: number } | null>(null);
+
+  /** The step at which live play waits, also while that step is replayed. */
+  readonly awaited: StepInfo | null = $derived.by(() => {
+    const { stop, session } = this;
+    const step = session.run?.beats.find(({ label }) => label === stop?.label);
+    if (step === undefined || stop?.generation !== session.generation) return null;
+    return session.index >= step.firstFrame - 1 && session.index <= step.frame ? step : null;
+  });
+
+  /** Whether the next step has yet to be computed, by running the clock. */
+  readonly canSkip: boolean = $derived.by(() => {
+    const { run, index } = this.session;
+    const { canGoLive, isLive } = this.player();
+    if (run === null || !canGoLive || run.redo !== null) return false;
+    const hasClock = run.capabilities.network || run.live.from !== null;
+    return hasClock && (isLive || index >= run.endsFrom);
+  });
+
+  constructor(
+    private readonly session: Session,
+    private readonly player: () => RunPlayer,
+    private readonly say: (message: string) => void,
+  ) {}
+
+  /** The browser remembers it. */
+  get stopsAtDiscoveries(): boolean {
+    return this.isOn;
+  }
+
+  set stopsAtDiscoveries(stops: boolean) {
+    this.isOn = stops;
+    writeSaved(STOPS_KEY, stops ? 'on' : 'off');
+  }
+
+  stopsAt({ automatic }: StepInfo): boolean {
+    return this.mayStop && this.isOn && automatic?.isDiscovery === true;
+  }
+
+  waitAt({ label }: StepInfo): void {
+    this.stop = { label, generation: this.session.generation };
+  }
+
+  readonly replay = (): void => {
+    if (this.awaited !== null) this.play(this.awaited);
+  };
+
+  readonly resume = (): void => {
+    const { awaited } = this;
+    const player = this.player();
+    this.stop = null;
+    player.seek(awaited?.automatic?.shownAt ?? this.session.wanted);
+    player.toggle();
+  };
+
+  /** Runs the clock to the next step, and plays that step. */
+  readonly skip = async (): Promise<void> => {
+    const { session } = this;
+    this.stop = null;
+    this.player().stop();
+    await session.settled();
+    const { run, generation, index } = session;
+    if (run === null) return;
+    const { runId, live } = run;
+    const isWanted = (): boolean =>
+      session.generation === generation && session.index === index && !this.player().playing;
+    const next = () => shownSteps(session).find(({ toldAt = 0 }) => toldAt > index);
+    for (let endMs = live.endMs; next() === undefined && endMs < live.endMs + LOOK_AHEAD_MS;) {
+      const hasRun = await session.advanceLive(endMs + TICK_MS);
+      if (!hasRun || !isWanted()) return;
+      if (session.run?.live.isFull !== false) break;
+      ({ endMs } = session.run.live);
+    }
+    const step = next();
+    const frame = step?.automatic?.shownAt;
+    await session.trimLive(runId, frame === undefined ? { nowMs: live.endMs } : { frame });
+    if (step === undefined) {
+      this.say(t().nothingHappens);
+    } else if (isWanted()) {
+      this.waitAt(step);
+      this.play(step);
+    }
+  };
+
+  private play({ firstFrame, frame, automatic }: StepInfo): void {
+    const player = this.player();
+    player.seek(firstFrame - 1);
+    player.playToFrame(automatic?.shownAt ?? frame);
+  }
+}
