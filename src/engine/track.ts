@@ -372,6 +372,7 @@ function record<State>(
   const recorded = {
     firstFrame: track.stepStarts[step] ?? firstFrameOfNewStep(track, step),
     runsClock: isWait(command),
+    isLive: isLive(command),
   };
   const { end, endsStep } = observeSlice(model, track.head, slice, {
     isRecording: onFrame === undefined,

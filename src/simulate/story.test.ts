@@ -25,6 +25,7 @@ import { miniKafka } from '#models/minikafka/model';
 import { anyRun } from '#models/minikafka/testing/arbitrary';
 import { sampled } from '#testing/sweep';
 import { commandsWith, messOf } from '#worker/debrief/testing/mess';
+import { simulate, type RunFile } from './index';
 import { storyOf } from './story';
 
 interface Run {
@@ -119,7 +120,12 @@ function checkCoverage(run: TrackHandle): number {
 /** Each claim of a text holds in some frame of its step. */
 function checkClaims(run: TrackHandle): void {
   const written = new Set(run.commands.flatMap((one) => ('values' in one ? one.values : [])));
-  for (const { fromFrame, toFrame, text } of storyOf(run)) {
+  const parts = storyOf(run).flatMap((step) => {
+    expect(step.text.length).toBeGreaterThan(firstSentence(step.text).length);
+    // A partition's name begins the sentences about that partition.
+    return step.text.split(/(?<=\.) (?=\w+-\d+: )/).map((text, at) => ({ ...step, text, at }));
+  });
+  for (const { fromFrame, toFrame, text, at } of parts) {
     const partition = run.partitionNames.findIndex((name) => text.startsWith(`${name}: `));
     const tracks = partition === -1 ? eachPartition(run) : [run.inPartition(partition)];
     const frames = tracks.flatMap((one) => one.frames({ from: fromFrame, to: toFrame + 1 }));
@@ -137,8 +143,8 @@ function checkClaims(run: TrackHandle): void {
       view.brokers.find(({ brokerId }) => `${brokerId}` === id);
     const inIsr = ({ partition: { isr } }: ClusterView, id?: string) => isr.includes(Number(id));
 
-    expect(text).not.toMatch(/undefined|NaN|\?|\s\s|broker 0\b/);
-    expect(text.length).toBeGreaterThan(firstSentence(text).length);
+    expect(text).not.toMatch(/undefined|NaN|\?|\s\s/);
+    if (!run.rows.brokers.includes(0)) expect(text).not.toMatch(/broker 0\b/);
     claim(
       /(?:shrinks to|expands to|ISR is now) (\{.*?\})/g,
       (view, [isr]) => braces(view.partition.isr) === isr,
@@ -172,11 +178,12 @@ function checkClaims(run: TrackHandle): void {
     );
     claim(
       /broker (\d) is paused/gi,
-      (view, [id]) => text.includes('until then') || brokerIn(view, id)?.state === 'paused',
+      (view, [id]) => text.includes('an earlier problem') || brokerIn(view, id)?.state === 'paused',
     );
     claim(
       /broker (\d) has crashed/gi,
-      (view, [id]) => text.includes('until then') || brokerIn(view, id)?.state === 'crashed',
+      (view, [id]) =>
+        text.includes('an earlier problem') || brokerIn(view, id)?.state === 'crashed',
     );
     claim(/no heartbeat from broker (\d)/g, (view, [id]) => {
       const registered = view.controller?.brokers.find(({ brokerId }) => `${brokerId}` === id);
@@ -188,7 +195,7 @@ function checkClaims(run: TrackHandle): void {
         .split(', ')
         .every((id) => (brokerIn(view, id)?.log.endOffset ?? 0) >= view.partition.highWatermark),
     );
-    claim(/stalls at (\d+), so (“.*?”) is not/g, (view, [offset, record]) => {
+    claim(/stalls at (\d+), so (?:consumers cannot read )?(“.*?”)/g, (view, [offset, record]) => {
       const log = defined(brokerIn(view, `${view.partition.leader}`)).log;
       const from = Number(offset);
       return (
@@ -214,11 +221,14 @@ function checkClaims(run: TrackHandle): void {
         Number(old) < Number(current) && Number(current) <= view.partition.leaderEpoch,
     );
     if (run.end.view.clients === undefined && !text.includes('…'))
-      for (const [, value = ''] of text.matchAll(/“(\w+)”(?! command| gets)/g))
+      for (const [, value = ''] of text.matchAll(
+        /(?<!consumer |producer )“(\w+)”(?! command| gets)/g,
+      ))
         expect([...written], text).toContain(value);
-    expect(wordCount(firstSentence(text).replace(/\{.*?\}/g, 'set')), text).toBeLessThanOrEqual(
-      partition === -1 ? 16 : 17,
-    );
+    if (at === 0)
+      expect(wordCount(firstSentence(text).replace(/\{.*?\}/g, 'set')), text).toBeLessThanOrEqual(
+        partition === -1 ? 16 : 17,
+      );
   }
 }
 
@@ -271,4 +281,52 @@ test('live play has the same closed steps wherever it is trimmed, and after it h
     playLive(trimmed, until(50_000));
     expect(storyOf(trimmed)).toEqual(storyOf(once));
   }
+});
+
+describe('a step agrees with the steps around it', () => {
+  const wait = (ms: number) => ({ type: 'advanceClock', ms });
+  const on = (type: string, node: number | string, more = {}) => ({ type, node, ...more });
+  const textsOf = (acks: string, ...commands: object[]) => {
+    const producers = [{ client: 'producer', intervalMs: 2_000, config: { acks } }];
+    const config = { minInsyncReplicas: 1, clients: { producers } };
+    const { story } = simulate({ config, commands: [wait(5_000), ...commands] } as RunFile);
+    return story.map(({ text }) => text).join('\n');
+  };
+
+  test('if the leader waits for a follower outside the ISR', () => {
+    const texts = textsOf(
+      '1',
+      ...[on('disconnect', 1), wait(17_156), on('reconnect', 1), wait(441)],
+      ...[on('disconnect', 2, { peer: 1 }), wait(8_000)],
+    );
+    expect(texts).toMatch(
+      /stalls at 3.*waits for brokers 2 and 3.*acks=1, the leader acknowledges/,
+    );
+    expect(texts).toMatch(/“d” was lost, because acks=1 .* while broker 1 was disconnected/);
+    expect(texts).toMatch(/stalls at 4.*about to join the ISR/);
+    expect(texts).not.toContain('does not wait');
+  });
+
+  test('if the controller’s pause has outlasted every session', () => {
+    const texts = textsOf(
+      'all',
+      on('pause', 'controller'),
+      wait(20_000),
+      on('resume', 'controller'),
+      wait(1_000),
+    );
+    expect(texts).toMatch(/controller resumes.*even the sessions of healthy brokers have expired/);
+    expect(texts).toContain('The cause was an earlier problem: the controller is paused.');
+  });
+
+  test('if a repair is overtaken by a fault in the same ms', () => {
+    const texts = textsOf(
+      'all',
+      on('disconnect', 1),
+      wait(3_000),
+      on('reconnect', 1),
+      on('crash', 1),
+    );
+    expect(texts).toMatch(/\nBroker 1 crashes\. Broker 1 is reconnected[^\n]*$/);
+  });
 });

@@ -140,16 +140,21 @@ test('live play never stops in a recording', async () => {
 });
 
 test('Skip to what happens runs the clock to the next step, and leaves a quiet run as it is', async () => {
-  const { session, commands, story, shownMs } = await playing(busyKafka(2_000));
+  const { session, player, commands, story, shownMs } = await playing(busyKafka(2_000));
   await pass(12_000);
   const skipped = async () => {
     void story.skip();
     await pass(12_000);
     return story.awaited?.name;
   };
+  player.pause();
+  await pass(PAINT_MS);
   const atMs = shownMs();
   expect(await skipped()).toBeUndefined();
   expect(Math.abs(shownMs() - atMs)).toBeLessThan(100);
+  player.goLive();
+  await pass(1_000);
+  expect([await skipped(), player.isLive]).toEqual([undefined, true]);
   commands.perform({ type: 'disconnect', node: 3, peer: 1 });
   await pass(PAINT_MS);
   expect([await skipped(), await skipped(), await skipped()]).toEqual([
@@ -159,6 +164,21 @@ test('Skip to what happens runs the clock to the next step, and leaves a quiet r
   ]);
   expect(session.moment?.frame.view.partition.isr).toEqual([1, 2]);
   expect(story.canSkip).toBe(true);
+});
+
+test('Continue is offered only once a skip has arrived, and not after a further command', async () => {
+  const { session, player, commands, story } = await playing(busyKafka(2_000));
+  await pass(12_000);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(PAINT_MS);
+  void story.skip();
+  await pass(500);
+  expect([player.playing, story.awaited]).toEqual([true, null]);
+  await pass(12_000);
+  expect(story.awaited?.name).toBe('Broker 2 is elected');
+  await session.perform({ type: 'start', node: 1 });
+  await session.seek(session.index - 1);
+  expect(story.awaited).toBeNull();
 });
 
 test('a busy cluster does not hurry through an ISR shrink', async () => {

@@ -10,18 +10,30 @@ const STOPS_KEY = 'isrscope.stopsAtDiscoveries';
 const LOOK_AHEAD_MS = 60_000;
 const TICK_MS = 5_000;
 
+interface Stop {
+  readonly label: string;
+  readonly generation: number;
+  /** The frame of the user's last command. */
+  readonly commandedAt: number | undefined;
+  readonly hasArrived: boolean;
+}
+
 /** Where live play waits for the user: at the first consequence of each kind, and after a skip. */
 export class StoryPlayer {
   /** False in a live recording, whose script decides when to pause. */
   mayStop = true;
   private isOn = $state(readSaved(STOPS_KEY) !== 'off');
-  private stop = $state.raw<{ readonly label: string; readonly generation: number } | null>(null);
+  private stop = $state.raw<Stop | null>(null);
 
-  /** The step at which live play waits, also while that step is replayed. */
+  /** The step at which live play waits, also while that step is replayed. A command ends the wait. */
   readonly awaited: StepInfo | null = $derived.by(() => {
     const { stop, session } = this;
     const step = session.run?.beats.find(({ label }) => label === stop?.label);
     if (step === undefined || stop?.generation !== session.generation) return null;
+    if (stop.commandedAt !== this.commandedAt) return null;
+    // On the way there, Next has to lead to the step, and not past it.
+    if (!stop.hasArrived && (this.player().playing || session.index < (step.toldAt ?? 0)))
+      return null;
     return session.index >= step.firstFrame - 1 && session.index <= step.frame ? step : null;
   });
 
@@ -54,12 +66,16 @@ export class StoryPlayer {
     return this.mayStop && this.isOn && automatic?.isDiscovery === true;
   }
 
-  waitAt({ label }: StepInfo): void {
-    this.stop = { label, generation: this.session.generation };
+  waitAt({ label }: StepInfo, hasArrived = true): void {
+    const { commandedAt, session } = this;
+    this.stop = { label, generation: session.generation, commandedAt, hasArrived };
   }
 
   readonly replay = (): void => {
-    if (this.awaited !== null) this.play(this.awaited);
+    const { awaited } = this;
+    if (awaited === null) return;
+    this.waitAt(awaited);
+    this.play(awaited);
   };
 
   readonly resume = (): void => {
@@ -73,6 +89,7 @@ export class StoryPlayer {
   /** Runs the clock to the next step, and plays that step. */
   readonly skip = async (): Promise<void> => {
     const { session } = this;
+    const wasLive = this.player().isLive;
     this.stop = null;
     this.player().stop();
     await session.settled();
@@ -93,11 +110,16 @@ export class StoryPlayer {
     await session.trimLive(runId, frame === undefined ? { nowMs: live.endMs } : { frame });
     if (step === undefined) {
       this.say(t().nothingHappens);
+      if (wasLive && isWanted()) this.player().goLive();
     } else if (isWanted()) {
-      this.waitAt(step);
+      this.waitAt(step, false);
       this.play(step);
     }
   };
+
+  private get commandedAt(): number | undefined {
+    return this.session.run?.commands.at(-1)?.frame;
+  }
 
   private play({ firstFrame, frame, automatic }: StepInfo): void {
     const player = this.player();

@@ -59,14 +59,14 @@ export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterSt
   const names = showsWholeCluster(track) ? track.partitionNames : [];
   const situations = names.length === 0 ? [frame.after] : situationsOf(track, frame, 'after');
   const conditions = situations.map((situation, place) => {
-    const isWaiting = hasOutage(situation);
+    const isWaiting = hasWait(situation, 'paused');
     const condition = conditionIn(situation.view);
     // Waiting writes matter more than any condition of a partition that still takes them.
     const rank = condition.rank - (isWaiting ? RANK.inSync + 1 : 0);
-    return { condition, rank, isWaiting, view: situation.view, place };
+    return { condition, rank, isWaiting, situation, place };
   });
   const worst = conditions.reduce((best, each) => (each.rank < best.rank ? each : best));
-  const { condition, rank, isWaiting, view, place } = worst;
+  const { condition, rank, isWaiting, situation, place } = worst;
   const { selection, absent = [] } = condition;
   const name = names[place];
   const own = name === undefined ? track : track.inPartition(place);
@@ -83,8 +83,17 @@ export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterSt
             ...(others.length === 0 ? [] : [t().alsoIn(namedPartitions(others))]),
           ];
   const said = paragraph(opening);
-  const faults = isWaiting ? [] : lastingFaults(view, absent);
-  return { text: paragraph([said, ...faults]), selection, track: own };
+  const whyStuck =
+    !isWaiting && hasWait(situation, 'stuck') ? whyWaiting(own, 'consumer', index) : null;
+  // The reason for a wait has named the fault that matters.
+  const faults = whyStuck
+    ? [t().consumerWaitsBecause(obstacleOf(whyStuck))]
+    : isWaiting
+      ? []
+      : lastingFaults(situation.view, absent);
+  // An all-clear is no headline while a fault lasts.
+  const text = paragraph(rank === RANK.inSync ? [...faults, said] : [said, ...faults]);
+  return { text, selection, track: own };
 }
 
 function sentencesOf(
@@ -169,7 +178,7 @@ export function conditionIn(view: ClusterView): Condition {
     : { rank: RANK.inSync, sentence: t().inSync(brokerId), selection };
 }
 
-function absenceOf({ state }: BrokerView): string {
+function absenceOf({ state }: Pick<BrokerView, 'state'>): string {
   return state === 'paused' ? t().isPaused : t().isDown;
 }
 
@@ -185,8 +194,8 @@ function isBehind(
   );
 }
 
-function hasOutage({ view, history }: Situation): boolean {
-  return openWaits(history.harms, view).some(({ kind }) => kind === 'paused');
+function hasWait({ view, history }: Situation, wanted: 'paused' | 'stuck'): boolean {
+  return openWaits(history.harms, view).some(({ kind }) => kind === wanted);
 }
 
 function lastingFaults(
@@ -207,7 +216,9 @@ function lastingFaults(
     ...(down.length > 0 ? [about(down, t().down)] : []),
     ...(paused.length > 0 ? [about(paused, t().paused)] : []),
     ...(withBadDisk.length > 0 ? [about(withBadDisk, t().diskFault)] : []),
-    ...(controller !== null && controller.state !== 'running' ? [t().controllerAbsent] : []),
+    ...(controller !== null && controller.state !== 'running'
+      ? [t().controllerAbsent(absenceOf(controller))]
+      : []),
     ...networkFaults(links),
   ];
 }

@@ -48,6 +48,8 @@ const DECISIONS: readonly StepKind[] = [
   'reassignment',
 ];
 const FAILURES: readonly StepKind[] = ['rejection', 'failure'];
+/** After these, a request that still fails in the same way is no news. */
+const KEEP_FAILURES: readonly StepKind[] = [...FAILURES, 'fenced', 'repair', 'stall', 'proposal'];
 /** The events by which brokers learn of the controller's decision. They extend its step. */
 const ECHOES: readonly EventType[] = [
   'IsrCommitted',
@@ -64,6 +66,7 @@ const UNTOLD: PartitionMemory = { watermark: 'moving', electedMs: -Infinity, has
 export interface RecordedCommand {
   readonly firstFrame: FrameIndex;
   readonly runsClock: boolean;
+  readonly isLive: boolean;
 }
 
 /** Adds to the story what the track's newest frame has to tell. That frame's rows are recorded already. */
@@ -75,6 +78,8 @@ export function tellFrame<State>(
 ): void {
   // The opening is the same in every run.
   if (command.firstFrame === 0) return;
+  // Live play replaces its closing frame when it goes on.
+  if (command.isLive && frame.event.type === 'ClockAdvanced') return;
   const { story, rows } = track;
   const index = rows.kinds.length - 1;
   const newest = story.at(-1);
@@ -98,7 +103,7 @@ export function tellFrame<State>(
   const isSameCause = command.runsClock
     ? (frame.partitions?.hasSameCause === true || isHalting) &&
       rows.nowMs[newest?.to ?? -1] === rows.nowMs[index]
-    : (newest?.to ?? -1) >= command.firstFrame;
+    : (newest?.to ?? -1) >= command.firstFrame || isAfterRepair(newest, frame.after);
   const joins =
     newest &&
     (isInGroupOf(track, newest.to) ||
@@ -122,6 +127,12 @@ export function tellFrame<State>(
     memory: keyEvents.reduce(remembering, memory),
     state: isRepeat ? undefined : frame.state,
   });
+}
+
+/** A repair that another command follows within the same ms has had no effect of its own. MiniKafka's commands take no time at all. */
+function isAfterRepair(step: StoryStep | undefined, { view }: Situation): boolean {
+  const isRepair = step?.isCommanded === true && step.main.kind === 'repair';
+  return isRepair && view.capabilities.network && step.main.after.view.nowMs === view.nowMs;
 }
 
 /** Whether the newest frame has one picture with an earlier one in the cluster view. */
@@ -294,10 +305,10 @@ function remembering(memory: Memory, { kind, key, partition, views }: KeyEvent):
       hasTwoLeaders: (is('twoLeaders') || known.hasTwoLeaders) && deposedLeadersIn(view).length > 0,
     };
   });
-  const isKnown = memory.failures.includes(key);
+  const kept = KEEP_FAILURES.includes(kind) ? memory.failures : [];
   return {
     hasCommitted: memory.hasCommitted || kind === 'commit' || kind === 'advance',
     partitions,
-    failures: isFailure ? (isKnown ? memory.failures : [...memory.failures, key]) : [],
+    failures: isFailure && !kept.includes(key) ? [...kept, key] : kept,
   };
 }

@@ -218,7 +218,7 @@ export function hasStalled(
 }
 
 /** The followers that the high watermark waits for. */
-function holdersIn(view: ClusterView): readonly BrokerId[] {
+export function holdersIn(view: ClusterView): readonly BrokerId[] {
   const { leader, isr, highWatermark } = view.partition;
   const own = brokerOf(view, leader)?.internals ?? null;
   const endOf = (id: BrokerId): number =>

@@ -88,13 +88,15 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
   const names = track.partition === null ? track.partitionNames : [];
   const name = names[main.partition ?? -1];
   const own = tell(main);
+  const isOfFault = main.kind === 'fault' || main.kind === 'repair';
   const others = keyEvents.filter((each) => each !== main).sort(byGravity);
   const isBeside = ({ partition }: KeyEvent): boolean =>
     names.length === 0 || partition === null || partition === main.partition;
   const beside = others.filter(isBeside).map((each) => {
     const { replicas } = each.after.view.partition;
-    // The sentence of a resumed broker has said why.
-    if (each.kind === 'twoLeaders') return { ...tell(each), reasons: [] };
+    // The fault or the repair that began the step has said why.
+    if (isOfFault && (each.kind === 'twoLeaders' || each.kind === 'truncation'))
+      return { ...tell(each), reasons: [] };
     if (each.kind !== 'reassignment') return tell(each);
     return { headline: t().replicasNow(brokersNamed(replicas)), reasons: [] };
   });
@@ -106,7 +108,8 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
   ].flatMap(([kind, some]) => {
     const named = [...new Set(some.map((each) => names[each.partition ?? 0] ?? ''))];
     const [first] = some;
-    const summary = inPartitions(kind, named);
+    const isOfWatermark = kind === main.kind && (kind === 'stall' || kind === 'advance');
+    const summary = isOfWatermark ? null : inPartitions(kind, named);
     if (summary !== null || first === undefined) return summary ?? [];
     if (kind === main.kind && first.key === main.key) return t().alsoIn(namedPartitions(named));
     const { headline, facts = [] } = tell(first);
@@ -121,12 +124,12 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
   const isCounted =
     main.count > 1 && main.kind !== 'loss' && (main.rejection?.senders.length ?? 0) < 2;
   // A fault's consequence says more than the rule for that fault.
-  const isFactFirst = (main.kind === 'fault' || main.kind === 'repair') && beside.length > 0;
+  const isFactFirst = isOfFault && beside.length > 0;
   const reasons = [
     ...(isFactFirst
       ? [...beside.flatMap((each) => each.reasons), ...own.reasons]
       : [...own.reasons, ...beside.flatMap((each) => each.reasons)]),
-    ...(isCounted ? [t().repeats(main.count)] : []),
+    ...(isCounted ? [repeatsOf(main)] : []),
   ];
   const kept: string[] = [];
   for (const reason of new Set(reasons)) {
@@ -137,6 +140,11 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
   const explanation = sentences.length > 0 ? sentences : [conditionAfter(track, main)];
   const headline = name === undefined ? own.headline : t().inPartition(name, own.headline);
   return { headline, explanation, text: paragraph([headline, ...explanation]) };
+}
+
+function repeatsOf({ rejection, event, count }: KeyEvent): string {
+  if (event.type === 'RecordFailed') return t().recordsFail(count);
+  return (rejection === undefined ? t().repeats : t().requestsFail)(count);
 }
 
 /** For a step that has no reason of its own, such as a change of a setting. */

@@ -92,7 +92,7 @@ export interface Memory {
   readonly hasCommitted: boolean;
   /** By partition; a partition without an entry has had no step. */
   readonly partitions: readonly (PartitionMemory | undefined)[];
-  /** The keys of the rejections and failures since the last step of another kind. */
+  /** The keys of the rejections and failures that have been told since the cluster last changed. */
   readonly failures: readonly string[];
 }
 
@@ -156,7 +156,10 @@ export function byGravity(one: { kind: StepKind }, other: { kind: StepKind }): n
 /** A fault comes before its consequences. Otherwise the gravest is told first. */
 export function mainOf(keyEvents: readonly KeyEvent[]): KeyEvent {
   const [gravest] = keyEvents.toSorted(byGravity);
-  const main = keyEvents.find(({ kind }) => kind === 'fault' || kind === 'repair') ?? gravest;
+  const [fault, repair] = ['fault', 'repair'].map((one) =>
+    keyEvents.find(({ kind }) => kind === one),
+  );
+  const main = fault ?? repair ?? gravest;
   if (main === undefined) throw new RangeError('a step has no key event');
   return main;
 }

@@ -369,7 +369,7 @@ test('a loss leads with its setting and its direct fault, however it is asked fo
   afterExperiment(track, 'lostDisk');
   const first = afterExperiment(track, 'isolatedLeader');
   expect(first.mechanism).toMatch(
-    /^“\w+” was lost, because acks=1 .*, and then broker 2 was disconnected from the controller\.$/,
+    /^“\w+” was lost, because acks=1 .* while broker 2 was disconnected from the controller, which then elected broker \d\.$/,
   );
   const again = read(track.upTo(track.commands.length), { kind: 'lost' });
   expect([again.mechanism, again.causes]).toEqual([first.mechanism, first.causes]);

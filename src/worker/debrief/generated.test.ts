@@ -108,7 +108,7 @@ test.each(sampled(SEEDS, 17))(
         );
         // The reason is something that one of the faults did, or the controller's own decision.
         expect(text).toMatch(
-          /\. .*(, because .|The main obstacle until then: .|is shutting down|has restarted|is offline)/,
+          /\. .*(, because .|The cause was an earlier problem: .|is shutting down|has restarted|is offline)/,
         );
       }
     }

@@ -3,6 +3,7 @@ import { isOfRecords, type RecordHarm } from '#core/harms';
 import type { FrameIndex } from '#core/ids';
 import { brokerOf, effectiveMinIsrOf } from '#core/view';
 import { frameAt } from '#engine/frame-at-time';
+import { without } from '#engine/story/key-events';
 import { batchIn, ERRORS, framesOfRecord } from '#engine/story/record-frames';
 import { whyWaiting } from '#engine/story/why-waiting';
 import { mechanismOfLoss } from '#engine/story/words/records';
@@ -54,8 +55,11 @@ function furtherClause(track: TrackHandle, frame: FrameIndex): string | null {
   if (leader === undefined || controller?.state !== 'running') return null;
   if (leader.state !== 'running')
     return t().awaitsSession(roundedDuration(controller.sessionTimeoutMs));
-  const broker = partition.replicas.find((id) => !partition.isr.includes(id));
-  if (broker === undefined || partition.isr.length >= effectiveMinIsrOf(view)) return null;
-  const whyNot = track.whyNot(frame, { of: 'joinIsr', broker });
-  return whyNot && obstacleOf(whyNot);
+  if (partition.isr.length >= effectiveMinIsrOf(view)) return null;
+  const obstacles = without(partition.replicas, partition.isr).flatMap((broker) => {
+    const whyNot = track.whyNot(frame, { of: 'joinIsr', broker });
+    return whyNot ? obstacleOf(whyNot) : [];
+  });
+  const [first = null, second] = new Set(obstacles);
+  return first !== null && second !== undefined ? t().both(first, second) : first;
 }

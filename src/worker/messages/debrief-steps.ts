@@ -26,8 +26,9 @@ export const debriefSteps = messages('debrief-steps', {
   appendedAsNew: (broker: Value, record: Value) =>
     `Broker ${broker} appends ${record}, because it has no batch with that producer epoch and sequence number.`,
   // The mechanism.
-  producerMechanism: (obstacle: Value) => `Writes wait, because ${obstacle}.`,
-  consumerMechanism: (obstacle: Value) => `The consumer gets nothing, because ${obstacle}.`,
+  producerMechanism: (obstacle: Value) => `The main reason for the wait: ${obstacle}.`,
+  consumerMechanism: (obstacle: Value) =>
+    `The main reason why the consumer got nothing: ${obstacle}.`,
   failureMechanism: (record: Value, obstacle: Value) =>
     `The write of ${record} fails, because ${obstacle}.`,
   retryMechanism: (record: Value, obstacle: Value) =>

@@ -21,8 +21,8 @@ export const debriefSteps: Translation<typeof english> = {
     `因为生产者不是幂等的，broker ${broker} 把 ${record} 追加在了更晚的记录之后。`,
   appendedAsNew: (broker, record) =>
     `broker ${broker} 没有带这个 producer epoch 和序列号的批次，所以追加了 ${record}。`,
-  producerMechanism: (obstacle) => joined('写入在等待，因为', obstacle, '。'),
-  consumerMechanism: (obstacle) => joined('消费者读不到记录，因为', obstacle, '。'),
+  producerMechanism: (obstacle) => joined('等待的主要原因是：', obstacle, '。'),
+  consumerMechanism: (obstacle) => joined('消费者读不到记录的主要原因是：', obstacle, '。'),
   failureMechanism: (record, obstacle) => joined(`${record} 写入失败，因为`, obstacle, '。'),
   retryMechanism: (record, obstacle) =>
     joined(`生产者在没有幂等性的情况下重试 ${record}，因为`, obstacle, '。'),

@@ -21,7 +21,6 @@ export const whatIf = messages('what-if', {
   writesWait: (obstacle: Value) => `Writes wait, because ${obstacle}.`,
   waitedEarlier: (time: Value, obstacle: Value) =>
     `Writes had already waited ${time}, because ${obstacle}.`,
-  consumerWaits: (obstacle: Value) => `The consumer gets nothing, because ${obstacle}.`,
   repeats: 'Then these changes start to repeat.',
   alsoPaused: (partitions: Value) => `Writes also had to wait in ${partitions}.`,
   alsoChanges: (partitions: Value) => `This what-if also changes the outcome in ${partitions}.`,

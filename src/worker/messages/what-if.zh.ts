@@ -19,7 +19,6 @@ export const whatIf: Translation<typeof english> = {
   later: (time, text) => `${time} 后：${text}`,
   writesWait: (obstacle) => joined('写入在等待，因为', obstacle, '。'),
   waitedEarlier: (time, obstacle) => joined('写入此前已等待', time, '，因为', obstacle, '。'),
-  consumerWaits: (obstacle) => joined('消费者读不到记录，因为', obstacle, '。'),
   repeats: '随后这些变化开始重复。',
   alsoPaused: (partitions) => `${partitions} 的写入也暂停了。`,
   alsoChanges: (partitions) => `这个假设还改变了 ${partitions} 的结果。`,

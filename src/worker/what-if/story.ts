@@ -2,6 +2,7 @@
 import { isOfRecords } from '#core/harms';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { timeOf } from '#engine/frame-at-time';
+import { clusterState } from '#engine/story/messages/cluster-state';
 import { whyWaiting } from '#engine/story/why-waiting';
 import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
@@ -94,7 +95,7 @@ function harmSteps(
     .filter(({ toMs }) => toMs > sinceMs)
     .map(({ fromMs, toMs }) => ({ fromMs: Math.max(fromMs, sinceMs), toMs }));
   const turns = changes.map(({ frame }) => frame);
-  const say = role === 'consumer' ? t().consumerWaits : t().writesWait;
+  const say = role === 'consumer' ? clusterState().consumerWaitsBecause : t().writesWait;
   return stretchesOfWaits(track, waits, (frame) => whyWaiting(track, role, frame), turns)
     .filter(({ ms }) => ms >= WAIT_MS_MIN)
     .sort((one, other) => (outcome.isOpen ? other.frame - one.frame : other.ms - one.ms))

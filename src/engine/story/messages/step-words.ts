@@ -4,6 +4,8 @@ import { messages, type Value } from '#i18n/messages';
 export const stepWords = messages('step-words', {
   inPartition: (partition: Value, sentence: Value) => `${partition}: ${sentence}`,
   repeats: (count: number) => `This happens ${count === 2 ? 'twice' : `${count} times`}.`,
+  requestsFail: (count: number) => `In all, ${count} requests fail in this way.`,
+  recordsFail: (count: number) => `In all, ${count} records fail in this way.`,
 
   // The high watermark.
   commits: (records: Value, count: number, watermark: Value) =>
@@ -15,6 +17,11 @@ export const stepWords = messages('step-words', {
   consumersMayRead: 'Consumers can only read committed records.',
   stalls: (watermark: Value, record: Value) =>
     `The high watermark stalls at ${watermark}, so ${record} is not committed.`,
+  stallsBehind: (watermark: Value, record: Value) =>
+    `The high watermark stalls at ${watermark}, so consumers cannot read ${record}.`,
+  waitsForJoiner: 'The leader also waits for a follower that is about to join the ISR.',
+  waitsFor: (who: Value) => `The leader waits for ${who}, which are in the ISR.`,
+  acknowledgedAnyway: 'With acks=1, the leader acknowledges records all the same.',
   needsWholeIsr: 'A record is committed only once every replica in the ISR has it.',
 
   // The ISR.
@@ -22,6 +29,7 @@ export const stepWords = messages('step-words', {
     `Broker ${leader} asks the controller to remove ${who} from the ISR.`,
   proposesExpansion: (leader: Value, who: Value) =>
     `Broker ${leader} asks the controller to add ${who} to the ISR.`,
+  proposerDeposed: (broker: Value) => `Broker ${broker} still thinks that it leads.`,
   onlyControllerDecides: 'Only the controller can change the ISR.',
   shrinks: (who: Value, count: number, isr: Value) =>
     `${who} ${count === 1 ? 'leaves' : 'leave'} the ISR, which shrinks to ${isr}.`,
@@ -31,6 +39,8 @@ export const stepWords = messages('step-words', {
   isrEmpty: 'The ISR is now empty.',
   lagged: (broker: Value, limit: Value) =>
     `Broker ${broker} had not caught up within the limit of ${limit}.`,
+  laggedInView: (broker: Value, limit: Value) =>
+    `In its view, broker ${broker} had not caught up within the limit of ${limit}.`,
   laggedBecause: (broker: Value, limit: Value, obstacle: Value) =>
     `Broker ${broker} had not caught up within the limit of ${limit}, because ${obstacle}.`,
   caughtUp: (who: Value, count: number) =>
@@ -44,7 +54,7 @@ export const stepWords = messages('step-words', {
     `The controller got no heartbeat from broker ${broker} for ${timeout}, and fenced that broker.`,
   sessionExpiredBecause: (broker: Value, timeout: Value, obstacle: Value) =>
     `The controller got no heartbeat from broker ${broker} for ${timeout}, because ${obstacle}.`,
-  earlierObstacle: (obstacle: Value) => `The main obstacle until then: ${obstacle}.`,
+  earlierObstacle: (obstacle: Value) => `The cause was an earlier problem: ${obstacle}.`,
   unfenced: (broker: Value) => `Broker ${broker} is sending heartbeats again.`,
   shutdown: (broker: Value) => `Broker ${broker} is shutting down.`,
   registered: (broker: Value) => `Broker ${broker} has restarted.`,
@@ -58,8 +68,10 @@ export const stepWords = messages('step-words', {
     `Broker ${leader} becomes the leader in epoch ${epoch}, by an unclean election.`,
   electedWhileDown: (leader: Value, epoch: Value) =>
     `Broker ${leader} is elected leader in epoch ${epoch}, although that broker is down.`,
+  notNoticed: 'The controller has not noticed that yet.',
   fromIsr: 'The new leader comes from the ISR.',
-  fromElr: 'The new leader is an eligible leader replica (ELR).',
+  fromElr:
+    'The new leader is an eligible leader replica (ELR): it left the ISR with every committed record.',
   preferred: 'It is the preferred leader, and is in the ISR.',
   lastKnown: 'It is the last known leader, which is not guaranteed to be safe.',
   unclean: 'No safe replica was available, so committed records can be lost.',
@@ -79,9 +91,9 @@ export const stepWords = messages('step-words', {
 
   // Rejections.
   fenced: (receiver: Value, request: Value) =>
-    `${receiver} rejects ${request}, because its leader epoch is old.`,
-  fencedAll: (receiver: Value, who: Value) =>
-    `${receiver} rejects the fetches of ${who}, whose leader epoch is old.`,
+    `${receiver} rejects ${request}, which has an old leader epoch.`,
+  fencedAll: (receiver: Value, count: number) =>
+    `${receiver} rejects the fetches of ${count} followers, which have an old leader epoch.`,
   fetchOf: (broker: Value) => `broker ${broker}’s fetch`,
   proposalOf: (broker: Value) => `broker ${broker}’s ISR change`,
   consumerRequest: 'the consumer’s fetch',
@@ -111,6 +123,7 @@ export const stepWords = messages('step-words', {
   truncatedByFault: (broker: Value, records: Value) =>
     `Broker ${broker}’s log is truncated, and loses ${records}.`,
   records: (count: Value) => `${count} records`,
+  newRecords: (count: Value) => `the ${count} records that were waiting`,
   differsFrom: (offset: Value, leader: Value) =>
     `From offset ${offset} on, its log did not match that of broker ${leader}, which it has to follow.`,
   notOnDisk: (offset: Value) => `Its disk has kept nothing from offset ${offset} on.`,
@@ -125,6 +138,8 @@ export const stepWords = messages('step-words', {
       : `${others + 1} records that counted as written are lost, starting with ${record}.`,
   lostBecause: (record: Value, setting: Value, fault: Value) =>
     `${record} was lost, because ${setting}, and then ${fault}.`,
+  lostWhileCutOff: (record: Value, setting: Value, broker: Value, leader: Value) =>
+    `${record} was lost, because ${setting} while broker ${broker} was disconnected from the controller, which then elected broker ${leader}.`,
   lostByDeposed: (record: Value, broker: Value, acks: Value, leader: Value) =>
     `${record} was lost, because acks=${acks} let broker ${broker} accept it alone, after broker ${leader} had become the leader.`,
   neverStored: (record: Value) =>
@@ -150,6 +165,8 @@ export const stepWords = messages('step-words', {
 
   // What a fault or its repair means for the partition.
   controllerAway: 'Brokers keep serving clients, but neither the leader nor the ISR can change.',
+  sessionsLapsed:
+    'It has read no heartbeats meanwhile, so even the sessions of healthy brokers have expired.',
   staysLeader: (broker: Value, timeout: Value) =>
     `Broker ${broker} stays the leader until the controller has missed its heartbeats for ${timeout}.`,
   staysInIsr: (who: Value, count: number) =>
@@ -157,8 +174,7 @@ export const stepWords = messages('step-words', {
   willBeFenced: (broker: Value, timeout: Value) =>
     `The controller fences broker ${broker} once it has had no heartbeat for ${timeout}.`,
   mustCatchUp: (broker: Value) => `Broker ${broker} has to catch up before it can join the ISR.`,
-  outsideIsr: (broker: Value) =>
-    `Broker ${broker} is not in the ISR, so the high watermark does not wait for it.`,
+  outsideIsr: (broker: Value) => `Broker ${broker} is not in the ISR.`,
   handsOver:
     'The controller first moves any leadership away from that broker, and takes it out of the ISR.',
 

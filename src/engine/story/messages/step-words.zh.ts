@@ -5,6 +5,8 @@ import type { stepWords as english } from './step-words';
 export const stepWords: Translation<typeof english> = {
   inPartition: (partition, sentence) => `${partition}：${sentence}`,
   repeats: (count) => `这种情况共发生 ${count} 次。`,
+  requestsFail: (count) => `共有 ${count} 个请求这样失败。`,
+  recordsFail: (count) => `共有 ${count} 条记录这样失败。`,
 
   commits: (records, _count, watermark) => `${records} 已提交，高水位前进到 ${watermark}。`,
   advancesAgain: (watermark) => `高水位再次前进，到达 ${watermark}。`,
@@ -13,16 +15,23 @@ export const stepWords: Translation<typeof english> = {
     `broker ${leader} 是 ISR 的唯一成员，所以它自己有 ${records} 就够了。`,
   consumersMayRead: '消费者只能读到已提交的记录。',
   stalls: (watermark, record) => `高水位停在 ${watermark}，所以 ${record} 没有提交。`,
+  stallsBehind: (watermark, record) => `高水位停在 ${watermark}，所以消费者读不到 ${record}。`,
+  waitsForJoiner: 'leader 也会等待即将加入 ISR 的 follower。',
+  waitsFor: (who) => `leader 在等 ISR 中的 ${who}。`,
+  acknowledgedAnyway: '在 acks=1 时，leader 仍然会确认记录。',
   needsWholeIsr: '只有 ISR 中的每个副本都有了一条记录，它才算提交。',
 
   proposesShrink: (leader, who) => `broker ${leader} 请求 controller 把 ${who} 移出 ISR。`,
   proposesExpansion: (leader, who) => `broker ${leader} 请求 controller 把 ${who} 加入 ISR。`,
+  proposerDeposed: (broker) => `broker ${broker} 仍以为自己是 leader。`,
   onlyControllerDecides: '只有 controller 能变更 ISR。',
   shrinks: (who, _count, isr) => `${who} 离开 ISR，ISR 收缩为 ${isr}。`,
   expands: (who, _count, isr) => `${who} 加入 ISR，ISR 扩张为 ${isr}。`,
   isrNow: (isr) => `ISR 现为 ${isr}。`,
   isrEmpty: 'ISR 现在是空的。',
   lagged: (broker, limit) => `broker ${broker} 没能在 ${limit} 的时限内追上。`,
+  laggedInView: (broker, limit) =>
+    joined(`在它看来，broker ${broker} 没有在`, limit, '的期限内追上。'),
   laggedBecause: (broker, limit, obstacle) =>
     joined(`broker ${broker} 没能在 ${limit} 的时限内追上，因为`, obstacle, '。'),
   caughtUp: (who) => `${who} 已追上高水位。`,
@@ -34,7 +43,7 @@ export const stepWords: Translation<typeof english> = {
     `controller 有 ${timeout} 没收到 broker ${broker} 的心跳，于是隔离了它。`,
   sessionExpiredBecause: (broker, timeout, obstacle) =>
     joined(`controller 有 ${timeout} 没收到 broker ${broker} 的心跳，因为`, obstacle, '。'),
-  earlierObstacle: (obstacle) => joined('此前的主要障碍是：', obstacle, '。'),
+  earlierObstacle: (obstacle) => joined('原因是此前的一个问题：', obstacle, '。'),
   unfenced: (broker) => `broker ${broker} 又在发送心跳了。`,
   shutdown: (broker) => `broker ${broker} 正在关闭。`,
   registered: (broker) => `broker ${broker} 已经重启。`,
@@ -47,8 +56,9 @@ export const stepWords: Translation<typeof english> = {
     `broker ${leader} 通过 unclean 选举成为 epoch ${epoch} 的 leader。`,
   electedWhileDown: (leader, epoch) =>
     `broker ${leader} 当选为 epoch ${epoch} 的 leader，尽管它已经停机。`,
+  notNoticed: 'controller 还没有察觉到这一点。',
   fromIsr: '新 leader 来自 ISR。',
-  fromElr: '新 leader 是一个合格 leader 副本（ELR）。',
+  fromElr: '新 leader 是一个合格 leader 副本（ELR）：它离开 ISR 时拥有所有已提交的记录。',
   preferred: '它是首选 leader，并且在 ISR 中。',
   lastKnown: '它是最后已知的 leader，这不保证安全。',
   unclean: '没有安全的副本可用，所以已提交的记录可能丢失。',
@@ -65,8 +75,9 @@ export const stepWords: Translation<typeof english> = {
   learnsOfEpoch: (epoch) => `controller 的元数据更新让它得知了 leader epoch ${epoch}。`,
 
   fenced: (receiver, request) =>
-    joined(`${receiver} 拒绝`, request, '，因为它的 leader epoch 已过时。'),
-  fencedAll: (receiver, who) => `${receiver} 拒绝 ${who} 的拉取，因为它们的 leader epoch 已过时。`,
+    joined(`${receiver} 拒绝`, request, '，因为该请求的 leader epoch 已过时。'),
+  fencedAll: (receiver, count) =>
+    `${receiver} 拒绝 ${count} 个 follower 的拉取，因为它们的 leader epoch 已过时。`,
   fetchOf: (broker) => `broker ${broker} 的拉取`,
   proposalOf: (broker) => `broker ${broker} 的 ISR 变更`,
   consumerRequest: '消费者的拉取',
@@ -90,6 +101,7 @@ export const stepWords: Translation<typeof english> = {
   truncatedByFault: (broker, records) =>
     joined(`broker ${broker} 的日志被截断，失去了 `, records, '。'),
   records: (count) => `${count} 条记录`,
+  newRecords: (count) => `等待中的 ${count} 条记录`,
   differsFrom: (offset, leader) =>
     `从偏移量 ${offset} 起，它的日志与它必须跟随的 broker ${leader} 不一致。`,
   notOnDisk: (offset) => `它的磁盘没有保住从偏移量 ${offset} 起的任何内容。`,
@@ -104,6 +116,12 @@ export const stepWords: Translation<typeof english> = {
       : `从 ${record} 起，有 ${others + 1} 条算作已写入的记录丢失了。`,
   lostBecause: (record, setting, fault) =>
     joined(`${record} 之所以丢失，是因为`, setting, '，随后', fault, '。'),
+  lostWhileCutOff: (record, setting, broker, leader) =>
+    joined(
+      `${record} 之所以丢失，是因为 broker ${broker} 与 controller 断开期间，`,
+      setting,
+      `，随后 broker ${leader} 当选。`,
+    ),
   lostByDeposed: (record, broker, acks, leader) =>
     `${record} 之所以丢失，是因为在 broker ${leader} 成为 leader 之后，acks=${acks} 仍让 broker ${broker} 独自接受了它。`,
   neverStored: (record) =>
@@ -126,13 +144,14 @@ export const stepWords: Translation<typeof english> = {
   sequenceUnknown: '生产者重试了，而 leader 没有带这个 producer epoch 和序列号的批次。',
 
   controllerAway: 'broker 继续为客户端服务，但 leader 和 ISR 都无法变更。',
+  sessionsLapsed: '它在此期间没有读取任何心跳，所以连健康 broker 的会话也过期了。',
   staysLeader: (broker, timeout) =>
     `在 controller 连续 ${timeout} 收不到心跳之前，broker ${broker} 仍是 leader。`,
   staysInIsr: (who) => `${who} 仍在 ISR 中，所以高水位必须等待。`,
   willBeFenced: (broker, timeout) =>
     `controller 连续 ${timeout} 收不到心跳，就会隔离 broker ${broker}。`,
   mustCatchUp: (broker) => `broker ${broker} 必须先追上，才能加入 ISR。`,
-  outsideIsr: (broker) => `broker ${broker} 不在 ISR 中，所以高水位不必等它。`,
+  outsideIsr: (broker) => `broker ${broker} 不在 ISR 中。`,
   handsOver: 'controller 会先移走它的 leader 身份，并把它移出 ISR。',
 
   electionIn: (partitions) => `${partitions} 选出了新的 leader。`,

@@ -1,9 +1,10 @@
 /** A fault or a repair has the model's own sentence, and then what the rules make of it. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
-import type { ClusterView } from '#core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { brokersNamed, capitalized, roundedDuration } from '#i18n/words';
 import type { TrackHandle } from '../../track-handle';
+import { isBlocked } from '../key-events';
 import { stepWords as t } from '../messages/step-words';
 import type { KeyEvent } from '../step';
 import { modelTelling, type Teller } from './telling';
@@ -32,6 +33,20 @@ function brokersIn(event: SimulationEvent, view: ClusterView): readonly BrokerId
   return view.partition.replicas.filter((id) => named.includes(id));
 }
 
+/** Whether the controller resumes after a pause that was longer than a running broker's session. */
+function hasLapsedSessions(event: SimulationEvent, view: ClusterView): boolean {
+  const { controller, nowMs } = view;
+  if (event.type !== 'NodeChanged' || event.node !== 'controller' || event.change !== 'resumed')
+    return false;
+  return (controller?.brokers ?? []).some(
+    ({ brokerId, fenced, lastContactMs }) =>
+      !fenced &&
+      brokerOf(view, brokerId)?.state === 'running' &&
+      !isBlocked(view, brokerId, 'controller') &&
+      nowMs - (lastContactMs ?? nowMs) > (controller?.sessionTimeoutMs ?? Infinity),
+  );
+}
+
 /** Rank 0 matters most. */
 function meaningIn(
   track: TrackHandle,
@@ -43,27 +58,28 @@ function meaningIn(
   const named = brokersIn(event, view);
   const outsider = named.find((id) => !partition.isr.includes(id));
   if (kind === 'repair') {
+    if (hasLapsedSessions(event, view)) return { rank: 0, sentence: t().sessionsLapsed };
     const canFetch = outsider !== undefined && partition.leader !== null;
     return canFetch ? { rank: 0, sentence: t().mustCatchUp(outsider) } : null;
   }
-  if (controller.state !== 'running')
-    return named.length === 0 ? { rank: 0, sentence: t().controllerAway } : null;
+  const hasController = controller.state === 'running';
+  if (!hasController && named.length === 0) return { rank: 0, sentence: t().controllerAway };
   const hindered = (of: 'keepSession' | 'keepUp'): readonly BrokerId[] =>
     partition.isr.filter(
       (broker) =>
         (named.includes(broker) || (of === 'keepUp' && named.join() === `${partition.leader}`)) &&
         track.whyNot(frame, { of, broker }) !== null,
     );
-  if ('change' in event && event.change === 'stopping') return { rank: 0, sentence: t().handsOver };
+  if (hasController && 'change' in event && event.change === 'stopping')
+    return { rank: 0, sentence: t().handsOver };
   const timeout = roundedDuration(controller.sessionTimeoutMs);
-  const silent = hindered('keepSession');
+  const silent = hasController ? hindered('keepSession') : [];
   if (partition.leader !== null && silent.includes(partition.leader))
     return { rank: 0, sentence: t().staysLeader(partition.leader, timeout) };
   const behind = hindered('keepUp');
   if (behind.length > 0)
     return { rank: 1, sentence: t().staysInIsr(capitalized(brokersNamed(behind)), behind.length) };
   if (silent[0] !== undefined) return { rank: 2, sentence: t().willBeFenced(silent[0], timeout) };
-  return outsider === undefined || partition.leader === null
-    ? null
-    : { rank: 3, sentence: t().outsideIsr(outsider) };
+  if (outsider === undefined || partition.leader === null) return null;
+  return { rank: 3, sentence: t().outsideIsr(outsider) };
 }

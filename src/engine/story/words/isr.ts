@@ -66,8 +66,10 @@ function lagReasons(
   const limitMs = view.settings.replicaLagTimeMaxMs;
   const limit = roundedDuration(limitMs);
   // Why not speaks of the registered leader, whose followers are not those of a deposed one.
-  const isDeposed = 'leader' in keyEvent.event && keyEvent.event.leader !== view.partition.leader;
-  const found = isDeposed ? null : obstacleBefore(track, keyEvent, 'keepUp', broker, limitMs);
+  const { event } = keyEvent;
+  if (event.type === 'IsrChangeProposed' && event.leader !== view.partition.leader)
+    return [t().proposerDeposed(event.leader), t().laggedInView(broker, limit)];
+  const found = obstacleBefore(track, keyEvent, 'keepUp', broker, limitMs);
   if (found?.lasts === true) return [t().laggedBecause(broker, limit, found.obstacle)];
   return [withEarlier(t().lagged(broker, limit), found?.obstacle)];
 }

@@ -33,14 +33,21 @@ export const tellElection: Teller = (track, keyEvent) => {
     return { headline, facts, reasons: [t().unclean, ...cause] };
   }
   const own = brokerOf(after.view, leader);
-  const headline = isUp(own?.state) ? elected : t().electedWhileDown(leader, leaderEpoch);
+  if (!isUp(own?.state)) {
+    const headline = t().electedWhileDown(leader, leaderEpoch);
+    return { headline, facts, reasons: [t().notNoticed, ...cause] };
+  }
   if (election === 'lastKnown' || election === 'preferred')
-    return { headline, facts, reasons: [t()[election], ...cause] };
+    return { headline: elected, facts, reasons: [t()[election], ...cause] };
   // What an earlier leader has lost already is no longer missed.
   const { committed, lastLeader } = before.history;
   if ((own?.log.endOffset ?? 0) < Math.min(committed.end, lastLeader?.log.endOffset ?? Infinity))
-    return { headline, facts, reasons: [t().incomplete(leader), ...cause] };
-  return { headline, facts, reasons: [...cause, election === 'elr' ? t().fromElr : t().fromIsr] };
+    return { headline: elected, facts, reasons: [t().incomplete(leader), ...cause] };
+  return {
+    headline: elected,
+    facts,
+    reasons: [...cause, election === 'elr' ? t().fromElr : t().fromIsr],
+  };
 };
 
 export const tellTwoLeaders: Teller = (track, { frame, after: { view } }) => {

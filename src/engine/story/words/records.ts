@@ -3,7 +3,7 @@ import type { RecordHarm } from '#core/harms';
 import type { BrokerId, FrameIndex } from '#core/ids';
 import { isReplicaOffline } from '#core/log-dir-view';
 import { scoreboardOf } from '#core/scoreboard-of';
-import { brokerOf } from '#core/view';
+import { brokerOf, type ClusterView } from '#core/view';
 import { brokersNamed, quoted } from '#i18n/words';
 import type { Frame } from '../../frame';
 import type { TrackHandle } from '../../track-handle';
@@ -69,7 +69,13 @@ export function mechanismOfLoss(track: TrackHandle, harm: RecordHarm, lostAt: Fr
     .flatMap(({ keyEvents }) => keyEvents)
     .filter(({ partition }) => partition === (track.partition ?? 0));
   const offset = batchIn(frames)?.baseOffset ?? 0;
-  return t().lostBecause(record, setting, faultClause(later, { broker, offset, acks }));
+  const fault = faultClause(later, { broker, offset, acks });
+  // Unlike a crash, a disconnection can come before the write.
+  const successor = later.find(({ kind }) => kind === 'election')?.after.view.partition.leader;
+  const wasCutOff = since && isCutOff(since.after.view, broker) && fault === t().wasCutOff(broker);
+  return wasCutOff === true && typeof successor === 'number'
+    ? t().lostWhileCutOff(record, setting, broker, successor)
+    : t().lostBecause(record, setting, fault);
 }
 
 function copiesClause(acknowledgement: Frame | undefined, holders: readonly BrokerId[]): string {
@@ -110,8 +116,11 @@ function absenceOf({ after: { view }, event }: KeyEvent, id: BrokerId): string |
   if (broker.state === 'stopped' || cause === 'shutdown') return t().stopped(id);
   if (broker.state === 'crashed') return t().crashed(id);
   if (broker.state === 'paused') return t().wasPaused(id);
-  const isCutOff = isBlocked(view, id, 'controller') || isBlocked(view, 'controller', id);
-  return isCutOff ? t().wasCutOff(id) : null;
+  return isCutOff(view, id) ? t().wasCutOff(id) : null;
+}
+
+function isCutOff(view: ClusterView, broker: BrokerId): boolean {
+  return isBlocked(view, broker, 'controller') || isBlocked(view, 'controller', broker);
 }
 
 export const tellDuplicate: Teller = (track, keyEvent) => {

@@ -65,7 +65,7 @@ export const tellFenced: Teller = (track, keyEvent) => {
   return {
     headline:
       senders.length > 1 && request === 'fetch'
-        ? t().fencedAll(receiver, brokersNamed(senders.toSorted()))
+        ? t().fencedAll(receiver, senders.length)
         : t().fenced(receiver, parties.request),
     facts: [t().epochsDiffer(old, current)],
     reasons: [isNewLeader ? t().senderUnaware(who, leader) : t().senderUnawareOfEpoch(who)],

@@ -1,13 +1,16 @@
-import type { Offset } from '#core/ids';
+import type { BrokerId, Offset } from '#core/ids';
 import { recordsBetween } from '#core/log';
 import { brokerOf, type ClusterView } from '#core/view';
-import { braces, capitalized, ended, quoted } from '#i18n/words';
+import { braces, capitalized, ended, quoted, brokersNamed } from '#i18n/words';
+import { holdersIn } from '../key-events';
 import { stepWords as t } from '../messages/step-words';
 import { modelTelling, obstacleOf, type Teller } from './telling';
 
+const NAMED_MAX = 3;
+
 /** A few records by their values, and more by their number. */
 export function recordsNamed(values: Parameters<typeof quoted>[0]): string {
-  return values.length > 3 ? t().records(values.length) : quoted(values);
+  return values.length > NAMED_MAX ? t().records(values.length) : quoted(values);
 }
 
 function leadersValues(view: ClusterView, from: Offset, to: Offset) {
@@ -22,32 +25,46 @@ export const tellAdvance: Teller = (track, keyEvent) => {
   const { leader, highWatermark } = view.partition;
   const values = leadersValues(view, before.view.partition.highWatermark, highWatermark);
   const records = recordsNamed(values);
-  const isr = brokerOf(view, leader)?.internals?.isr ?? view.partition.isr;
+  const hasAll = (ids: readonly BrokerId[]): boolean =>
+    ids.every((id) => (brokerOf(view, id)?.log.endOffset ?? 0) >= highWatermark);
+  // The picture has the controller's ISR, of which the leader may not have heard yet.
+  const isr = [view.partition.isr, brokerOf(view, leader)?.internals?.isr ?? []].find(
+    (ids) => ids.length > 0 && hasAll(ids),
+  );
   const headline =
     kind === 'commit'
       ? t().commits(records, values.length, highWatermark)
       : t().advancesAgain(highWatermark);
   // Under older rules, the watermark can pass a member of the ISR.
-  if (isr.some((id) => (brokerOf(view, id)?.log.endOffset ?? 0) < highWatermark))
-    return { headline, reasons: modelTelling(track, keyEvent).reasons };
+  if (isr === undefined) return { headline, reasons: modelTelling(track, keyEvent).reasons };
+  const waiting = values.length > NAMED_MAX ? t().newRecords(values.length) : records;
   const reason =
     isr.length === 1
-      ? t().leaderAloneHas(leader ?? '?', records)
-      : t().isrHas(braces(isr), records);
+      ? t().leaderAloneHas(leader ?? '?', waiting)
+      : t().isrHas(braces(isr), waiting);
   return { headline, reasons: [reason, ...(kind === 'commit' ? [t().consumersMayRead] : [])] };
 };
 
-export const tellStall: Teller = (track, { frame, after: { view } }) => {
-  const { highWatermark } = view.partition;
+export const tellStall: Teller = (track, { frame, after: { view, history } }) => {
+  const { leader, highWatermark } = view.partition;
   const record = quoted(leadersValues(view, highWatermark, highWatermark + 1));
   const whyNot = track.whyNotOf(frame, { kind: 'highWatermark' });
   const obstacle = whyNot && (whyNot.holdUp ?? obstacleOf(whyNot));
-  const isOfMember = view.partition.isr.length >= view.settings.minInsyncReplicas;
+  const isr = brokerOf(view, leader)?.internals?.isr ?? view.partition.isr;
+  const holders = isr.length < view.settings.minInsyncReplicas ? [] : holdersIn(view);
+  const members = holders.filter((id) => isr.includes(id));
+  const isAcksOne = view.clients?.producers.some(({ settings }) => settings.acks === '1') === true;
+  const isOfJoiner = members.length === 0 && isr.length >= view.settings.minInsyncReplicas;
+  // A new leader's watermark can be behind what its predecessor had committed.
+  const isCommitted = highWatermark < history.committed.end;
   return {
-    headline: t().stalls(highWatermark, record),
+    headline: (isCommitted ? t().stallsBehind : t().stalls)(highWatermark, record),
+    facts: isAcksOne && !isCommitted ? [t().acknowledgedAnyway] : [],
     reasons: [
+      ...(members.length > 1 ? [t().waitsFor(brokersNamed(members))] : []),
       ...(obstacle === null ? [] : [ended(capitalized(obstacle))]),
-      ...(isOfMember ? [t().needsWholeIsr] : []),
+      ...(members.length === 1 ? [t().needsWholeIsr] : []),
+      ...(isOfJoiner && isr.length < view.partition.replicas.length ? [t().waitsForJoiner] : []),
     ],
   };
 };

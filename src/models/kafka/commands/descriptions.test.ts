@@ -30,7 +30,7 @@ const SENTENCES: readonly (readonly [Command, string])[] = [
   ],
   [
     { type: 'setLink', from: 1, to: 2, state: 'open', delayMs: 30 },
-    'Restore the link from broker 1 to broker 2 with a delay of 30 ms.',
+    'Delay the link from broker 1 to broker 2 by 30 ms.',
   ],
   [{ type: 'disconnect', node: 1 }, 'Isolate broker 1 from the rest of the cluster.'],
   [{ type: 'disconnect', node: 1, peer: 2 }, 'Disconnect broker 1 from broker 2.'],

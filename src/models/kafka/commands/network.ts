@@ -70,7 +70,10 @@ export const NETWORK_COMMANDS = [
     name: () => t().setLinkName,
     describe({ from, to, state, delayMs }) {
       const sentences = { open: t().openLink, held: t().holdLink, cut: t().disconnectLink };
-      return sentences[state](t().link(nodeNamed(from), nodeNamed(to)), withDelay(delayMs));
+      const link = t().link(nodeNamed(from), nodeNamed(to));
+      return state === 'open' && typeof delayMs === 'number'
+        ? t().slowLink(link, milliseconds(delayMs))
+        : sentences[state](link, withDelay(delayMs));
     },
     form: ({
       view: {

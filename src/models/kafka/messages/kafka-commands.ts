@@ -62,6 +62,7 @@ export const kafkaCommands = messages('kafka-commands', {
   reconnectPeerLabel: 'To',
   reconnectPeerHint: 'Leave it empty to restore all connections of the process.',
   setLinkName: 'network fault',
+  slowLink: (link: Value, time: Value) => `Delay ${link} by ${time}.`,
   openLink: (link: Value, delay: Value) => `Restore ${link}${delay}.`,
   holdLink: (link: Value, delay: Value) => `Hold all messages on ${link}${delay}.`,
   disconnectLink: (link: Value, delay: Value) => `Disconnect ${link}${delay}.`,

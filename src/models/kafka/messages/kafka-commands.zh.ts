@@ -60,6 +60,7 @@ export const kafkaCommands: Translation<typeof english> = {
   reconnectPeerLabel: '对端',
   reconnectPeerHint: '留空：恢复该进程的所有连接。',
   setLinkName: '网络故障',
+  slowLink: (link, time) => `让${link}延迟 ${time}。`,
   openLink: (link, delay) => `打开${link}${delay}。`,
   holdLink: (link, delay) => `扣住经由${link}发送的消息${delay}。`,
   disconnectLink: (link, delay) => `切断${link}${delay}。`,

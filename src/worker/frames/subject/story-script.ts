@@ -31,7 +31,15 @@ export function withStory(
   { authoredTo, directedFrom }: { authoredTo: FrameIndex; directedFrom: FrameIndex },
 ): Script {
   const { story } = track;
-  const subjectOf = (step: StoryStep): NamedSubject => ({ topics: topicsOfStep(track, step) });
+  const subjectOf = (step: StoryStep): NamedSubject => {
+    const topics = topicsOfStep(track, step);
+    const { leader } = step.main.after.view.partition;
+    // A deposed leader has a high watermark too.
+    return {
+      topics,
+      ...(topics[0] === 'highWatermark' && leader !== null && { brokers: [leader] }),
+    };
+  };
   // Users can hold the metadata update that announces an ISR change, so that update stays within reach.
   const reachableIn = (step: StoryStep): readonly Topic[] => {
     const isAnnounced = step.main.event.type === 'PartitionChanged';
@@ -136,8 +144,7 @@ export function withStory(
         return stops.find((stop) => stop.frame === frame) ?? own;
       const step = stepAt(frame);
       if (step === undefined || (frame !== step.to && frame !== step.shownAt)) return undefined;
-      const topics = step.isCommanded ? [] : topicsOfStep(track, step);
-      return { firstFrame: step.from, named: { topics } };
+      return { firstFrame: step.from, named: step.isCommanded ? { topics: [] } : subjectOf(step) };
     },
   };
 }

@@ -30,7 +30,14 @@ export function halosOf(
 ): readonly Outline[] {
   const { isFocused, selected, topics, brokers } = emphasis;
   if (!isFocused || selected !== null) return [];
-  const labels = [...marks.labels, ...marks.watermarks.flatMap(({ flag }) => flag ?? [])];
+  // A deposed leader has a flag too, so those of the subject's brokers come first.
+  const flags = marks.watermarks
+    .toSorted(
+      (one, other) =>
+        Number(brokers.includes(other.brokerId)) - Number(brokers.includes(one.brokerId)),
+    )
+    .flatMap(({ flag }) => flag ?? []);
+  const labels = [...marks.labels, ...flags];
   const boxesOf = (topic: Topic): Box[] => [
     ...marks.requests
       .toSorted((one, other) => other.box.x - one.box.x)
