@@ -158,7 +158,11 @@ function checkClaims(run: TrackHandle): void {
       (view, [id], { before }) => !inIsr(before.view, id) && inIsr(view, id),
     );
     claim(/Broker (\d) is still in the ISR/g, (view, [id]) => inIsr(view, id));
-    claim(/Broker (\d) is not in the ISR, so/g, (view, [id]) => !inIsr(view, id));
+    claim(
+      /so the high watermark has to wait/g,
+      (view) => brokerIn(view, `${view.partition.leader}`)?.state === 'running',
+    );
+    claim(/Broker (\d) is not in the ISR\./g, (view, [id]) => !inIsr(view, id));
     claim(
       /(?:Broker (\d) stays the leader|broker (\d) is now the leader|The leader is broker (\d))/g,
       (view, ids) => ids.includes(`${view.partition.leader}`),
@@ -195,7 +199,7 @@ function checkClaims(run: TrackHandle): void {
         .split(', ')
         .every((id) => (brokerIn(view, id)?.log.endOffset ?? 0) >= view.partition.highWatermark),
     );
-    claim(/stalls at (\d+), so (?:consumers cannot read )?(“.*?”)/g, (view, [offset, record]) => {
+    claim(/stalls at (\d+), so (“.*?”) is not/g, (view, [offset, record]) => {
       const log = defined(brokerIn(view, `${view.partition.leader}`)).log;
       const from = Number(offset);
       return (

@@ -17,8 +17,8 @@ export const stepWords = messages('step-words', {
   consumersMayRead: 'Consumers can only read committed records.',
   stalls: (watermark: Value, record: Value) =>
     `The high watermark stalls at ${watermark}, so ${record} is not committed.`,
-  stallsBehind: (watermark: Value, record: Value) =>
-    `The high watermark stalls at ${watermark}, so consumers cannot read ${record}.`,
+  stallsBehind: (watermark: Value) =>
+    `The high watermark stalls at ${watermark}, below that of an earlier leader.`,
   waitsForJoiner: 'The leader also waits for a follower that is about to join the ISR.',
   waitsFor: (who: Value) => `The leader waits for ${who}, which are in the ISR.`,
   acknowledgedAnyway: 'With acks=1, the leader acknowledges records all the same.',
@@ -46,7 +46,7 @@ export const stepWords = messages('step-words', {
   caughtUp: (who: Value, count: number) =>
     `${who} ${count === 1 ? 'has' : 'have'} caught up with the high watermark.`,
   proposalAccepted: 'The leader asked for this change, and the controller accepted it.',
-  belowMinIsr: (min: Value) => `That is below min.insync.replicas=${min}.`,
+  belowMinIsr: (min: Value) => `The ISR is now below min.insync.replicas=${min}.`,
   replicasNow: (who: Value) => `The partition’s replicas are now on ${who}.`,
 
   // Why the controller acts.
@@ -115,6 +115,8 @@ export const stepWords = messages('step-words', {
   retries: 'The producer will retry.',
   commandSkipped: 'That command cannot run.',
   errorIs: (error: Value) => `The error is ${error}.`,
+  didNotLeadYet: (broker: Value) =>
+    `Broker ${broker} was not acting as the leader when the request arrived.`,
   leaderIs: (leader: Value) => `The leader is broker ${leader}.`,
 
   // Records.
@@ -126,6 +128,8 @@ export const stepWords = messages('step-words', {
   newRecords: (count: Value) => `the ${count} records that were waiting`,
   differsFrom: (offset: Value, leader: Value) =>
     `From offset ${offset} on, its log did not match that of broker ${leader}, which it has to follow.`,
+  divergesFrom: (offset: Value, leader: Value) =>
+    `The leader epochs show that its log diverges from broker ${leader}’s at offset ${offset}.`,
   notOnDisk: (offset: Value) => `Its disk has kept nothing from offset ${offset} on.`,
   nothingLost: 'No acknowledged record is lost.',
   lost: (record: Value, others: number) =>
@@ -160,11 +164,13 @@ export const stepWords = messages('step-words', {
   ledWithout: (broker: Value) => `broker ${broker} became the leader without it`,
   notIdempotent:
     'The producer retried without idempotence, so the leader appended the retry as a new record.',
+  retryOvertaken:
+    'Without idempotence, the leader appends retries in the order in which they arrive.',
   sequenceUnknown:
     'The producer retried, and the leader had no batch with that producer epoch and sequence number.',
 
   // What a fault or its repair means for the partition.
-  controllerAway: 'Brokers keep serving clients, but neither the leader nor the ISR can change.',
+  controllerAway: 'Without the controller, neither the leader nor the ISR can change.',
   sessionsLapsed:
     'It has read no heartbeats meanwhile, so even the sessions of healthy brokers have expired.',
   staysLeader: (broker: Value, timeout: Value) =>
@@ -173,7 +179,8 @@ export const stepWords = messages('step-words', {
     `${who} ${count === 1 ? 'is' : 'are'} still in the ISR, so the high watermark has to wait for ${count === 1 ? 'it' : 'them'}.`,
   willBeFenced: (broker: Value, timeout: Value) =>
     `The controller fences broker ${broker} once it has had no heartbeat for ${timeout}.`,
-  mustCatchUp: (broker: Value) => `Broker ${broker} has to catch up before it can join the ISR.`,
+  mustCatchUp: (broker: Value) =>
+    `Broker ${broker} can join the ISR once its log matches the leader’s.`,
   outsideIsr: (broker: Value) => `Broker ${broker} is not in the ISR.`,
   handsOver:
     'The controller first moves any leadership away from that broker, and takes it out of the ISR.',

@@ -15,7 +15,7 @@ export const stepWords: Translation<typeof english> = {
     `broker ${leader} 是 ISR 的唯一成员，所以它自己有 ${records} 就够了。`,
   consumersMayRead: '消费者只能读到已提交的记录。',
   stalls: (watermark, record) => `高水位停在 ${watermark}，所以 ${record} 没有提交。`,
-  stallsBehind: (watermark, record) => `高水位停在 ${watermark}，所以消费者读不到 ${record}。`,
+  stallsBehind: (watermark) => `高水位停在 ${watermark}，低于之前某个 leader 的高水位。`,
   waitsForJoiner: 'leader 也会等待即将加入 ISR 的 follower。',
   waitsFor: (who) => `leader 在等 ISR 中的 ${who}。`,
   acknowledgedAnyway: '在 acks=1 时，leader 仍然会确认记录。',
@@ -36,7 +36,7 @@ export const stepWords: Translation<typeof english> = {
     joined(`broker ${broker} 没能在 ${limit} 的时限内追上，因为`, obstacle, '。'),
   caughtUp: (who) => `${who} 已追上高水位。`,
   proposalAccepted: 'leader 提议了这次变更，controller 接受了它。',
-  belowMinIsr: (min) => `这低于 min.insync.replicas=${min}。`,
+  belowMinIsr: (min) => `ISR 现已低于 min.insync.replicas=${min}。`,
   replicasNow: (who) => `分区的副本现在位于 ${who}。`,
 
   sessionExpired: (broker, timeout) =>
@@ -95,6 +95,7 @@ export const stepWords: Translation<typeof english> = {
   retries: '生产者会重试。',
   commandSkipped: '这条命令无法执行。',
   errorIs: (error) => `错误为 ${error}。`,
+  didNotLeadYet: (broker) => `请求到达时，broker ${broker} 并未担任 leader。`,
   leaderIs: (leader) => `leader 是 broker ${leader}。`,
 
   truncates: (broker, records) => joined(`broker ${broker} 截断日志，去掉了 `, records, '。'),
@@ -104,6 +105,8 @@ export const stepWords: Translation<typeof english> = {
   newRecords: (count) => `等待中的 ${count} 条记录`,
   differsFrom: (offset, leader) =>
     `从偏移量 ${offset} 起，它的日志与它必须跟随的 broker ${leader} 不一致。`,
+  divergesFrom: (offset, leader) =>
+    `leader epoch 表明，它的日志从偏移量 ${offset} 起与 broker ${leader} 的日志分叉。`,
   notOnDisk: (offset) => `它的磁盘没有保住从偏移量 ${offset} 起的任何内容。`,
   nothingLost: '没有已确认的记录丢失。',
   lost: (record, others) =>
@@ -141,16 +144,17 @@ export const stepWords: Translation<typeof english> = {
   wonUnclean: (broker) => `没有它的 broker ${broker} 在 unclean 选举中当选`,
   ledWithout: (broker) => `没有它的 broker ${broker} 成为了 leader`,
   notIdempotent: '生产者在没有幂等性的情况下重试，所以 leader 把重试当作新记录追加了。',
+  retryOvertaken: '没有幂等性时，leader 按重试到达的顺序追加它们。',
   sequenceUnknown: '生产者重试了，而 leader 没有带这个 producer epoch 和序列号的批次。',
 
-  controllerAway: 'broker 继续为客户端服务，但 leader 和 ISR 都无法变更。',
+  controllerAway: '没有 controller，leader 和 ISR 都无法变更。',
   sessionsLapsed: '它在此期间没有读取任何心跳，所以连健康 broker 的会话也过期了。',
   staysLeader: (broker, timeout) =>
     `在 controller 连续 ${timeout} 收不到心跳之前，broker ${broker} 仍是 leader。`,
   staysInIsr: (who) => `${who} 仍在 ISR 中，所以高水位必须等待。`,
   willBeFenced: (broker, timeout) =>
     `controller 连续 ${timeout} 收不到心跳，就会隔离 broker ${broker}。`,
-  mustCatchUp: (broker) => `broker ${broker} 必须先追上，才能加入 ISR。`,
+  mustCatchUp: (broker) => `broker ${broker} 的日志与 leader 一致之后，才能加入 ISR。`,
   outsideIsr: (broker) => `broker ${broker} 不在 ISR 中。`,
   handsOver: 'controller 会先移走它的 leader 身份，并把它移出 ISR。',
 

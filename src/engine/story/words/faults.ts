@@ -76,7 +76,9 @@ function meaningIn(
   const silent = hasController ? hindered('keepSession') : [];
   if (partition.leader !== null && silent.includes(partition.leader))
     return { rank: 0, sentence: t().staysLeader(partition.leader, timeout) };
-  const behind = hindered('keepUp');
+  const hasLeader = brokerOf(view, partition.leader)?.state === 'running';
+  if (!hasLeader && !hasController) return { rank: 0, sentence: t().controllerAway };
+  const behind = hasLeader ? hindered('keepUp') : [];
   if (behind.length > 0)
     return { rank: 1, sentence: t().staysInIsr(capitalized(brokersNamed(behind)), behind.length) };
   if (silent[0] !== undefined) return { rank: 2, sentence: t().willBeFenced(silent[0], timeout) };

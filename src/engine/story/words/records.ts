@@ -27,7 +27,10 @@ export const tellTruncation: Teller = (track, keyEvent) => {
   const { lost } = scoreboardOf(after.view, after.history.produceRequests);
   return {
     headline: t().truncates(broker, records),
-    reasons: [t().differsFrom(to, leader), ...(lost === 0 ? [t().nothingLost] : [])],
+    reasons: [
+      (cause === 'divergence' ? t().divergesFrom : t().differsFrom)(to, leader),
+      ...(lost === 0 ? [t().nothingLost] : []),
+    ],
   };
 };
 
@@ -130,8 +133,10 @@ export const tellDuplicate: Teller = (track, keyEvent) => {
   );
   const isIdempotent = producer?.settings['enable.idempotence'] === true;
   const { headline, reasons } = modelTelling(track, keyEvent);
+  const isReordered = 'copies' in event && event.copies === 1;
+  const plain = isReordered ? t().retryOvertaken : t().notIdempotent;
   return {
     headline,
-    reasons: [isIdempotent ? t().sequenceUnknown : t().notIdempotent, ...reasons],
+    reasons: [isIdempotent ? t().sequenceUnknown : plain, ...reasons],
   };
 };

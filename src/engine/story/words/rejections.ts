@@ -17,15 +17,19 @@ export const tellRejection: Teller = (track, keyEvent) => {
       : modelTelling(track, keyEvent);
   const { error = '' } = rejection ?? {};
   const { leader } = after.view.partition;
-  const isMisdirected =
-    error === 'NOT_LEADER_OR_FOLLOWER' &&
-    leader !== null &&
-    'broker' in event &&
-    event.broker !== leader;
+  const isMisdirected = error === 'NOT_LEADER_OR_FOLLOWER' && leader !== null && 'broker' in event;
+  // The model's own sentence says why a registered leader rejects a hand-made request.
+  const misdirection = !isMisdirected
+    ? []
+    : event.broker !== leader
+      ? [t().leaderIs(leader)]
+      : event.type === 'RecordRetried'
+        ? [t().didNotLeadYet(leader)]
+        : [];
   return {
     headline,
     facts: [headline, ...reasons].some((each) => each.includes(error)) ? [] : [t().errorIs(error)],
-    reasons: [...(isMisdirected ? [t().leaderIs(leader)] : []), ...reasons],
+    reasons: [...misdirection, ...reasons],
   };
 };
 

@@ -58,7 +58,7 @@ export const tellStall: Teller = (track, { frame, after: { view, history } }) =>
   // A new leader's watermark can be behind what its predecessor had committed.
   const isCommitted = highWatermark < history.committed.end;
   return {
-    headline: (isCommitted ? t().stallsBehind : t().stalls)(highWatermark, record),
+    headline: isCommitted ? t().stallsBehind(highWatermark) : t().stalls(highWatermark, record),
     facts: isAcksOne && !isCommitted ? [t().acknowledgedAnyway] : [],
     reasons: [
       ...(members.length > 1 ? [t().waitsFor(brokersNamed(members))] : []),
