@@ -17,5 +17,5 @@ export function captionHeadingOf(
       ? answered.ask
       : answerLine(answered);
   }
-  return position < words.at ? t().endOfStepLabel : '';
+  return position < words.at && words.waitsForEvent !== true ? t().endOfStepLabel : '';
 }

@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
 import { sampled } from '#testing/sweep';
+import { newSandbox } from '#app/features/sandbox/new-sandbox';
 import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { bottomOf, rightOf } from '#app/ui/layout/geometry';
@@ -197,3 +198,23 @@ test.each(['log-truncation', 'deposed-leader-is-fenced'])(
     expect(Math.max(...framesAhead)).toBe(0);
   },
 );
+
+test('the video of a run tells each step from its event on, and hurries through the rest', async () => {
+  const session = new Session(realSimulator().simulator);
+  const wait = (ms: number) => ({ type: 'advanceClock', ms });
+  const commands = [wait(5_000), { type: 'crash', node: 1 }, wait(60_000)];
+  await session.start({
+    type: 'importRun',
+    text: JSON.stringify({ config: newSandbox().config, commands }),
+  });
+  const script = (await scriptOfRun(session)) ?? expect.unreachable();
+  const shots = shotsOf(script, 1);
+  const steps = script.beats.filter(({ automatic }) => automatic !== undefined);
+  expect(steps.map(({ name }) => name)).toContain('Broker 2 is elected');
+  for (const { text, toldAt } of steps)
+    expect(shots.find(({ words }) => words.kind === 'text' && words.text === text)?.frame).toBe(
+      toldAt,
+    );
+  const rest = shots.filter(({ frame, moves }) => moves && frame > (steps.at(-1)?.frame ?? 0));
+  expect(videoMs(rest)).toBeLessThan(20_000);
+});

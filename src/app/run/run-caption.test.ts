@@ -188,7 +188,7 @@ test.each([false, true])(
     const wait = (ms: number) => ({ type: 'advanceClock', ms });
     const commands = [
       ...[wait(30_000), { type: 'pause', node: 1 }, wait(20_000)],
-      ...[{ type: 'resume', node: 1 }, wait(5_000)],
+      ...[{ type: 'resume', node: 1 }, wait(30_000)],
     ];
     const text = JSON.stringify({ config: newSandbox().config, commands });
     await session.open({ type: 'importRun', text });
@@ -207,5 +207,9 @@ test.each([false, true])(
       for (const { pictured } of seen.filter((each) => each.text === step.text))
         expect(pictured).toBeGreaterThanOrEqual(step.toldAt ?? Infinity);
     }
+    // The ordinary traffic after the last step is hurried too.
+    player.playToNextStop();
+    await pass(10_000);
+    expect(session.restsAt).toBe(session.lastFrame);
   },
 );

@@ -179,7 +179,7 @@ function shotsWith(
     chapter = chapterOf(script, part) ?? chapter;
     const words = captionOf(script, part);
     if (beat?.automatic !== undefined) {
-      const [leadUp, rest] = untilTold(script, motion, beat);
+      const [leadUp, rest] = untilEvent(script, motion, beat);
       add(leadUp);
       motion = rest;
     }
@@ -353,17 +353,18 @@ function earlyStart(
   ];
 }
 
-/** An automatic step's caption comes with its event. Until then, the caption says what is in the way. */
-function untilTold(
+/** An automatic step's caption comes with its event. Until then, the caption is that of the frame where the movement began. */
+function untilEvent(
   script: VideoScript,
   motion: readonly Move[],
   { toldAt = 0 }: StepInfo,
 ): readonly [readonly Cut[], readonly Move[]] {
-  const told = motion.findIndex(
-    ({ frame, kind }) => frame > toldAt || (frame === toldAt && kind === 'change'),
-  );
-  const words = headlineAt(script, toldAt - 1);
-  return [motion.slice(0, told).map((move) => ({ ...move, words })), motion.slice(told)];
+  const isBefore = ({ frame, kind }: Move) =>
+    frame < toldAt || (frame === toldAt && kind !== 'change');
+  const found = motion.findIndex((move) => !isBefore(move));
+  const count = found === -1 ? motion.length : found;
+  const words = headlineAt(script, (motion[0]?.frame ?? toldAt) - 1);
+  return [motion.slice(0, count).map((move) => ({ ...move, words })), motion.slice(count)];
 }
 
 /** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
@@ -405,6 +406,7 @@ function captionOf(script: VideoScript, { from, to, beat, answers }: Part): Text
     ? (beat?.name ?? answers?.choices[answers.right]?.label)
     : undefined;
   const text = beat?.text ?? fallback ?? last.text;
+  if (beat?.automatic !== undefined) return { ...last, text, waitsForEvent: true };
   // The title card has shown the problem.
   return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };
 }

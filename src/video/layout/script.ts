@@ -86,6 +86,8 @@ export type Caption =
       readonly letter: string | null;
       /** A voice says the text, so the screen shows only its headline. */
       readonly isSpoken?: true;
+      /** The text is shown only from its event on, so it is never ahead of the stage. */
+      readonly waitsForEvent?: true;
     }
   /** `left`: whole seconds of the pause that are left; null before and after the pause. */
   | { readonly kind: 'question'; readonly at: FrameIndex; readonly left: number | null };

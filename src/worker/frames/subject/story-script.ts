@@ -21,6 +21,13 @@ import type { Script } from './script-shape';
 /** The playing time of a longer step is not worth adding up. */
 const MEASURED_FRAMES_MAX = 40;
 
+/** The frames from one stop to the next: those after `after`, up to and including `to`. */
+interface Way {
+  readonly after: FrameIndex;
+  readonly to: FrameIndex;
+  readonly mayKeepPace: boolean;
+}
+
 /**
  * The script's own stops reach up to frame `authoredTo`, and the story's steps follow. Frames before `directedFrom` stay
  * exactly as the script has them.
@@ -64,20 +71,33 @@ export function withStory(
   /** Null where nothing needs to be hurried. */
   function passageAt(frame: FrameIndex): Passage | null {
     if (frame < Math.max(1, directedFrom)) return null;
-    const place = lastUpTo(stops, frame - 1, (stop) => stop.frame);
-    const step = frame > authoredTo ? stepAhead(story, frame) : undefined;
-    const to = frame > authoredTo ? step?.to : stops[place + 1]?.frame;
-    if (to === undefined) return null;
+    const way = frame > authoredTo ? wayInStory(frame) : wayInScript(frame);
+    if (way === null) return null;
+    const { after, to, mayKeepPace } = way;
     if (!passages.has(to)) {
-      const after = step
-        ? Math.max(0, authoredTo, story[step.previous]?.to ?? 0)
-        : (stops[place]?.frame ?? 0);
       // Set first, because measuring a transition asks for its passage.
       passages.set(to, null);
-      if (step !== undefined || !isBrief(after, to))
-        passages.set(to, new Passage(track, after, to));
+      if (!mayKeepPace || !isBrief(after, to)) passages.set(to, new Passage(track, after, to));
     }
     return passages.get(to) ?? null;
+  }
+
+  function wayInScript(frame: FrameIndex): Way | null {
+    const place = lastUpTo(stops, frame - 1, (stop) => stop.frame);
+    const to = stops[place + 1]?.frame;
+    return to === undefined ? null : { after: stops[place]?.frame ?? 0, to, mayKeepPace: true };
+  }
+
+  function wayInStory(frame: FrameIndex): Way | null {
+    const step = stepAhead(story, frame);
+    const previous = step === undefined ? story.at(-1) : story[step.previous];
+    const after = Math.max(authoredTo, previous?.to ?? 0);
+    if (step !== undefined) return { after, to: step.to, mayKeepPace: false };
+    // After the last step, only a long run of the clock is hurried, so that users see their own writes.
+    const command = track.stepOf(frame);
+    const [from, to] = [track.stepStarts[command] ?? 0, track.lastFrameOf(command)];
+    const isLong = to - Math.max(after, from) > MEASURED_FRAMES_MAX;
+    return isLong ? { after: Math.max(after, from - 1), to, mayKeepPace: false } : null;
   }
 
   /** An author's step keeps its pace if that is quick enough. */
