@@ -40,5 +40,6 @@ export function isLive(command: Command | null | undefined): command is Command 
 
 /** Whether a command only lets time pass. */
 export function isWait(command: Command | null | undefined): boolean {
-  return command?.type === 'advanceClock' || command?.type === 'runUntil';
+  const { type } = (command ?? {}) as { readonly type?: string };
+  return type === 'advanceClock' || type === 'runUntil';
 }

@@ -140,8 +140,8 @@ function handleOf<State>(
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
-    const told = stepUpTo(track.story, frame);
-    if (told?.to === frame && told.state !== undefined) return told.state as State;
+    const entry = stepUpTo(track.story, frame);
+    if (entry?.to === frame && entry.state !== undefined) return entry.state as State;
     // A person asks several questions about one frame, and a debrief about its neighbours.
     if (asked.states[frame - asked.from] === undefined) asked = statesAround(track, model, frame);
     return asked.states[frame - asked.from] as State;

@@ -338,6 +338,8 @@ export class PresentationNavigator {
 
   private conclude(): void {
     if (this.takeaway === null) {
+      // Nothing follows the last step, so a further press only completes its movement.
+      if (this.context.player.playing) this.movement.jumpTo(this.movement.target);
       this.openTryIt();
       return;
     }

@@ -219,6 +219,20 @@ test('a talk shows each of its slides, and each step with its whole narration, i
   }
 });
 
+test('a press during the last step of a run completes its movement', async () => {
+  const { session, presentation, go } = await course(null);
+  const commands = [
+    { type: 'crash', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
+  ];
+  await session.open({ type: 'importRun', text: JSON.stringify({ commands }) });
+  await session.seek(0);
+  await go(1);
+  presentation.go(1);
+  presentation.go(1);
+  expect(session.wanted).toBe(session.run?.beats.at(-1)?.frame);
+});
+
 test('a lesson’s takeaway is a slide after its last step, in both windows', async () => {
   const { session, presentation, go } = await course(null);
   presentation.jump((session.run?.beats.length ?? 0) - 1);

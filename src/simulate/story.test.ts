@@ -117,8 +117,8 @@ function checkCoverage(run: TrackHandle): number {
   return count;
 }
 
-/** Each claim of a text holds in some frame of its step. */
-function checkClaims(run: TrackHandle): void {
+/** Each statement of a text holds in some frame of its step. */
+function checkStatements(run: TrackHandle): void {
   const written = new Set(run.commands.flatMap((one) => ('values' in one ? one.values : [])));
   const parts = storyOf(run).flatMap((step) => {
     expect(step.text.length).toBeGreaterThan(firstSentence(step.text).length);
@@ -129,7 +129,7 @@ function checkClaims(run: TrackHandle): void {
     const partition = run.partitionNames.findIndex((name) => text.startsWith(`${name}: `));
     const tracks = partition === -1 ? eachPartition(run) : [run.inPartition(partition)];
     const frames = tracks.flatMap((one) => one.frames({ from: fromFrame, to: toFrame + 1 }));
-    const claim = (
+    const expectTrue = (
       pattern: RegExp,
       holds: (view: ClusterView, words: string[], frame: Frame) => boolean,
     ) => {
@@ -145,61 +145,61 @@ function checkClaims(run: TrackHandle): void {
 
     expect(text).not.toMatch(/undefined|NaN|\?|\s\s/);
     if (!run.rows.brokers.includes(0)) expect(text).not.toMatch(/broker 0\b/);
-    claim(
+    expectTrue(
       /(?:shrinks to|expands to|ISR is now) (\{.*?\})/g,
       (view, [isr]) => braces(view.partition.isr) === isr,
     );
-    claim(
+    expectTrue(
       /Broker (\d) leaves the ISR/g,
       (view, [id], { before }) => inIsr(before.view, id) && !inIsr(view, id),
     );
-    claim(
+    expectTrue(
       /Broker (\d) joins the ISR/g,
       (view, [id], { before }) => !inIsr(before.view, id) && inIsr(view, id),
     );
-    claim(/Broker (\d) is still in the ISR/g, (view, [id]) => inIsr(view, id));
-    claim(
+    expectTrue(/Broker (\d) is still in the ISR/g, (view, [id]) => inIsr(view, id));
+    expectTrue(
       /so the high watermark has to wait/g,
       (view) => brokerIn(view, `${view.partition.leader}`)?.state === 'running',
     );
-    claim(/Broker (\d) is not in the ISR\./g, (view, [id]) => !inIsr(view, id));
-    claim(
+    expectTrue(/Broker (\d) is not in the ISR\./g, (view, [id]) => !inIsr(view, id));
+    expectTrue(
       /(?:Broker (\d) stays the leader|broker (\d) is now the leader|The leader is broker (\d))/g,
       (view, ids) => ids.includes(`${view.partition.leader}`),
     );
-    claim(
+    expectTrue(
       /Broker (\d) is elected leader in epoch (\d+)/g,
       ({ partition: own }, words) => words.join() === `${own.leader},${own.leaderEpoch}`,
     );
-    claim(
+    expectTrue(
       /Broker (\d) still thinks that it leads/g,
       (view, [id]) =>
         brokerIn(view, id)?.internals?.role === 'leader' && `${view.partition.leader}` !== id,
     );
-    claim(
+    expectTrue(
       /watermark (?:stalls at|advances to|advances again, to) (\d+)/g,
       (view, [offset]) => `${view.partition.highWatermark}` === offset,
     );
-    claim(
+    expectTrue(
       /broker (\d) is paused/gi,
       (view, [id]) => text.includes('an earlier problem') || brokerIn(view, id)?.state === 'paused',
     );
-    claim(
+    expectTrue(
       /broker (\d) has crashed/gi,
       (view, [id]) =>
         text.includes('an earlier problem') || brokerIn(view, id)?.state === 'crashed',
     );
-    claim(/no heartbeat from broker (\d)/g, (view, [id]) => {
+    expectTrue(/no heartbeat from broker (\d)/g, (view, [id]) => {
       const registered = view.controller?.brokers.find(({ brokerId }) => `${brokerId}` === id);
       const timeoutMs = view.controller?.sessionTimeoutMs ?? 0;
       return view.nowMs - (registered?.lastContactMs ?? -Infinity) >= timeoutMs;
     });
-    claim(/Every replica in the ISR \{(.*?)\} now has/g, (view, [isr = '']) =>
+    expectTrue(/Every replica in the ISR \{(.*?)\} now has/g, (view, [isr = '']) =>
       isr
         .split(', ')
         .every((id) => (brokerIn(view, id)?.log.endOffset ?? 0) >= view.partition.highWatermark),
     );
-    claim(/stalls at (\d+), so (“.*?”) is not/g, (view, [offset, record]) => {
+    expectTrue(/stalls at (\d+), so (“.*?”) is not/g, (view, [offset, record]) => {
       const log = defined(brokerIn(view, `${view.partition.leader}`)).log;
       const from = Number(offset);
       return (
@@ -207,19 +207,21 @@ function checkClaims(run: TrackHandle): void {
         quoted(recordsBetween(log, { from, to: from + 1 }).map(({ value }) => value)) === record
       );
     });
-    claim(
+    expectTrue(
       /Broker (\d) truncates (“.*?”) from its log/g,
       (_, [id, records], { event }) =>
         event.type === 'LogTruncated' &&
         `${event.broker}` === id &&
         quoted(event.removed.map(({ value }) => value)) === records,
     );
-    claim(/(“[^”]*”) was (?:acknowledged|counted as written), but/g, (_, [record], { after }) =>
-      slice(after.history.harms.ended)
-        .filter(isOfRecords)
-        .some(({ kind, values }) => kind === 'lost' && quoted(values.slice(0, 1)) === record),
+    expectTrue(
+      /(“[^”]*”) was (?:acknowledged|counted as written), but/g,
+      (_, [record], { after }) =>
+        slice(after.history.harms.ended)
+          .filter(isOfRecords)
+          .some(({ kind, values }) => kind === 'lost' && quoted(values.slice(0, 1)) === record),
     );
-    claim(
+    expectTrue(
       /request has epoch (\d+) and the receiver has epoch (\d+)/g,
       (view, [old, current]) =>
         Number(old) < Number(current) && Number(current) <= view.partition.leaderEpoch,
@@ -253,7 +255,7 @@ describe.each(Object.entries(RUNS))('in random runs with %s', (_, runOf) => {
   });
 
   test('every broker, record and number in a text agrees with the frames', () => {
-    for (const seed of seeds) checkClaims(played(runOf(seed)));
+    for (const seed of seeds) checkStatements(played(runOf(seed)));
   });
 
   test('every prefix has the same closed steps', () => {

@@ -211,9 +211,9 @@ test('the video of a run tells each step from its event on, and hurries through 
   const shots = shotsOf(script, 1);
   const steps = script.beats.filter(({ automatic }) => automatic !== undefined);
   expect(steps.map(({ name }) => name)).toContain('Broker 2 is elected');
-  for (const { text, toldAt } of steps)
+  for (const { text, eventAt } of steps)
     expect(shots.find(({ words }) => words.kind === 'text' && words.text === text)?.frame).toBe(
-      toldAt,
+      eventAt,
     );
   const rest = shots.filter(({ frame, moves }) => moves && frame > (steps.at(-1)?.frame ?? 0));
   expect(videoMs(rest)).toBeLessThan(20_000);

@@ -42,6 +42,7 @@ export class Commands {
   isInChallenge = $state(false);
   /** How many runs of a challenge's clock are queued. */
   private unsettled = $state(0);
+  private queued = $state(0);
   readonly isSettling: boolean = $derived(this.unsettled > 0);
   private autoplay = $state(readSaved(AUTOPLAY_KEY) !== 'off');
   /** Set where something else decides when the clock runs, such as a recording script. */
@@ -55,7 +56,16 @@ export class Commands {
     private readonly ui: UiContext,
     private readonly say: (message: string) => void,
   ) {
-    this.enqueue = actionQueue(session, player);
+    const enqueue = actionQueue(session, player);
+    this.enqueue = (action) => {
+      this.queued += 1;
+      return enqueue(action).finally(() => (this.queued -= 1));
+    };
+  }
+
+  /** Whether an action has been asked for, and its picture is still to come. */
+  get isPending(): boolean {
+    return this.queued > 0;
   }
 
   /** Whether an action in a paused run starts the clock, so that its effects show. The browser remembers it. */

@@ -181,6 +181,29 @@ test('Continue is offered only once a skip has arrived, and not after a further 
   expect(story.awaited).toBeNull();
 });
 
+test('Skip works after an undo, in a branch', async () => {
+  const { session, player, commands, story } = await playing(busyKafka(2_000));
+  await pass(12_000);
+  for (const node of [1, 2]) {
+    commands.perform({ type: 'crash', node });
+    await pass(500);
+  }
+  commands.undoOrRedo('undo');
+  await pass(500);
+  expect([session.run?.redo, player.playing, story.canSkip]).toEqual(['crash', false, true]);
+  void story.skip();
+  await pass(12_000);
+  expect([story.awaited?.name, session.run?.family.length]).toEqual(['Broker 2 is elected', 2]);
+});
+
+test('in a long wait without events, the caption says what is in the way', async () => {
+  const { commands, caption } = await playing(modelOf('kafka').defaultConfig);
+  await pass(1_000);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(25_000);
+  expect(caption.text).toBe('Broker 2 leads, and broker 1 is out of the ISR. Broker 1 is down.');
+});
+
 test('a busy cluster does not hurry through an ISR shrink', async () => {
   const { session, commands } = await playing(busyKafka(200, '1'));
   await pass(2_000);

@@ -58,7 +58,7 @@ export class PlayableRun implements Playable {
     const step = this.session.run?.beats.find((beat) => beat.frame === frame);
     if (step === undefined || step.text === null) return 0;
     // A caption that waits for its event has not been read on the way, unless it stays on the way to the next.
-    const isUnread = step.toldAt !== undefined && step.keepsPrevious !== true;
+    const isUnread = step.eventAt !== undefined && step.keepsPrevious !== true;
     return readingHoldMs(step.text, isUnread ? 0 : playedMs);
   }
 

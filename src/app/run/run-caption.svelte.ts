@@ -1,7 +1,9 @@
+import { NEWS_MS } from '#engine/stretch';
 import { firstSentence } from '#i18n/words';
 import type { Answer, FrameData, RunInfo, StepInfo, Summary } from '#worker/protocol/index';
 import type { Discovery } from './discovery.svelte';
-import { phaseOf, reachedFrame } from './motion';
+import type { Moment } from './moment';
+import { motionOf, phaseOf, reachedFrame } from './motion';
 import type { Opening } from './opening.svelte';
 import { PacedCaption } from './paced-caption.svelte';
 import type { Predictions } from './predictions.svelte';
@@ -33,7 +35,8 @@ export class RunCaption {
   private readonly pictured: FrameData | null = $derived.by(() => {
     const { moment } = this.session;
     if (moment === null) return null;
-    return this.player().hasSteppedTo(moment.frame.index) ? moment.frame : reachedFrame(moment);
+    const isReached = this.player().hasSteppedTo(moment.frame.index) || isInLongWait(moment);
+    return isReached ? moment.frame : reachedFrame(moment);
   });
   /** Null at a frame that speaks for itself. */
   readonly summary: Summary | null = $derived.by(() => {
@@ -106,11 +109,7 @@ export class RunCaption {
   });
   /** Whether playback is on the way to the step that is narrated, so that the words are ahead of the picture. */
   readonly isAhead: boolean = $derived(
-    (this.step?.toldAt ?? this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
-  );
-  /** Whether it tells a step of the run's story. */
-  readonly isStoryStep: boolean = $derived(
-    this.summary?.isStep === true && this.summary.sentence === this.text,
+    (this.step?.eventAt ?? this.step?.frame ?? 0) > (this.pictured?.index ?? 0),
   );
 
   constructor(
@@ -166,7 +165,7 @@ export class RunCaption {
     );
     if (question !== undefined)
       return question.leadUp === null ? null : { text: question.leadUp, step: null };
-    if ((this.pictured?.index ?? 0) >= (next?.toldAt ?? 0)) return narrationOf(next);
+    if ((this.pictured?.index ?? 0) >= (next?.eventAt ?? 0)) return narrationOf(next);
     return next?.keepsPrevious === true
       ? narrationOf(beats.findLast(({ frame }) => frame < index))
       : null;
@@ -177,4 +176,14 @@ export class RunCaption {
 function narrationOf(step: StepInfo | undefined): Words | null {
   if (step === undefined || step.automatic !== undefined) return null;
   return step.text === null ? null : { text: step.text, step };
+}
+
+/** Whether only time has passed for so long that the frame before is no news. */
+function isInLongWait(moment: Moment): boolean {
+  const { before, frame } = moment;
+  const isState = frame.event.type === 'ClockAdvanced' && frame.summary?.frame === null;
+  const isOwn = frame.staging.use === 'free play';
+  return (
+    isState && isOwn && before !== null && motionOf(moment).nowMs - before.view.nowMs > NEWS_MS
+  );
 }

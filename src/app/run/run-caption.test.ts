@@ -135,7 +135,7 @@ test.each([2, 5] as const)(
     seen.slice(1).forEach(({ text, at, pictured }, before) => {
       const step = steps.find((each) => each.text === text);
       // Only a step cuts another caption short, and only a step names a record.
-      if (step !== undefined) expect(pictured).toBeGreaterThanOrEqual(step.toldAt ?? Infinity);
+      if (step !== undefined) expect(pictured).toBeGreaterThanOrEqual(step.eventAt ?? Infinity);
       else expect(text).not.toContain('“');
       if (step === undefined && before > 0)
         expect(at - (seen[before]?.at ?? 0)).toBeGreaterThanOrEqual(CAPTION_MS - PAINT_MS);
@@ -205,7 +205,7 @@ test.each([false, true])(
       await pass(PAINT_MS);
       expect([session.restsAt, caption.text]).toEqual([step.frame, step.text]);
       for (const { pictured } of seen.filter((each) => each.text === step.text))
-        expect(pictured).toBeGreaterThanOrEqual(step.toldAt ?? Infinity);
+        expect(pictured).toBeGreaterThanOrEqual(step.eventAt ?? Infinity);
     }
     // The ordinary traffic after the last step is hurried too.
     player.playToNextStop();

@@ -32,7 +32,7 @@ export class StoryPlayer {
     if (step === undefined || stop?.generation !== session.generation) return null;
     if (stop.commandedAt !== this.commandedAt) return null;
     // On the way there, Next has to lead to the step, and not past it.
-    if (!stop.hasArrived && (this.player().playing || session.index < (step.toldAt ?? 0)))
+    if (!stop.hasArrived && (this.player().playing || session.index < (step.eventAt ?? 0)))
       return null;
     return session.index >= step.firstFrame - 1 && session.index <= step.frame ? step : null;
   });
@@ -41,7 +41,7 @@ export class StoryPlayer {
   readonly canSkip: boolean = $derived.by(() => {
     const { run, index } = this.session;
     const { canGoLive, isLive } = this.player();
-    if (run === null || !canGoLive || run.redo !== null) return false;
+    if (run === null || !canGoLive) return false;
     const hasClock = run.capabilities.network || run.live.from !== null;
     return hasClock && (isLive || index >= run.endsFrom);
   });
@@ -93,12 +93,14 @@ export class StoryPlayer {
     this.stop = null;
     this.player().stop();
     await session.settled();
+    // Undone commands stay with their run, so the clock goes on in a branch.
+    if (session.run?.redo !== null && !(await session.branch())) return;
     const { run, generation, index } = session;
     if (run === null) return;
     const { runId, live } = run;
     const isWanted = (): boolean =>
       session.generation === generation && session.index === index && !this.player().playing;
-    const next = () => shownSteps(session).find(({ toldAt = 0 }) => toldAt > index);
+    const next = () => shownSteps(session).find(({ eventAt = 0 }) => eventAt > index);
     for (let endMs = live.endMs; next() === undefined && endMs < live.endMs + LOOK_AHEAD_MS;) {
       const hasRun = await session.advanceLive(endMs + TICK_MS);
       if (!hasRun || !isWanted()) return;

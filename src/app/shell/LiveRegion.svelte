@@ -2,10 +2,11 @@
   import { shell as t } from './messages/shell';
   import { foreign } from '#i18n/format';
   import { getRunContext } from '../run/context';
+  import { announcedStep } from './announced-step';
 
   /** Announces the frame to screen readers once the playhead rests: its narration or else its sentence, and an open question. While a run plays, it announces each step. */
   const { silent = false }: { silent?: boolean } = $props();
-  const { session, player, narrative, predictions, prompts, caption } = getRunContext();
+  const { session, player, narrative, predictions, prompts, caption, commands } = getRunContext();
   const { run, moment } = $derived(session);
   /** With reduced motion, playback shows whole frames, too fast to be spoken. */
   const isBetweenSteps = $derived(
@@ -17,6 +18,7 @@
       !player.moving &&
       !player.dragging &&
       !silent &&
+      !commands.isPending &&
       prompts.current !== 'verdict',
   );
   /** Each move of a slider is answered with its result alone. */
@@ -25,8 +27,14 @@
     narrative.index === 0 && prompts.separatesProblem ? caption.text : narrative.narration,
   );
   const isAsking = $derived(prompts.current === 'question');
+  let announced: ReturnType<typeof announcedStep> = null;
+  const step = $derived.by(() => {
+    const { summary } = caption;
+    announced = announcedStep(announced, { summary, rests, isPlaying: player.playing && !silent });
+    return announced;
+  });
   const sentence = $derived.by(() => {
-    if (!rests) return player.playing && !silent && caption.isStoryStep ? caption.text : '';
+    if (step !== null || !rests) return step?.sentence ?? '';
     // A narration has said all that its last event could, unless a question takes its place.
     if (result !== null || (isAsking ? caption.isState : narration !== null)) return '';
     return ((narration === null ? caption.summary : null) ?? moment?.frame)?.sentence;
@@ -34,7 +42,7 @@
 </script>
 
 <p class="visually-hidden" aria-live="polite" data-testid="spoken">
-  {rests && result === null ? t().frameNumber(narrative.index) : ''}
+  {rests && result === null && step === null ? t().frameNumber(narrative.index) : ''}
   <span data-testid="spoken-sentence">{sentence}</span>
   <span lang={run && foreign(run.language)}>
     {rests && !isAsking ? (result ?? narration) : ''}

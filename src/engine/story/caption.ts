@@ -34,7 +34,12 @@ export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
     if (!isNews) break;
     if (concernsPartition(step, track.partition)) return captionOfStep(track, step);
   }
-  return isClock ? stateAt(track, frame) : captionOfEvents(track, { from, to: frame + 1 });
+  // The opening's own sentence speaks of the first partition.
+  const isOpeningOfOne =
+    command === 0 && track.partition !== null && track.partitionNames.length > 0;
+  return isClock || isOpeningOfOne
+    ? stateAt(track, frame)
+    : captionOfEvents(track, { from, to: frame + 1 });
 }
 
 /** Sums up a stretch by its gravest step, and by its last one, which the picture shows. */

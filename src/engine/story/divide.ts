@@ -60,7 +60,11 @@ const ECHOES: readonly EventType[] = [
 const SENDS: readonly EventType[] = ['RecordSent', 'ProduceSent', 'RecordsAppended'];
 
 const NO_MEMORY: Memory = { hasCommitted: false, partitions: [], failures: [] };
-const UNTOLD: PartitionMemory = { watermark: 'moving', electedMs: -Infinity, hasTwoLeaders: false };
+const UNTOUCHED: PartitionMemory = {
+  watermark: 'moving',
+  electedMs: -Infinity,
+  hasTwoLeaders: false,
+};
 
 /** The command that is being recorded. */
 export interface RecordedCommand {
@@ -174,7 +178,7 @@ function keyEventsOf<State>(
       event,
       before: partitions?.before.situations[partition] ?? before,
       after: partitions?.after.situations[partition] ?? after,
-      memory: memory.partitions[partition] ?? UNTOLD,
+      memory: memory.partitions[partition] ?? UNTOUCHED,
     };
     const found: Found[] = [];
     findChanges(found, change, memory.hasCommitted);
@@ -292,7 +296,7 @@ function remembering(memory: Memory, { kind, key, partition, views }: KeyEvent):
   const isOfWatermark = kind === 'stall' || kind === 'advance' || kind === 'commit';
   const isFailure = FAILURES.includes(kind);
   const partitions = views.map((view, index): PartitionMemory => {
-    const known = memory.partitions[index] ?? UNTOLD;
+    const known = memory.partitions[index] ?? UNTOUCHED;
     const is = (wanted: StepKind): boolean => kind === wanted && partition === index;
     const isNews = !isOfWatermark && !isFailure && known.watermark === 'resumed';
     let watermark = isNews ? 'moving' : known.watermark;

@@ -1,10 +1,13 @@
 import type { SimulationEvent } from '#core/event';
+import type { PartitionIndex } from '#core/ids';
 import { capitalized, nodeNamed } from '#i18n/words';
 import { stepNames as t } from './messages/step-names';
-import type { StoryStep } from './step';
+import { keyEventsIn, mainOf, type StoryStep } from './step';
 
-/** A few words for the timeline. */
-export function nameOfStep({ main, keyEvents }: StoryStep): string {
+/** A few words for the timeline. The step must concern the `partition`, for which null means the whole cluster. */
+export function nameOfStep(step: StoryStep, partition: PartitionIndex | null = null): string {
+  const keyEvents = keyEventsIn(step, partition);
+  const main = mainOf(keyEvents);
   const { kind, event, after, rejection } = main;
   switch (kind) {
     case 'election':

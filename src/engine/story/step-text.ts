@@ -6,7 +6,14 @@ import { brokersNamed, namedPartitions, paragraph, wordCount } from '#i18n/words
 import type { TrackHandle } from '../track-handle';
 import { conditionIn } from './cluster-state';
 import { stepWords as t } from './messages/step-words';
-import { byGravity, mainOf, type KeyEvent, type StepKind, type StoryStep } from './step';
+import {
+  byGravity,
+  keyEventsIn,
+  mainOf,
+  type KeyEvent,
+  type StepKind,
+  type StoryStep,
+} from './step';
 import { tellFault } from './words/faults';
 import { tellIsrChange, tellProposal } from './words/isr';
 import { tellElection, tellStepDown, tellTwoLeaders } from './words/leadership';
@@ -54,13 +61,12 @@ const known = new WeakMap<
 >();
 
 /** If `track` shows one of several partitions, the step must concern it, and the text leaves the others out. */
-export function textOfStep(track: TrackHandle, { keyEvents }: StoryStep): StepText {
+export function textOfStep(track: TrackHandle, step: StoryStep): StepText {
+  const { keyEvents } = step;
   const [language, { partition }] = [chosen(), track];
   const cached = known.get(keyEvents);
   if (cached?.language === language && cached.partition === partition) return cached.text;
-  const own = keyEvents.filter(
-    (each) => partition === null || (each.partition ?? partition) === partition,
-  );
+  const own = keyEventsIn(step, partition);
   const text = compose(
     track,
     own.filter((each) => !isImplied(each, own)),
@@ -110,7 +116,7 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
     const [first] = some;
     const isOfWatermark = kind === main.kind && (kind === 'stall' || kind === 'advance');
     const summary = isOfWatermark ? null : inPartitions(kind, named);
-    if (summary !== null || first === undefined) return summary ?? [];
+    if (summary !== null) return summary;
     if (kind === main.kind && first.key === main.key) return t().alsoIn(namedPartitions(named));
     const { headline, facts = [] } = tell(first);
     const also = named.length > 1 ? [t().alsoIn(namedPartitions(named.slice(1)))] : [];

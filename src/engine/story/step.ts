@@ -141,11 +141,18 @@ export function stepsIn(story: Story, after = -1, upTo = Infinity): readonly Sto
   return steps.reverse();
 }
 
-/** Whether a step tells anything about a partition. Null stands for the whole cluster. */
-export function concernsPartition(step: StoryStep, partition: PartitionIndex | null): boolean {
-  return (
-    partition === null || step.keyEvents.some((each) => (each.partition ?? partition) === partition)
+/** What a step tells about a partition. Null stands for the whole cluster. */
+export function keyEventsIn(
+  { keyEvents }: StoryStep,
+  partition: PartitionIndex | null,
+): readonly KeyEvent[] {
+  return keyEvents.filter(
+    (each) => partition === null || (each.partition ?? partition) === partition,
   );
+}
+
+export function concernsPartition(step: StoryStep, partition: PartitionIndex | null): boolean {
+  return partition === null || keyEventsIn(step, partition).length > 0;
 }
 
 /** Sorts the gravest first. */

@@ -357,13 +357,13 @@ function earlyStart(
 function untilEvent(
   script: VideoScript,
   motion: readonly Move[],
-  { toldAt = 0 }: StepInfo,
+  { eventAt = 0 }: StepInfo,
 ): readonly [readonly Cut[], readonly Move[]] {
   const isBefore = ({ frame, kind }: Move) =>
-    frame < toldAt || (frame === toldAt && kind !== 'change');
+    frame < eventAt || (frame === eventAt && kind !== 'change');
   const found = motion.findIndex((move) => !isBefore(move));
   const count = found === -1 ? motion.length : found;
-  const words = headlineAt(script, (motion[0]?.frame ?? toldAt) - 1);
+  const words = headlineAt(script, (motion[0]?.frame ?? eventAt) - 1);
   return [motion.slice(0, count).map((move) => ({ ...move, words })), motion.slice(count)];
 }
 

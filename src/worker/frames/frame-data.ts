@@ -56,13 +56,13 @@ export function frameData(
   const last = whole?.last ?? frame.index;
   const partition = partitionNameOf(track);
   const caption = summaryAt(track, last, script);
-  const told = caption?.frame ?? null;
+  const captioned = caption?.frame ?? null;
   const explained =
     frameOnTopic(track, last, script.stepEndingAt(last)) ??
-    (told === null ? undefined : track.frame(told));
+    (captioned === null ? undefined : track.frame(captioned));
   const summary = caption && {
     sentence: caption.text,
-    frame: told,
+    frame: captioned,
     ...(caption.step && { isStep: true as const }),
     answer: explained === undefined ? null : frameAnswer(track, explained),
   };

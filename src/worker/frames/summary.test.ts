@@ -36,12 +36,12 @@ function checkHeadlines(track: TrackHandle): void {
   const script = scriptOf(null, track, 0);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
     const { index, step, after } = frame;
-    const { text, step: told } = captionAt(track, index);
+    const { text, step: storyStep } = captionAt(track, index);
     expect(text).not.toMatch(ONLY_TIME);
     const { type } = track.commands[step - 1] ?? {};
-    if (told === undefined && (type === 'advanceClock' || type === 'runUntil'))
+    if (storyStep === undefined && (type === 'advanceClock' || type === 'runUntil'))
       expect(text).not.toBe(sentenceAt(track, index));
-    expect(told?.to ?? 0).toBeLessThanOrEqual(index);
+    expect(storyStep?.to ?? 0).toBeLessThanOrEqual(index);
     const { phases } = frameData(track, frame, { columns: 4, script }).transition;
     for (const { flights } of phases)
       expect(flights.filter(isRejected).length).toBeLessThanOrEqual(1);
@@ -51,7 +51,8 @@ function checkHeadlines(track: TrackHandle): void {
       const [, members = isr.join(', ')] = /ISR is (?:now )?\{([^}]*)\}/.exec(caption) ?? [];
       expect(members, caption).toBe(isr.join(', '));
     }
-    const [, named = leader] = /Broker (\d) (?:is elected leader|leads)/.exec(text) ?? [];
+    const [, named = leader] =
+      /Broker (\d) (?:is elected leader|is the leader in epoch|leads)/.exec(text) ?? [];
     expect(`${named}`, text).toBe(`${leader}`);
   }
 }

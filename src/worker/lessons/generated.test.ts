@@ -77,13 +77,14 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
   let from = 1;
   for (const { step, beat } of steps) {
     const last = played.lastFrameOf(step);
-    const told = stepsIn(played.story, from - 1, last).filter(
+    const recent = stepsIn(played.story, from - 1, last).filter(
       ({ to }) => timeOf(played, to) >= timeOf(played, last) - 1_000,
     );
     // The user's last action has a step even if nothing came of it.
-    if (told.length === 0) expect(step).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
+    if (recent.length === 0)
+      expect(step).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
     else
-      expect(told.map((each) => textOfStep(played, each).headline)).toContain(
+      expect(recent.map((each) => textOfStep(played, each).headline)).toContain(
         firstSentence(beat.text),
       );
     if (last - from < 1_000) {

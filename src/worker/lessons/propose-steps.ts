@@ -21,9 +21,9 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
   const room = Math.min(PROPOSED_STEPS_MAX, LESSON_COMMANDS_MAX - plain.steps.length);
   // The lesson includes the user's last action, even if nothing came of it.
   const acted = track.commands.findLastIndex((command) => !isWait(command)) + 1;
-  const isUntold =
+  const hasNoStep =
     acted > narrated && (track.story.at(-1)?.to ?? 0) < (track.stepStarts[acted] ?? 0);
-  const needed = isUntold ? [track.lastFrameOf(acted)] : [];
+  const needed = hasNoStep ? [track.lastFrameOf(acted)] : [];
   const moments = momentsOf(track, { after: narrated, most: room, needed });
   const split = await withProgress(splitting(plain, track, moments), t().proposingSteps);
   // A step can end a few frames after its event, so the words come from the run as it is played.

@@ -283,8 +283,8 @@ export interface StepInfo {
   readonly nowMs: Ms;
   readonly text: string | null;
   /** The frame from which the text is true. Without one, it is announced on the whole way to the step. */
-  readonly toldAt?: FrameIndex;
-  /** Set if the text of the step before stays true until `toldAt`, so that the run's story need not fill in. */
+  readonly eventAt?: FrameIndex;
+  /** Set if the text of the step before stays true until `eventAt`, so that the run's story need not fill in. */
   readonly keepsPrevious?: true;
   /** Only for a step of the run's story. */
   readonly automatic?: AutomaticStep;
@@ -299,8 +299,8 @@ interface AutomaticStep {
   readonly isCommanded: boolean;
   /** Whether it is the run's first consequence of its kind, at which live play stops. */
   readonly isDiscovery: boolean;
-  /** The names of the partitions that it concerns; null for all. */
-  readonly partitions: readonly string[] | null;
+  /** Its name in each partition that it concerns; null in a run with one partition. */
+  readonly nameByPartition: Readonly<Record<string, string>> | null;
 }
 
 /** Asked while the playhead is just before `step`. */

@@ -13,7 +13,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
 import { sameData } from '../storage/same-data';
-import { LISTED_STEPS_MAX, storyStepsOf, withToldAt } from './story-steps';
+import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
 /** The scenario's narration and questions for the steps that a run shares with it. */
 export interface Lesson {
@@ -56,8 +56,8 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: G
 /** The course and the library announce each step under a label. The home page and a user's captions have none. */
 function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[]) {
   if (scenarioId === ONE_MINUTE.scenarioId)
-    return withToldAt(track, steps, { keepsPrevious: true });
-  return isUserLessonId(scenarioId) ? withToldAt(track, steps) : steps;
+    return withEventFrames(track, steps, { keepsPrevious: true });
+  return isUserLessonId(scenarioId) ? withEventFrames(track, steps) : steps;
 }
 
 /** How many leading steps of the run are the scenario's; none with another configuration. */

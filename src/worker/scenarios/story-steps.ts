@@ -29,7 +29,9 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
   );
   return steps.slice(-LISTED_STEPS_MAX).map((step) => {
     const { from, to, shownAt, main, isCommanded } = step;
-    const names = track.partitionNames.filter((_, index) => concernsPartition(step, index));
+    const names = track.partitionNames.flatMap((name, index) =>
+      concernsPartition(step, index) ? [[name, nameOfStep(step, index)] as const] : [],
+    );
     return {
       label: `${main.kind}-${main.frame}`,
       name: nameOfStep(step),
@@ -38,27 +40,27 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
       firstFrame: Math.max(from, after + 1),
       frame: to,
       nowMs: timeOf(track, to),
-      toldAt: main.frame,
+      eventAt: main.frame,
       automatic: {
         kind: main.kind,
         shownAt,
         isCommanded,
         isDiscovery: discoveries.has(step),
-        partitions: names.length === track.partitionNames.length ? null : names,
+        nameByPartition: names.length === 0 ? null : Object.fromEntries(names),
       },
     };
   });
 }
 
 /** The steps with captions that wait for their last key event, instead of announcing it. */
-export function withToldAt(
+export function withEventFrames(
   track: TrackHandle,
   steps: readonly StepInfo[],
   added: Pick<StepInfo, 'keepsPrevious'> = {},
 ): readonly StepInfo[] {
   return steps.map((info, at) => {
     const after = steps[at - 1]?.frame ?? 0;
-    const toldAt = stepsIn(track.story, after, info.frame).at(-1)?.main.frame ?? 0;
-    return toldAt > after ? { ...info, toldAt, ...added } : info;
+    const eventAt = stepsIn(track.story, after, info.frame).at(-1)?.main.frame ?? 0;
+    return eventAt > after ? { ...info, eventAt, ...added } : info;
   });
 }

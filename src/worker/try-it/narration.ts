@@ -57,7 +57,7 @@ function infoAt(
         firstFrame: 0,
         frame,
         nowMs: track.rows.nowMs[frame] ?? 0,
-        ...(captionedFrom === 0 && { toldAt: frame }),
+        ...(captionedFrom === 0 && { eventAt: frame }),
       },
     ],
     tryIt: {

@@ -15,7 +15,7 @@ import { whatIf as t } from '../messages/what-if';
 import type { Staging, StepInfo } from '../protocol';
 import { wordsFor } from '../runs/chosen-steps';
 import type { Narration } from '../runs/open-run';
-import { withToldAt } from '../scenarios/story-steps';
+import { withEventFrames } from '../scenarios/story-steps';
 import type { WhatIfAnswer } from './answer';
 import { fits, fitted } from './slide';
 
@@ -88,7 +88,12 @@ export function narrationOf(
         causes: lines,
         notes: [headline, ...causes, ...narrated.opening()],
       };
-      return { language: chosen().language, beats: withToldAt(track, beats), tryIt: null, whatIf };
+      return {
+        language: chosen().language,
+        beats: withEventFrames(track, beats),
+        tryIt: null,
+        whatIf,
+      };
     },
   };
 }

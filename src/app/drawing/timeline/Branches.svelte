@@ -38,7 +38,7 @@
       {/each}
     </select>
   </div>
-  <div class="buttons">
+  <div class="buttons" class:above-names={run.isOwn}>
     {#each branchButtons(points, scale, until) as { run: other, divergesAfter, x, label } (other.runId)}
       {@const description = t().openBranchButton(branchName(other), divergesAfter)}
       <button
@@ -89,6 +89,9 @@
     position: absolute;
     inset: -17px 0 auto;
     z-index: 3;
+  }
+  .above-names {
+    top: -23px;
   }
   button {
     position: absolute;

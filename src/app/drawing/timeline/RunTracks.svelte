@@ -75,6 +75,7 @@
   const hasWatermark = $derived(
     session.moment?.frame.staging.withheld.includes('highWatermark') !== true,
   );
+  const steps = $derived(shownSteps({ run, partition: session.partition }));
   // One computation, because Svelte visits every mark once for each path that leads to it from the run.
   const drawn = $derived(
     drawnRun({
@@ -86,7 +87,7 @@
       range: zoom.range,
       details: zoom.details,
       unrevealed: prompts.unrevealed,
-      steps: shownSteps({ run, partition: session.partition }),
+      steps,
       hasWatermark,
       width,
       detailed,
@@ -122,7 +123,7 @@
       (each) => each.isUnderReplicated,
     ).length;
     const position = count === undefined ? frame : t().positionUnderReplicated(frame, count);
-    const step = run.beats[reachedStep(run.beats, index) ?? -1];
+    const step = steps[reachedStep(steps, index) ?? -1];
     if (step === undefined) return position;
     return (step.frame < index ? t().positionAfterStep : t().positionAtStep)(position, step.name);
   });

@@ -28,7 +28,7 @@
   /** Under one of a step's earlier events, its narration says where the step leads, unless a question comes first. */
   const ahead = $derived.by(() => {
     const { step, index } = narrative;
-    if (step === null || step.toldAt !== undefined || index >= step.frame) return null;
+    if (step === null || step.eventAt !== undefined || index >= step.frame) return null;
     return (predictions.nextUnansweredAt ?? Infinity) < step.frame ? null : step.text;
   });
   const narration = $derived(

@@ -68,7 +68,7 @@ export const stepWords = messages('step-words', {
     `Broker ${leader} becomes the leader in epoch ${epoch}, by an unclean election.`,
   electedWhileDown: (leader: Value, epoch: Value) =>
     `Broker ${leader} is elected leader in epoch ${epoch}, although that broker is down.`,
-  notNoticed: 'The controller has not noticed that yet.',
+  notNoticed: (broker: Value) => `The controller does not know yet that broker ${broker} is down.`,
   fromIsr: 'The new leader comes from the ISR.',
   fromElr:
     'The new leader is an eligible leader replica (ELR): it left the ISR with every committed record.',

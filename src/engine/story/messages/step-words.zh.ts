@@ -56,7 +56,7 @@ export const stepWords: Translation<typeof english> = {
     `broker ${leader} 通过 unclean 选举成为 epoch ${epoch} 的 leader。`,
   electedWhileDown: (leader, epoch) =>
     `broker ${leader} 当选为 epoch ${epoch} 的 leader，尽管它已经停机。`,
-  notNoticed: 'controller 还没有察觉到这一点。',
+  notNoticed: (broker) => `controller 还不知道 broker ${broker} 已停止运行。`,
   fromIsr: '新 leader 来自 ISR。',
   fromElr: '新 leader 是一个合格 leader 副本（ELR）：它离开 ISR 时拥有所有已提交的记录。',
   preferred: '它是首选 leader，并且在 ISR 中。',

@@ -1,5 +1,5 @@
 import { brokerOf, isUp } from '#core/view';
-import { brokersNamed, capitalized } from '#i18n/words';
+import { brokersNamed, capitalized, paragraph } from '#i18n/words';
 import { deposedLeadersIn } from '../key-events';
 import { stepWords as t } from '../messages/step-words';
 import type { KeyEvent } from '../step';
@@ -35,7 +35,7 @@ export const tellElection: Teller = (track, keyEvent) => {
   const own = brokerOf(after.view, leader);
   if (!isUp(own?.state)) {
     const headline = t().electedWhileDown(leader, leaderEpoch);
-    return { headline, facts, reasons: [t().notNoticed, ...cause] };
+    return { headline, facts, reasons: [paragraph([...cause, t().notNoticed(leader)])] };
   }
   if (election === 'lastKnown' || election === 'preferred')
     return { headline: elected, facts, reasons: [t()[election], ...cause] };

@@ -5,7 +5,9 @@ import { overviewOf } from '#engine/overview';
 import { readAs } from '#files/read-file';
 import { modelOf } from '#models/index';
 import { openTrack } from '#models/load';
+import type { RunInfo } from '#worker/protocol/index';
 import { storyStepsOf } from '#worker/scenarios/story-steps';
+import { shownSteps } from '../../../run/shown-steps';
 import { bandOf } from './bands';
 import { frameScale } from './scale';
 import { markersOf } from './steps';
@@ -59,4 +61,22 @@ test('a zone’s failure is one step, and a later crash another', async () => {
     'Zone fails',
     'Broker 2 crashes',
   ]);
+});
+
+test('an opened partition names a step by what happened there', async () => {
+  const file = { config: { kafka: { topics: [{ name: 't', partitions: 3 }] } }, commands: [] };
+  const track = await openTrack(
+    'kafka',
+    readAs('run', { text: JSON.stringify(file), name: null }).config,
+  );
+  track.perform({ type: 'crash', node: 1 });
+  track.perform({ type: 'advanceClock', ms: 12_000 });
+  const run = { beats: storyStepsOf(track, 0) } as RunInfo;
+  track.partitionNames.forEach((partition, index) => {
+    const isElected = track.inPartition(index).end.view.partition.leaderEpoch > 0;
+    expect(shownSteps({ run, partition }).at(-1)?.name).toMatch(
+      isElected ? /is elected/ : /ISR shrinks/,
+    );
+  });
+  expect(new Set(Object.values(run.beats.at(-1)?.automatic?.nameByPartition ?? {})).size).toBe(2);
 });

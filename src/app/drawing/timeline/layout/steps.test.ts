@@ -28,7 +28,7 @@ describe('markersOf', () => {
       shownAt: 7,
       isCommanded: false,
       isDiscovery: true,
-      partitions: null,
+      nameByPartition: null,
     } as const;
     const beats = stepsAt({ start: 0, 'Broker 2 is elected': 8 }).map((step) =>
       step.frame === 0 ? step : { ...step, automatic },
