@@ -42,7 +42,7 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   await page.keyboard.press('Enter');
   await simulator.idle();
   await simulator.press('End');
-  await expect(simulator.sentence).toContainText('Broker 1 is still the leader.');
+  await expect(simulator.sentence).toContainText('Broker 1 leads');
 });
 
 test('on a phone the sandbox’s buttons are as high as a finger and nothing is cut off', async ({
@@ -79,7 +79,9 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await simulator.command('crash');
   await expect(said(simulator)).toContainText('goes from running to crashed');
   await run.click();
-  await expect(said(simulator)).toContainText('Nothing has changed for 1 s');
+  await expect(said(simulator)).toContainText(
+    'Broker 1 is down, but it is still the registered leader',
+  );
   await expect(page.getByTestId('clock')).toContainText('2.000 s');
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
   await page.getByRole('button', { name: 'Run until', exact: true }).click();
