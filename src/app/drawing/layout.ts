@@ -4,6 +4,7 @@ export { boundaryX, cellBox, stageColumns } from './stage/layout/columns';
 export { describeFrame } from './stage/layout/describe';
 export {
   stageLayout,
+  phoneRowsHeight,
   phoneStageHeight,
   laneOf,
   READABLE_SCALE,

@@ -1,20 +1,20 @@
 // The shapes that a drawing is built from, for drawing something other than a run.
 export { listCard, stripCard, type Card, type Row } from './stage/layout/cards';
 export { plainRow } from './stage/layout/clients';
-export { enclosurePadding, enclosurePath } from './stage/layout/enclosure';
+export { enclosurePath } from './stage/layout/enclosure';
 export {
-  labelPadding,
   labelSize,
   widthOf,
-  placeLabels,
-  textBox,
   type Text,
-  type LabelRequest,
+  type Label,
   type Line,
   type Tone,
 } from './stage/layout/labels';
-export { laneHead, type Icon, type LaneMark } from './stage/layout/lanes';
-export type { Lane } from './stage/layout/layout';
+export { crownOn, headIn } from './stage/layout/head';
+export { isrRoom, rulerRoom } from './stage/layout/isr-labels';
+export { headBox, type LaneMark } from './stage/layout/lanes';
+export { Room } from './stage/layout/room';
+export type { Lane } from './stage/layout/rows';
 export { movementsOn, type Movement } from './stage/layout/movement';
 export { linePath, polygonPath } from './stage/layout/paths';
 export { EMPTY_PICTURE, type Picture } from './stage/layout/picture';

@@ -1,14 +1,9 @@
 import type { Selection } from '#core/model';
 import type { Answer } from '#worker/protocol/index';
+import type { Anchor } from '../ui/layout/geometry';
 import { shownFrame } from './motion';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
-
-/** A point in the viewport, in px. */
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
 
 const HAS_MENU: ReadonlySet<Selection['kind']> = new Set([
   'broker',
@@ -21,7 +16,7 @@ const HAS_MENU: ReadonlySet<Selection['kind']> = new Set([
 /** Selects what the user clicks or opens its menu, and stops playback where that is needed. */
 export class Selector {
   /** What the action menu is open for, and where. */
-  menuTarget = $state.raw<{ selection: Selection; anchor: Point } | null>(null);
+  menuTarget = $state.raw<{ selection: Selection; anchor: Anchor } | null>(null);
   private menuAnswer = $state.raw<Answer | null>(null);
 
   constructor(
@@ -42,7 +37,7 @@ export class Selector {
   }
 
   /** Handles a click on a stage that has an ActionMenu: opens the menu if the thing has actions, or else selects it. */
-  readonly activate = (selection: Selection, anchor?: Point): void => {
+  readonly activate = (selection: Selection, anchor?: Anchor): void => {
     const { session } = this;
     // The course says "click the producer", and its requests cover most of that card.
     if (

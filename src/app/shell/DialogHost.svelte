@@ -39,10 +39,10 @@
 </script>
 
 {#if dialog?.kind === 'marks'}
-  <LegendDialog of={dialog.of} />
+  <LegendDialog />
 {:else if dialog?.kind === 'keys'}
   <KeysDialog
-    modelId={session.run?.modelId ?? null}
+    hasLegend={session.run !== null}
     onclose={dialogs.close}
     ontour={ontour === null
       ? null

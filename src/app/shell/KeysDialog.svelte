@@ -6,18 +6,18 @@
   import { MarkList } from '../drawing/legend';
 
   const {
-    modelId,
+    hasLegend,
     onclose,
     ontour,
   }: {
-    modelId: string | null;
+    hasLegend: boolean;
     onclose: () => void;
     /** Begins the tour of the page; null where there is nothing to tour. */
     ontour: (() => void) | null;
   } = $props();
 </script>
 
-<Dialog title={modelId === null ? t().title : t().titleWithLegend} {onclose}>
+<Dialog title={hasLegend ? t().titleWithLegend : t().title} {onclose}>
   <dl>
     {#each keyTable() as [keys, what] (what)}
       <dt>
@@ -34,9 +34,9 @@
     <p><button type="button" onclick={ontour}>{t().startTour}</button></p>
   {/if}
   <p>{t().comparisonKeys}</p>
-  {#if modelId !== null}
+  {#if hasLegend}
     <h3>{common().legend}</h3>
-    <MarkList {modelId} />
+    <MarkList isOfStage />
   {/if}
 </Dialog>
 

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { innerHeight as screenHeight } from 'svelte/reactivity/window';
   import { Caption, RunTimeline } from '../drawing';
-  import { stageColumns, phoneStageHeight } from '../drawing/layout';
+  import { stageColumns, phoneRowsHeight, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
   import { editorMenu } from '../features/editor/messages/editor-menu';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
@@ -61,11 +62,6 @@
   let below = $state<HTMLElement>();
   let width = $state(704);
   let height = $state(390);
-  const stackedHeight = $derived(
-    phone.current && !inSpaceTime
-      ? phoneStageHeight(run?.config.brokers.length ?? 3, detail.internals, run)
-      : STACKED_STAGE_HEIGHT,
-  );
 
   /** The task stays visible in its scenario, in branches of that scenario, and in a run of its model that started empty. */
   const task = $derived(
@@ -94,10 +90,18 @@
   let mainHeight = $state(0);
   let topHeight = $state(0);
   let timelineHeight = $state(0);
-  const { scale, pinned } = $derived(
+  const brokers = $derived(run?.config.brokers.length ?? 3);
+  const hasPhoneStage = $derived(phone.current && !inSpaceTime);
+  const rows = $derived(
+    hasPhoneStage && tryIt === null ? phoneRowsHeight(brokers, screenHeight.current ?? 0) : 0,
+  );
+  const { scale, stageHeight, pinned } = $derived(
     stackedLayout({
       height: mainHeight - topHeight,
-      stage: stackedHeight,
+      stage: hasPhoneStage
+        ? phoneStageHeight(brokers, detail.internals, run, rows)
+        : STACKED_STAGE_HEIGHT,
+      rows,
       timeline: timelineHeight,
       isLive,
       hasSlider: tryIt !== null,
@@ -161,7 +165,7 @@
   /** The number of visible offsets follows the size of the stage. */
   function resized(size: { readonly width: number; readonly height: number }): void {
     ({ width, height } = size);
-    const room = { width, height, phone: isPhone };
+    const room = { width, height, phone: isPhone, scale: isPhone ? scale : undefined };
     void session.fit((brokers) => stageColumns({ ...room, brokers }));
   }
 </script>
@@ -252,12 +256,7 @@
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
     {#if !stacked.current}{@render sandbox()}{/if}
   </div>
-  <section
-    class="picture"
-    aria-label={t().stage}
-    style:--stacked-height="{stackedHeight}px"
-    style:--stage-scale={scale}
-  >
+  <section class="picture" aria-label={t().stage} style:--stacked-height="{stageHeight}px">
     <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
       {#if moment !== null && run !== null}
         <MainView
@@ -266,6 +265,7 @@
           {width}
           {height}
           phone={isPhone}
+          scale={isPhone ? scale : undefined}
           isOverview={ending.part !== null && !run.isOwn}
           onshown={(next: typeof shown) => {
             shown = next;
@@ -532,14 +532,9 @@
     }
     .picture {
       /* A stage that would leave no room for the caption or the sheet scrolls. */
-      grid-template-rows: calc(var(--stacked-height) * var(--stage-scale));
-      max-height: calc(100dvh - 230px);
+      grid-template-rows: var(--stacked-height);
+      max-height: calc(100dvh - 170px);
       overflow-y: auto;
-    }
-    .stage {
-      height: var(--stacked-height);
-      scale: var(--stage-scale);
-      transform-origin: top;
     }
     .inspecting .picture {
       max-height: max(100dvh - 400px, 200px);
@@ -618,10 +613,6 @@
     max-height: none;
     overflow: hidden;
     border-right: 1px solid var(--line);
-  }
-  .sideways .stage {
-    height: auto;
-    scale: none;
   }
   .sideways .inspector {
     grid-row: 2;

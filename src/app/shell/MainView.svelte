@@ -14,10 +14,11 @@
     readonly width: number;
     readonly height: number;
     readonly phone: boolean;
+    readonly scale?: number | undefined;
     readonly isOverview?: boolean;
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
-  const { run, moment, width, height, phone, isOverview = false, onshown }: Props = $props();
+  const { run, moment, width, height, phone, scale, isOverview = false, onshown }: Props = $props();
   const { session, selector, view, detail, player, opening, predictions, prompts } =
     getRunContext();
   const guess = $derived(
@@ -45,6 +46,7 @@
     {width}
     {height}
     {phone}
+    {scale}
     {isOverview}
     internals={detail.internals}
     isStepping={!player.playing && !player.isPaused && !opening.isRewinding}

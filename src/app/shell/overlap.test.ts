@@ -71,7 +71,7 @@ interface Still {
   readonly cards: readonly { readonly name: string }[];
 }
 
-function stillOf(moment: Moment, size: Size, name: string): Still {
+function stillOf(moment: Moment, size: Size): Still {
   if (moment.frame.cluster !== undefined) {
     const picture = clusterPictureOf(moment, size);
     const { cards } = picture;
@@ -84,7 +84,7 @@ function stillOf(moment: Moment, size: Size, name: string): Still {
   }
   const picture = pictureOf(moment, size);
   return {
-    problems: problemsOf(picture, name.endsWith('Internals') ? Infinity : 2),
+    problems: problemsOf(picture),
     words: wordsOn(picture),
     shortages: [
       ...missingFrom(picture, moment.frame),
@@ -135,7 +135,6 @@ function findings(
       const picture = stillOf(
         { before: frames[frame.index - 1] ?? null, frame: shown, progress: 1 },
         size,
-        name,
       );
       const missing = shown.tiles.filter(
         (tile) => !picture.cards.some((card) => card.name === `metric-${tile.name}`),
@@ -256,7 +255,7 @@ describe('in a still, nothing covers or crosses text', () => {
     const [request, gate] = [defined(picture.requests[0]), defined(picture.gates[0])];
     expect(problemsAt({ x: -5, y: 0 })).toContain('clipped');
     expect(problemsAt({ x: request.x, y: request.y })).toContain('overlaps');
-    expect(problemsAt({ x: gate.x - 20, y: gate.y - 10 })).toContain('crosses');
+    expect(problemsAt({ x: gate.x - 20, y: gate.y - 10 })).toContain('a gate');
   });
 });
 

@@ -1,7 +1,7 @@
 /*
  * Shares the height of a phone or an upright tablet. All heights are in px.
  *
- *   stage      shrinks to leave room for the other two
+ *   stage      shrinks to leave room for the other two, but on a phone the brokers keep half of the screen
  *   caption    scrolls, with the sandbox's controls
  *   timeline   follows the caption, and is pinned to the bottom only in one's own run, while no prompt or debrief shows
  */
@@ -13,16 +13,18 @@ const UNDER_TEXT = 96;
 const MIN_CAPTION = 136;
 /** The question, the chart, its controls, the headline and the buttons. */
 const TRY_IT = 470;
-const PLAY_BUTTON_ROW = 54;
+/** The top of the timeline, with the play button and the brokers' bands. */
+const BANDS = 76;
 /** A smaller stage would be hard to read. */
 const MIN_SCALE = 0.8;
-/** In less than this, a stage of full size is worth more than the tracks. */
-const MIN_HEIGHT = 660;
 
 interface Parts {
   /** The height that the three parts share. */
   readonly height: number;
+  /** The stage's height at a scale of 1. */
   readonly stage: number;
+  /** The part of that which the brokers' rows keep at any scale. */
+  readonly rows?: number;
   readonly timeline: number;
   readonly isLive: boolean;
   /** A Try it needs all the room that the stage can spare. */
@@ -31,26 +33,18 @@ interface Parts {
   readonly hasLongCaption?: boolean;
 }
 
-/** The stage's scale, and how much of the timeline gets room: all of it, or in a low window the play button's row. */
-export function stackedLayout({
-  height,
-  stage,
-  timeline,
-  isLive,
-  hasSlider = false,
-  hasLongCaption = false,
-}: Parts): {
-  readonly scale: number;
-  readonly pinned: number;
-} {
-  if (hasSlider)
-    return { scale: Math.max(MIN_SCALE, Math.min(1, (height - TRY_IT) / stage)), pinned: 0 };
-  const caption = isLive ? CAPTION.live : CAPTION.lesson + (hasLongCaption ? UNDER_TEXT : 0);
-  const scale = (height - timeline - caption) / stage;
-  return stage * MIN_SCALE + MIN_CAPTION + timeline > height || height < MIN_HEIGHT
-    ? { scale: 1, pinned: PLAY_BUTTON_ROW }
-    : {
-        scale: Math.max(MIN_SCALE, Math.min(1, scale)),
-        pinned: timeline,
-      };
+/** The stage's scale and height, and how much of the timeline gets room: all of it, or only its top. */
+export function stackedLayout(parts: Parts): Record<'scale' | 'stageHeight' | 'pinned', number> {
+  const { height, stage, rows = 0, timeline, isLive, hasSlider = false } = parts;
+  const caption = isLive ? CAPTION.live : CAPTION.lesson + (parts.hasLongCaption ? UNDER_TEXT : 0);
+  const wanted = hasSlider ? TRY_IT : rows > 0 ? MIN_CAPTION + BANDS : caption + timeline;
+  const scale = Math.max(MIN_SCALE, Math.min(1, (height - wanted - rows) / (stage - rows)));
+  const stageHeight = Math.round(rows + (stage - rows) * scale);
+  const rest = height - stageHeight;
+  const pinned = hasSlider
+    ? 0
+    : rest >= MIN_CAPTION + timeline
+      ? timeline
+      : Math.min(BANDS, rest / 2.5);
+  return { scale, stageHeight, pinned };
 }

@@ -1,10 +1,8 @@
 <script lang="ts">
   import { getUiContext } from './context';
-  import type { LegendScope } from './dialogs.svelte';
   import { common } from './messages/common';
 
   /** Opens the legend. It is no part of the stage, so videos and pictures never show it. */
-  const { of }: { of?: LegendScope } = $props();
   const { dialogs } = getUiContext();
 </script>
 
@@ -12,7 +10,7 @@
   type="button"
   aria-haspopup="dialog"
   onclick={() => {
-    dialogs.open({ kind: 'marks', of });
+    dialogs.open({ kind: 'marks' });
   }}
 >
   {common().legend}

@@ -1,11 +1,5 @@
 import type { CommandType } from '#core/command';
 
-/** What decides which marks a stage can have. */
-export interface LegendScope {
-  readonly modelId: string;
-  readonly hasCluster: boolean;
-}
-
 /** The result of an action that is too long for a toast. Each part is a sentence, and the list that it introduces. */
 export interface Report {
   readonly title: string;
@@ -15,7 +9,7 @@ export interface Report {
 export type DialogRequest =
   | { readonly kind: 'keys' }
   /** The legend of the open run's stage, unless `of` names another. */
-  | { readonly kind: 'marks'; readonly of?: LegendScope | undefined }
+  | { readonly kind: 'marks' }
   /** Exports a video of the open run. */
   | { readonly kind: 'export' }
   | { readonly kind: 'picture' }

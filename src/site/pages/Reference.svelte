@@ -19,7 +19,7 @@
   <h1>{title}</h1>
   <div class="flow">
     {#if content === 'legend'}
-      <MarkList modelId="kafka" hasCluster />
+      <MarkList />
     {:else if 'glossary' in content}
       <GlossaryList parts={content.glossary} />
     {:else}

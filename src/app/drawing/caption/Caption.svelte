@@ -387,6 +387,8 @@
       padding-inline: var(--space-1);
       font-size: var(--text-s);
       line-height: 1.2;
+    }
+    #next-button {
       white-space: normal;
     }
   }

@@ -8,7 +8,7 @@
   import Card from '../stage/marks/Card.svelte';
   import Flights from '../stage/marks/Flights.svelte';
   import Label from '../stage/marks/Label.svelte';
-  import LinkLine from '../stage/marks/LinkLine.svelte';
+  import Wire from '../stage/marks/Wire.svelte';
   import { setStage } from '../stage/marks/context';
   import Hatches from '../stage/marks/Hatches.svelte';
   import Link from '../stage/marks/Link.svelte';
@@ -51,7 +51,7 @@
       return selection;
     },
     // Enlarged targets would cover their neighbours in the grid.
-    touch: false,
+    leastTarget: 0,
     get select() {
       return onselect;
     },
@@ -181,7 +181,7 @@
     {/each}
   </g>
   {@render clusterMarks?.(scene.cards)}
-  {#each scene.links as link (link.key)}<LinkLine {link} />{/each}
+  {#each scene.links as link (link.key)}<Wire wire={link} />{/each}
   {#each scene.links as link (link.key)}<Link {link} />{/each}
   {#each labels as label, index (index)}<Label {label} />{/each}
   <Flights fetches={[]} {requests} />

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import { modelOf } from '#models/index';
   import Terms from '../../ui/glossary/Terms.svelte';
   import type { FetchMark } from './layout/fetches';
   import { epochText, type Label as LabelMark } from './layout/labels';
-  import { ENVELOPE } from './layout/requests';
+  import { ENVELOPE } from './layout/request-shapes';
   import Cell from './marks/Cell.svelte';
   import Condition from './marks/Condition.svelte';
   import Fetch from './marks/Fetch.svelte';
@@ -11,57 +10,43 @@
   import FollowerProgress from './marks/FollowerProgress.svelte';
   import Gate from './marks/Gate.svelte';
   import Link from './marks/Link.svelte';
-  import LinkLine from './marks/LinkLine.svelte';
+  import Wire from './marks/Wire.svelte';
   import Request from './marks/Request.svelte';
   import Texts from './marks/Texts.svelte';
   import { setStage } from './marks/context';
   import Hatches from './marks/Hatches.svelte';
   import Icon from './marks/Icon.svelte';
   import Label from './marks/Label.svelte';
+  import Edge from './marks/Edge.svelte';
+  import { marksOnStage, type MarkName } from './marks-on-stage';
   import { legend as t } from './messages/legend';
-  import { EPOCH_HUES } from '../../ui/layout/epoch-look';
 
-  /** The legend: every colour and mark of the stage, with what it means. */
+  /** The legend: the colours and marks of the stage, with what they mean. */
   interface Props {
-    readonly modelId: string;
-    readonly hasCluster?: boolean;
+    /** Lists only what the page's stage shows. */
+    readonly isOfStage?: boolean;
     /** The entries that a search has found. They come first, and are marked. */
-    readonly found?: readonly Name[];
+    readonly found?: readonly MarkName[];
   }
-  const { modelId, hasCluster = false, found = [] }: Props = $props();
-
-  type Name = keyof ReturnType<typeof t>;
+  const { isOfStage = false, found = [] }: Props = $props();
 
   const id = $props.id();
-  setStage({ id, selection: { kind: 'frame' }, touch: false, select: () => undefined });
+  setStage({ id, selection: { kind: 'frame' }, leastTarget: 0, select: () => undefined });
 
   const SIGNS = { ok: '✓', warn: '…', bad: '✗' };
-  const NEED_A_NETWORK: readonly Name[] = [
-    'unflushed',
-    'deposed',
-    'pending',
-    'watermarkResponse',
-    'disconnected',
-    'held',
-    'aside',
-    'heartbeat',
-    'zone',
-  ];
-  const OF_CLUSTER: readonly Name[] = ['dots', 'disk', 'key', 'load', 'health'];
-  const names = $derived(
-    (Object.keys(t()) as Name[]).filter((name) =>
-      OF_CLUSTER.includes(name)
-        ? hasCluster
-        : modelOf(modelId).capabilities.network
-          ? name !== 'conditions'
-          : !NEED_A_NETWORK.includes(name),
-    ),
-  );
+  const names = $derived((isOfStage ? marksOnStage() : null) ?? (Object.keys(t()) as MarkName[]));
 
   const box = { x: 13, y: 2, width: 38, height: 38 };
   const wide = { x: 2, y: 9, width: 60, height: 24 };
   const cell = { box, text: 'a', fontSize: 16, epoch: 0, corner: null };
 
+  const LINKS = {
+    wire: 'open',
+    disconnected: 'cut',
+    oneWay: 'cut',
+    held: 'held',
+    heartbeat: 'heartbeat',
+  } as const;
   const BARS = { progress: 'in-sync', slowest: 'slowest', outside: 'outside' } as const;
   const common = {
     key: '',
@@ -69,6 +54,7 @@
     selection: null,
     description: '',
     state: 'moving',
+    counted: 0,
   } as const;
   const request = { ...ENVELOPE, ...common, x: 32, y: 21, scale: 1, angle: 0 };
   const word = (text: string) => [{ text, x: 0, y: 0, anchor: 'middle', bold: true } as const];
@@ -81,7 +67,11 @@
     return {
       ...common,
       line,
+      x: 42,
+      y: 18,
       reach: 1,
+      isConsumers: false,
+      isRejected: false,
       width: 32,
       height: 28,
       batch: null,
@@ -114,12 +104,14 @@
               {SIGNS[name]}
             </text>
           {:else if name === 'epochs'}
-            {#each EPOCH_HUES as hue, epoch (hue)}
-              {@const small = { x: 1 + 22 * epoch, y: 9, width: 18, height: 24 }}
-              <Cell cell={{ ...cell, box: small, text: String(epoch), epoch }} solid={1} />
-            {/each}
-          {:else if name === 'committed'}
-            <Cell cell={{ ...cell, corner: 'e0' }} solid={1} />
+            <Cell cell={{ ...cell, epoch: 1, corner: { text: '1', shape: 'epoch' } }} solid={1} />
+          {:else if name === 'committed' || name === 'sequence'}
+            <Cell
+              cell={{ ...cell, corner: name === 'sequence' ? { text: '#0' } : null }}
+              solid={1}
+            />
+          {:else if name === 'goesOn'}
+            <Edge edge={{ key: 'after', x: 32, y: 21, highWatermark: 85 }} />
           {:else if name === 'uncommitted' || name === 'truncated'}
             <Cell {cell} solid={0} truncated={name === 'truncated'} />
           {:else if name === 'stored'}
@@ -199,7 +191,7 @@
               />
             {/each}
           {:else if name === 'lag'}
-            <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6 }} />
+            <Label label={{ ...label('6 s', 'note', 'warn'), ring: 0.6, ringSize: 26 }} />
           {:else if name === 'message'}
             <Request
               request={{ ...request, form: 'card', width: 54, height: 28, texts: word('ISR') }}
@@ -263,9 +255,12 @@
                 { x: 2, y: 21 },
                 { x: 62, y: 21 },
               ],
-              state: name === 'disconnected' ? ('cut' as const) : name,
+              state: LINKS[name],
+              ...(name === 'oneWay' && { direction: 0 }),
             }}
-            <LinkLine {link} /><Link {link} />
+            <Wire
+              wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }}
+            /><Link {link} />
           {/if}
         </svg>
       </span>

@@ -106,7 +106,6 @@
       view: frame.view,
       columns: scene.columns,
       replicasOf: (name) => (name === frame.partition ? picture.lanes : []),
-      freePlace: scene.freePlace,
     })}
   {/snippet}
 </StageDrawing>

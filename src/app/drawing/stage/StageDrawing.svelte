@@ -21,11 +21,11 @@
   import Label from './marks/Label.svelte';
   import Lane from './marks/Lane.svelte';
   import Link from './marks/Link.svelte';
-  import LinkLine from './marks/LinkLine.svelte';
   import MiniMap from './marks/MiniMap.svelte';
   import Selectable from './marks/Selectable.svelte';
   import Texts from './marks/Texts.svelte';
   import Watermark from './marks/Watermark.svelte';
+  import Wire from './marks/Wire.svelte';
   import { markHasFocus } from './marks/focus';
   import { descriptions as t } from './messages/descriptions';
 
@@ -64,14 +64,16 @@
     above,
   }: Props = $props();
 
+  const FINGER = 44;
+
   const id = $props.id();
   setStage({
     id,
     get selection() {
       return selection;
     },
-    get touch() {
-      return phone;
+    get leastTarget() {
+      return phone ? FINGER / layout.scale : 0;
     },
     get select() {
       return onselect;
@@ -115,7 +117,7 @@
       />
     {/each}
 
-    <path d={enclosure} fill="var(--accent)" fill-opacity="0.07" />
+    <path d={enclosure} fill="var(--accent)" fill-opacity="0.025" />
     {#each halos as { box, opacity }, index (index)}<rect
         class="halo"
         data-testid="halo"
@@ -126,7 +128,7 @@
     {#each trails as trail, index (index)}
       <path class="trail" data-testid="trail" d={linePath(trail)} />
     {/each}
-    {#each [...labels, ...comparisons].filter(({ owner }) => owner) as { box, owner = box, tone, opacity }, index (index)}
+    {#each labels.filter(({ owner }) => owner) as { box, owner = box, tone, opacity }, index (index)}
       <path
         d={linePath([centerOf(box), owner])}
         stroke="var(--{tone === 'ink' ? 'ink3' : tone})"
@@ -134,7 +136,7 @@
         {opacity}
       />
     {/each}
-    {#each links as link, index (index)}<LinkLine {link} />{/each}
+    {#each picture.wires as wire, index (index)}<Wire {wire} />{/each}
     {#each fetches as fetch, index (index)}<FetchLine {fetch} />{/each}
   </g>
   <Texts texts={ruler} />
@@ -192,7 +194,7 @@
     fill: none;
     pointer-events: none;
     stroke: var(--accent);
-    stroke-width: 3;
+    stroke-width: 2.4;
   }
   .halo {
     fill: none;

@@ -14,7 +14,7 @@ export interface StageProps {
   readonly width: number;
   readonly height: number;
   /** The smallest type is 14 px times this. By default it follows from the size, and it shrinks if it must. */
-  readonly scale?: number;
+  readonly scale?: number | undefined;
   /** One partition's rows move closer together before its type shrinks. */
   readonly keepsScale?: boolean;
   readonly phone?: boolean;

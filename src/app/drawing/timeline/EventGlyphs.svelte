@@ -16,7 +16,7 @@
   const SIZE: Readonly<Record<Emphasis, number>> = { high: 1.25, medium: 1, low: 0.72 };
 </script>
 
-{#each marks as { frame, mark, importance, x }, place (place)}
+{#each marks as { frame, mark, importance, x, words }, place (place)}
   {@const glyph = glyphOf(mark)}
   {@const emphasis = isGraded ? emphasisOf(importance) : 'medium'}
   <path
@@ -28,6 +28,11 @@
     aria-label={t().eventAtFrame(frame, glyph.words)}
     data-mark={mark}
   />
+  {#if words !== undefined}
+    <text x={words.x} y={y + 4} text-anchor={words.isBefore ? 'end' : undefined} aria-hidden="true">
+      {words.text}
+    </text>
+  {/if}
 {/each}
 
 <style>
@@ -35,6 +40,9 @@
     stroke-linecap: round;
     stroke-linejoin: round;
     color: var(--ink2);
+  }
+  text {
+    fill: var(--ink2);
   }
   .line {
     fill: none;

@@ -42,7 +42,8 @@
 <Timeline width={given.width} attachment={preloading(session)}>
   {#snippet children(width, stacked)}
     {#if run !== null && overview !== null}
-      <RunTransport {stacked} {detailed} />
+      {@const isCompact = stacked && overview.underReplicated === undefined}
+      <RunTransport {stacked} {isCompact} {detailed} />
       <RunTracks
         {run}
         {overview}
@@ -50,6 +51,7 @@
         {detailed}
         {editsFaults}
         {stacked}
+        {isCompact}
         touch={phone}
         {shown}
       />
@@ -61,6 +63,7 @@
 <style>
   .ahead {
     grid-column: 1 / -1;
+    order: 2;
     min-height: 32px;
     padding: 0 var(--space-5) var(--space-1);
   }

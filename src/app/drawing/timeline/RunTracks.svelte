@@ -5,6 +5,7 @@
 </script>
 
 <script lang="ts">
+  import type { Topic } from '#core/subject';
   import { reachedStep } from '#engine/reached-step';
   import type { Overview, RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
@@ -32,6 +33,7 @@
     readonly width: number;
     readonly detailed: boolean;
     readonly stacked: boolean;
+    readonly isCompact: boolean;
     readonly editsFaults: boolean;
     readonly touch: boolean;
     readonly shown: { readonly from: number; readonly to: number } | null;
@@ -42,6 +44,7 @@
     width,
     detailed,
     stacked,
+    isCompact,
     editsFaults,
     touch,
     shown,
@@ -72,8 +75,12 @@
       : null,
   );
   const zoom = new TimeZoom({ session, player }, () => wholeMs);
-  const hasWatermark = $derived(
-    session.moment?.frame.staging.withheld.includes('highWatermark') !== true,
+  // As a text, so that the tracks are laid out again only when a topic is introduced.
+  const withheldText = $derived(
+    [
+      ...(session.moment?.frame.staging.withheld ?? []),
+      ...(detail.coloursEpochs ? [] : ['leaderEpoch']),
+    ].join(),
   );
   const steps = $derived(shownSteps({ run, partition: session.partition }));
   // One computation, because Svelte visits every mark once for each path that leads to it from the run.
@@ -88,7 +95,8 @@
       details: zoom.details,
       unrevealed: prompts.unrevealed,
       steps,
-      hasWatermark,
+      withheld: withheldText.split(',') as Topic[],
+      isCompact,
       width,
       detailed,
       touch,

@@ -6,7 +6,8 @@
   import Transport from './Transport.svelte';
 
   /** The playback controls of the run in context. */
-  const { stacked, detailed }: { stacked: boolean; detailed: boolean } = $props();
+  const { stacked, isCompact, detailed }: Record<'stacked' | 'isCompact' | 'detailed', boolean> =
+    $props();
   const { session, player, debriefing, opening } = getRunContext();
 
   const { moment } = $derived(opening.picture);
@@ -43,6 +44,7 @@
   {note}
   clockTooltip={t().clockTooltip}
   {stacked}
+  {isCompact}
   live={hasLiveButton ? player : null}
   isAtEnd={player.hasPausedLive || session.index >= (session.run?.endsFrom ?? 0)}
   frames={detailed ? session : null}

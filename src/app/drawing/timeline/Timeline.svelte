@@ -36,6 +36,7 @@
 
 <style>
   .timeline {
+    position: relative;
     display: grid;
     min-height: 104px;
     background: var(--surface);

@@ -12,6 +12,8 @@
     readonly note: string;
     readonly clockTooltip: string;
     readonly stacked: boolean;
+    /** The play button stands before the tracks, and the rest under them, so that a phone shows the tracks first. */
+    readonly isCompact?: boolean;
     /** Adds the Live button. */
     readonly live?: Pick<RunPlayer, 'isLive' | 'goLive'> | null;
     /** Play goes live from here, so no second button offers that. */
@@ -25,6 +27,7 @@
     note,
     clockTooltip,
     stacked,
+    isCompact = false,
     live = null,
     isAtEnd = false,
     frames = null,
@@ -57,8 +60,14 @@
   </button>
 {/snippet}
 
-<div class="transport" class:stacked role="group" aria-label={t().controlsName}>
-  <PlayButton {player} />
+<div
+  class="transport"
+  class:stacked
+  class:compact={isCompact}
+  role="group"
+  aria-label={t().controlsName}
+>
+  <span class="play"><PlayButton {player} /></span>
   <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
     <span data-testid="pace">{note}</span>
@@ -121,6 +130,20 @@
   .stacked {
     gap: 0 10px;
     padding: 6px var(--space-3) 0;
+  }
+  .compact {
+    order: 1;
+    padding-top: 0;
+    contain: none;
+  }
+  .play {
+    display: grid;
+  }
+  .compact .play {
+    position: absolute;
+    top: 24px;
+    left: 6px;
+    z-index: 3;
   }
   svg {
     width: 24px;

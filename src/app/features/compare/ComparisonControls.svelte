@@ -7,7 +7,7 @@
   import { compare as t } from './messages/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
-  import ComparisonLegend from './ComparisonLegend.svelte';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   /** The caption of a comparison, and the controls of its playhead. */
   interface Props {
@@ -66,7 +66,7 @@
     {caption.text}
   </p>
   <div class="differences">
-    <ComparisonLegend {moment} />
+    <LegendButton />
     {#if differences.length > 0}
       <button
         type="button"

@@ -10,7 +10,7 @@
   import { columnsFor, slideLayout } from './layout/slide';
   import { compare as t } from './messages/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
-  import ComparisonLegend from './ComparisonLegend.svelte';
+  import LegendButton from '../../ui/LegendButton.svelte';
 
   /** A comparison that fills the screen. The presentation's keys play from one step or difference to the next. */
   interface Props {
@@ -98,7 +98,7 @@
     >
       {t().nextButton}
     </button>
-    <ComparisonLegend {moment} />
+    <LegendButton />
     <button type="button" onclick={onexit}>{t().leavePresentationButton}</button>
   </div>
 </div>

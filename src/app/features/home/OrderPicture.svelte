@@ -80,7 +80,7 @@
     {/if}
   </div>
   <div class="legend" class:hidden={isStill}>
-    <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
+    <LegendButton />
   </div>
 </figure>
 

@@ -1,7 +1,6 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { StagePlaces } from '../../drawing/layout';
   import { widthOf } from '../../drawing/parts';
 
   /** The label of a guess. `align` is the share of its width that lies left of `x`. */
@@ -11,15 +10,12 @@
     readonly y: number;
     readonly align: number;
     readonly isFilled: boolean;
-    readonly place: StagePlaces['freePlace'];
   }
-  const { text, x, y, align, isFilled, place }: Props = $props();
+  const { text, x, y, align, isFilled }: Props = $props();
   const width = $derived(Math.max(24, widthOf({ text, bold: true }) + 16));
-  const wanted = $derived({ x: x - align * width, y: y - 11, width, height: 22 });
-  const box = $derived(place?.(wanted) ?? wanted);
 </script>
 
-<g transform="translate({box.x} {box.y})">
+<g transform="translate({x - align * width} {y - 11})">
   <rect
     {width}
     height="22"

@@ -2,7 +2,6 @@
 
 <script lang="ts">
   import { on } from 'svelte/events';
-  import type { StagePlaces } from '../../drawing/layout';
   import { clamp } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import type { OffsetScale } from './layout/guess';
@@ -13,10 +12,9 @@
     readonly scale: OffsetScale;
     readonly guess: number | null;
     readonly sign: string;
-    readonly place: StagePlaces['freePlace'];
     readonly onguess: (offset: number) => void;
   }
-  const { scale, guess, sign, place, onguess }: Props = $props();
+  const { scale, guess, sign, onguess }: Props = $props();
 
   /** The watermark's flag above the row, and the handle below it, can be grabbed too. */
   const REACH = 24;
@@ -49,7 +47,7 @@
   {#if guess === null}
     {#each offsets as each (each)}<circle
         cx={xOf(each)}
-        cy={bottom + 7}
+        cy={bottom + 9}
         r="4"
         fill="var(--accent)"
       />{/each}
@@ -64,9 +62,8 @@
   <GuessTag
     text={guess === null ? `← ${offset} →` : sign + t().guessed(offset)}
     {x}
-    y={bottom + 7}
+    y={bottom + 9}
     align={0.5}
-    place={drag === null ? place : undefined}
     isFilled={guess === null}
   />
 </g>

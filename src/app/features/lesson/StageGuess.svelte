@@ -5,7 +5,6 @@
   import { getRunContext } from '../../run/context';
   import type { ProbeValue } from '#lessons/scenario';
   import type { QuestionInfo } from '#worker/protocol/index';
-  import type { Box } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import { gestureOf, offsetScale, replicasOf } from './layout/guess';
   import { lesson as t } from './messages/lesson';
@@ -19,8 +18,8 @@
   }: { places: StagePlaces; question: QuestionInfo; answer: ProbeValue | null } = $props();
   const { session, predictions, prompts } = getRunContext();
 
-  /** A narrower replica has room for a sign, but not for words. */
-  const WORDS_WIDTH = 300;
+  /** A smaller replica has room for a sign, but not for words. */
+  const WORDS = { width: 300, height: 50 };
   const gesture = $derived(gestureOf(question.about));
   const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
   const scale = $derived(gesture === 'offset' ? offsetScale(question, places, replicas) : null);
@@ -28,8 +27,6 @@
   const chosen = $derived([answer ?? predictions.marked].flat());
 
   const isShown = $derived(answer !== null && session.restsAt === question.answeredAt);
-  /** A label makes way only in a still picture, or it would jitter. */
-  const place = $derived(answer === null || isShown ? places.freePlace : undefined);
   const actual = $derived([question.choices[question.right]?.answer].flat());
 
   /** Once the answer is in the picture, each part of the ghost says how it compares. */
@@ -38,13 +35,9 @@
     return actual.includes(value) ? '✓ ' : '✗ ';
   }
 
-  /** Whether words would stay with their own row. */
-  function hasRoom({ x, y, width, height }: Box): boolean {
-    const wanted = { x: x + width - 90, y: y - 14, width: 102, height: 22 };
-    const top = (place?.(wanted) ?? wanted).y;
-    return width >= WORDS_WIDTH && top > y - 22 && top < y + height - 22;
-  }
-  const hasWords = $derived(replicas.every(({ box }) => hasRoom(box)));
+  const hasWords = $derived(
+    replicas.every(({ box }) => box.width >= WORDS.width && box.height >= WORDS.height),
+  );
 
   function tagOf(broker: number): string | null {
     if (chosen.includes(broker))
@@ -72,7 +65,6 @@
   {#if scale !== null}
     <OffsetGuess
       {scale}
-      {place}
       sign={signOf(Number(answer))}
       guess={answer === null ? null : Number(answer)}
       onguess={prompts.guess}
@@ -95,10 +87,9 @@
           <rect x={box.x} y={box.y} width={box.width} height={box.height} rx="10" />
           <GuessTag
             text={words}
-            x={box.x + box.width + 12}
-            y={box.y - 3}
+            x={box.x + box.width - 4}
+            y={box.y - 5}
             align={1}
-            {place}
             isFilled={answer === null && !isChosen}
           />
         </g>

@@ -34,7 +34,7 @@
         <ScenarioRow entry={result.entry} excerpt={result.excerpt} {progress} />
       {:else if result.kind === 'legend'}
         <div class="legend">
-          <b>{common().legend}</b><MarkList modelId="kafka" hasCluster found={result.found} />
+          <b>{common().legend}</b><MarkList found={result.found} />
         </div>
       {:else if result.kind === 'page'}
         {@const { summary, advice, ...link } = result.page}

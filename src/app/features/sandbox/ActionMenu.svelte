@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { getRunContext } from '../../run/context';
   import { shownFrame } from '../../run/motion';
   import CommandMenu from './CommandMenu.svelte';
@@ -12,6 +13,9 @@
   /** The distance between the click and the menu, in px. A message's label must stay in view. */
   const CLEARANCE = { x: 10, y: 10 };
   const MESSAGE_CLEARANCE = { x: 170, y: 60 };
+  /** On a phone, the menu lies above or below the whole thing, this many px from it. */
+  const phone = new MediaQuery('width < 700px');
+  const GAP = 6;
   const target = $derived(selector.menuTarget);
   const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
 
@@ -37,10 +41,11 @@
     anchor={{
       left: anchor.x - x,
       right: anchor.x + x,
-      top: anchor.y - y,
-      bottom: anchor.y + y,
+      top: phone.current ? (anchor.top ?? anchor.y) - GAP : anchor.y - y,
+      bottom: phone.current ? (anchor.bottom ?? anchor.y) + GAP : anchor.y + y,
     }}
-    beside
+    beside={!phone.current}
+    isSheet={phone.current}
     note={selector.answer?.whyNot}
     onclose={selector.closeMenu}
   />

@@ -23,6 +23,7 @@
     items,
     anchor,
     beside,
+    isSheet = false,
     note,
     onclose,
   }: {
@@ -32,6 +33,8 @@
     anchor: Box;
     /** Whether it prefers the side of the anchor to the space below or above. */
     beside: boolean;
+    /** It has the screen's width and two columns, and its submenu keeps off the anchor too. */
+    isSheet?: boolean;
     /** One sentence about what the menu acts on. It may arrive after the menu has opened. */
     note?: string | undefined;
     onclose: () => void;
@@ -203,10 +206,12 @@
       bind:this={panels[level]}
       class="popup"
       class:beside={beside && level === 0}
+      class:sheet={isSheet}
       class:wide={!beside && list.some(({ description }) => description !== undefined)}
       data-testid={level === 0 ? 'menu' : 'submenu'}
       {@attach (panel: HTMLElement) => {
-        if (level === 0) place(panel, anchor, beside, beside ? NOTE_ROOM : 0);
+        if (level === 0) place(panel, anchor, beside, beside || isSheet ? NOTE_ROOM : 0);
+        else if (isSheet) place(panel, anchor, false);
         else if (expanded !== null) place(panel, rowOf(expanded));
       }}
     >
@@ -304,6 +309,13 @@
   /* Narrow enough to fit on one side of any point, where it has the full height. */
   .beside {
     width: min(264px, 50vw - 20px);
+  }
+  .sheet {
+    width: calc(100vw - 16px);
+  }
+  .sheet [role='menu'] {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
   }
   .wide {
     width: min(380px, 100vw - 16px);

@@ -54,7 +54,7 @@ export const shell = messages('shell', {
   frameNumber: (index: Value) => `Frame ${index}.`,
   languageItem: 'Switch to Chinese',
   otherLanguageName: '中文',
-  clickToAct: 'Click a broker or the controller to crash, pause or disconnect it.',
+  clickToAct: 'Click a broker to crash, pause or disconnect it.',
   search: 'Search',
   sections: 'Sections of the site',
   languageNotLoaded:

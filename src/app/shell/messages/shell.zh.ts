@@ -54,7 +54,7 @@ export const shell: Translation<typeof english> = {
   frameNumber: (index) => `第 ${index} 帧。`,
   languageItem: '切换到英文',
   otherLanguageName: 'English',
-  clickToAct: '点击 broker 或 controller，让它崩溃、暂停或断开连接。',
+  clickToAct: '点击 broker，让它崩溃、暂停或断开连接。',
   search: '搜索',
   sections: '网站栏目',
   languageNotLoaded: '语言没能加载。网站可能已更新，也可能是网络已断开。请重新加载页面。',

@@ -3,9 +3,8 @@ import type { LeaderEpoch } from '#core/ids';
 /** The names of the epochs' colours in theme.css: blue, violet and teal. */
 export const EPOCH_HUES = ['e0', 'e1', 'e2'] as const;
 
-/** How a leader epoch looks. Hues repeat, so only the label identifies it. */
+/** How a leader epoch looks. Hues repeat, so only its number identifies it. */
 export interface EpochLook {
-  readonly label: string;
   /** The name of its colour in theme.css. */
   readonly hue: string;
   /** CSS colours. */
@@ -16,5 +15,5 @@ export interface EpochLook {
 /** Without `coloursEpochs`, every epoch has the hue of epoch 0. */
 export function epochLook(epoch: LeaderEpoch, coloursEpochs = true): EpochLook {
   const hue = `e${coloursEpochs ? epoch % EPOCH_HUES.length : 0}`;
-  return { label: `e${epoch}`, hue, fill: `var(--${hue})`, onFill: `var(--on-${hue})` };
+  return { hue, fill: `var(--${hue})`, onFill: `var(--on-${hue})` };
 }

@@ -6,6 +6,8 @@ export interface Box {
   readonly height: number;
 }
 
+export type Size = Pick<Box, 'width' | 'height'>;
+
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -46,4 +48,18 @@ export function grow(box: Box, by: number): Box {
     width: box.width + 2 * by,
     height: box.height + 2 * by,
   };
+}
+
+export function boxAt({ x, y }: Point, { width, height }: Size): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function square(size: number): Size {
+  return { width: size, height: size };
+}
+
+/** The point of the viewport at which something was activated, and the heights between which that thing lies. */
+export interface Anchor extends Point {
+  readonly top?: number;
+  readonly bottom?: number;
 }

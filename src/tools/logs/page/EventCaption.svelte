@@ -14,7 +14,7 @@
     <p class="muted">{paragraph(event.details)}</p>
   </div>
   <div class="buttons">
-    <LegendButton of={{ modelId: 'kafka', hasCluster: false }} />
+    <LegendButton />
     {#if player.lastFrame > 0}
       <button
         class="large"

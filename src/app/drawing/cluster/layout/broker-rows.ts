@@ -2,15 +2,18 @@
 import type { BrokerId } from '#core/ids';
 import { hasHalted } from '#core/log-dir-view';
 import type { FrameData, PartitionSummary } from '#worker/protocol/index';
-import { clamp, middleOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { wrapWords } from '../../../ui/layout/text';
-import { fitted, fontOf, widthOf, type Line, type Text } from '../../stage/layout/labels';
-import { processStatus } from '../../stage/layout/lanes';
-import { faultWordings } from '../../stage/layout/links';
+import type { Box } from '../../../ui/layout/geometry';
+import { faultWordings } from '../../stage/layout/faults';
+import {
+  headIn,
+  headSizeFor,
+  processStatus,
+  type Head,
+  type Status,
+} from '../../stage/layout/head';
+import { widthOf, type Text, type Tone } from '../../stage/layout/labels';
 import { troublesOf } from '../../stage/layout/log-dirs';
 import { isDown, type Broker } from '../../stage/layout/replicas';
-import { withZone } from '../../stage/layout/zones';
-import { stage } from '../../stage/messages/stage';
 import { cluster as t } from '../messages/cluster';
 import { describeBroker } from './describe';
 import { diskMarks, type DiskMark } from './disks';
@@ -22,34 +25,13 @@ export interface RowMark {
   readonly state: Broker['state'];
   /** Of its process, its disks or its links. */
   readonly hasFault: boolean;
-  readonly badge: Point | null;
+  readonly head: Head;
+  /** The name of its load. */
   readonly texts: readonly Text[];
   readonly disks: readonly DiskMark[];
   /** The bar, and the share of all partitions that the broker serves as their leader. */
   readonly load: { readonly box: Box; readonly share: number } | null;
   readonly description: string;
-}
-
-export const BADGE_RADIUS = 19;
-const BADGE_ROOM = 58;
-
-function shorter(status: Line): Line {
-  if (status.text === stage().shuttingDown) return { ...status, text: t().stopping };
-  return status.text.startsWith(stage().paused) ? { ...status, text: stage().paused } : status;
-}
-
-/** The first wording that fits on `most` lines. A broker's number stays with its word. */
-function faultLines(
-  wordings: readonly string[],
-  { room, most }: { room: number; most: number },
-): readonly Line[] {
-  const font = fontOf({ bold: true });
-  return (
-    wordings
-      .map((text) => wrapWords(text.split(/ (?!\d)/), { room, font }))
-      .map((texts) => texts.map((text): Line => ({ text, tone: 'warn', bold: true })))
-      .find((lines) => lines.length <= most && lines.every((line) => widthOf(line) <= room)) ?? []
-  );
 }
 
 /** The load's bar at the foot of the head, with its name if that has room. */
@@ -70,12 +52,7 @@ export function rowMark(
   const { frame, partitions, grid, box } = given;
   const { view, staging } = frame;
   const { brokerId, state } = broker;
-  const { hasBadge, width } = grid.head;
-  const indent = hasBadge ? BADGE_ROOM : width < 90 ? 5 : 10;
-  const room = width - indent - 1;
-  const fits = (line: Line): boolean => widthOf(line) <= room;
-
-  const name = { text: stage().broker(brokerId), bold: true, size: hasBadge ? 19 : 15 };
+  const { headWidth: width } = grid;
   const status = processStatus(frame, broker);
   const wordings = faultWordings(view, brokerId).map((words) => words.join(' '));
   const leads = partitions.filter(({ leader }) => leader === brokerId).length;
@@ -84,36 +61,27 @@ export function rowMark(
   // The words of a fault need the room more.
   const hasFault = troubles.length + wordings.length > 0;
   const bar = showsLoad && !hasFault && box.height >= 62 ? loadBar({ ...box, width }) : null;
-  const words = { ...box, height: box.height - (bar?.room ?? 0) };
-  const spacing = words.height >= 76 ? 19 : 17;
-  const maxLines = clamp(Math.floor((words.height - 2) / 16.5), { min: 2, max: 4 });
-  const zones = grid.zoneStrip > 0 ? [] : (view.zones ?? []);
-  // The zone keeps its line where there are three.
-  const kept = zones.length > 0 && maxLines > 2 ? maxLines - 1 : maxLines;
-  const disks = troubles.flatMap(({ wordings: texts, tone, remark }): Line[] => {
-    if (grid.diskStrip > 0) return remark === null ? [] : [{ text: remark, tone }];
-    const lines = texts.map((text): Line => ({ text, tone, bold: true }));
-    const line = lines.find(fits) ?? { text: texts.at(-1) ?? '', tone };
-    return remark === null || troubles.length > 1 ? [line] : [line, { text: remark, tone }];
+  const words = { ...box, width: width - 1, height: box.height - (bar?.room ?? 0) };
+  const worded = ([text = '', ...shorter]: readonly string[], tone: Tone): Status => ({
+    text,
+    shorter,
+    tone,
+    bold: true,
   });
-  const facts: Line[] = [
-    ...(status === null ? [] : [fits(status) ? status : shorter(status)]),
-    ...disks,
-    ...(isDown(broker)
+  const disks = troubles.flatMap(({ wordings: texts, tone, remark }): Status[] => [
+    ...(grid.diskStrip > 0 ? [] : [worded(texts, tone)]),
+    ...(remark === null || (troubles.length > 1 && grid.diskStrip === 0)
       ? []
-      : faultLines(wordings, {
-          room,
-          most: Math.max(1, kept - disks.length - (status === null ? 1 : 2)),
-        })),
+      : [{ text: remark, tone }]),
+  ]);
+  const statuses: Status[] = [
+    ...(status === null ? [] : [status]),
+    ...disks,
+    ...(isDown(broker) || wordings.length === 0 ? [] : [worded(wordings, 'warn')]),
     ...(isDown(broker) || (status !== null && leads === 0)
       ? []
       : [{ text: t().leads(leads), tone: 'ink2' } as const]),
   ];
-  const title = [name, { ...name, size: 14 }].find(fits) ?? { ...name, text: `${brokerId}` };
-  const lines = withZone(
-    [title, ...facts].slice(0, kept).map((line) => fitted(line, room)),
-    { zones, brokerId, room, maxLines },
-  );
   const shelf = {
     x: box.x + width,
     y: box.y + 2,
@@ -125,18 +93,15 @@ export function rowMark(
     box,
     state,
     hasFault: hasFault || state !== 'running',
-    badge: hasBadge ? { x: box.x + 31, y: middleOf(words) } : null,
+    head: headIn(words, {
+      ...broker,
+      size: headSizeFor(words),
+      statuses,
+      zones: grid.zoneStrip > 0 ? [] : view.zones,
+    }),
     disks: grid.diskStrip > 0 ? diskMarks(broker, partitions, shelf) : [],
     load: bar && { box: bar.box, share: state === 'running' ? leads / partitions.length : 0 },
-    texts: lines
-      .flatMap((phrases, index): Text[] =>
-        phrases.map(({ indent: own = 0, ...phrase }) => ({
-          ...phrase,
-          x: box.x + indent + own,
-          y: middleOf(words) + (index - (lines.length - 1) / 2) * spacing,
-        })),
-      )
-      .concat(bar?.texts ?? []),
+    texts: bar?.texts ?? [],
     description: describeBroker(broker, {
       view,
       partitions,

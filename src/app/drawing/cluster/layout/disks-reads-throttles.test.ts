@@ -77,7 +77,7 @@ async function stageOf(run: Setup, topic: Topic) {
   return {
     frame,
     picture,
-    head: (broker: number) => textOf(picture.lanes[broker - 1]?.head),
+    head: (broker: number) => textOf(picture.lanes[broker - 1]?.head.texts),
     note: (broker: number) =>
       textOf(picture.labels.find(({ key }) => key.endsWith(` ${broker}`))?.lines),
     consumer: textOf(card?.rows.flatMap(({ texts }) => texts)),
@@ -89,8 +89,8 @@ async function clusterOf(run: Setup) {
   const replica = (partition: number, broker: number) =>
     defined(picture.columns[partition]?.replicas.find(({ brokerId }) => brokerId === broker));
   const row = (broker: number) => {
-    const { disks, texts } = defined(picture.rows[broker - 1]);
-    return textOf([...texts, ...disks.flatMap((disk) => disk.texts)]);
+    const { disks, head } = defined(picture.rows[broker - 1]);
+    return textOf([...head.texts, ...disks.flatMap((disk) => disk.texts)]);
   };
   return { picture, replica, row };
 }

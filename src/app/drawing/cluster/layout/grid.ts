@@ -53,7 +53,7 @@ export interface Grid extends Record<'producer' | 'consumer' | 'controller', Box
   readonly columns: readonly Box[];
   readonly heading: HeadingStyle;
   /** The room for a broker's name and state, at the left end of its row. */
-  readonly head: { readonly width: number; readonly hasBadge: boolean };
+  readonly headWidth: number;
   /** The widths of the zones' names before the rows, and of the disks after each head; 0 if they have no room. */
   readonly zoneStrip: number;
   readonly diskStrip: number;
@@ -80,7 +80,7 @@ const ROW_PADDING = 4;
 const LEGEND_WIDTH = 88;
 /** The tallest heading, and the lowest row with its gap. */
 const LEAST = { heading: 80, row: 40 };
-const HEAD = { badge: 162, plain: 112, zoned: 130, narrow: 71 };
+const HEAD = { large: 172, plain: 136, zoned: 154, narrow: 71 };
 /** The width of a column: at least this for a finger, for a log, for all words; and at most. */
 const PITCH = { least: 24, log: 46, roomy: 122, most: 260 };
 const STRIP = { zone: 22, disks: 120 };
@@ -134,18 +134,14 @@ function roomOf(
   }
 }
 
-function headOf(
+function headWidthOf(
   count: number,
   { width, rowHeight, namesZone }: { width: number; rowHeight: number; namesZone: boolean },
-): Grid['head'] {
-  if (rowHeight >= 56 && width - HEAD.badge >= count * PITCH.roomy)
-    return { width: HEAD.badge, hasBadge: true };
+): number {
+  if (rowHeight >= 56 && width - HEAD.large >= count * PITCH.roomy) return HEAD.large;
   const spare =
     width - count * (width - HEAD.narrow >= count * PITCH.log ? PITCH.log : PITCH.least);
-  return {
-    width: clamp(spare, { min: HEAD.narrow, max: namesZone ? HEAD.zoned : HEAD.plain }),
-    hasBadge: false,
-  };
+  return clamp(spare, { min: HEAD.narrow, max: namesZone ? HEAD.zoned : HEAD.plain });
 }
 
 /** Rows are far enough apart for a record to pass between two replicas. `pitch` is that of the narrowest column. */
@@ -192,17 +188,17 @@ export function gridOf(size: GridSize): Grid {
   const { brokers, names, zones = [], hasReplicaLists = false } = size;
   const { arrangement, scale } = arrangementOf(size);
   const [width, height] = [Math.max(1, size.width) / scale, Math.max(1, size.height) / scale];
-  const corner = stageLayout(size).corner?.height ?? 0;
+  const corner = stageLayout(size).cornerHeight;
   const room = roomOf(arrangement, { width, height, corner, columns: names.length });
   const rowHeight = (room.height - LEAST.heading) / brokers.length;
   const { zoneStrip, diskStrip } = stripsOf(size, { width: room.width, rowHeight: rowHeight + 2 });
   const shared = room.width - zoneStrip - diskStrip;
-  const head = headOf(names.length, {
+  const headWidth = headWidthOf(names.length, {
     width: shared,
     rowHeight,
     namesZone: zones.length > 0 && zoneStrip === 0,
   });
-  const widths = columnWidths(size, shared - head.width);
+  const widths = columnWidths(size, shared - headWidth);
   const pitch = Math.min(...widths);
   const isTight = rowHeight < 76;
   const heading = headingStyle(names, { pitch, isTight, hasReplicaLists });
@@ -228,13 +224,13 @@ export function gridOf(size: GridSize): Grid {
       },
     })),
     columns: widths.map((own, index) => ({
-      x: area.x + zoneStrip + head.width + diskStrip + sum(widths.slice(0, index)),
+      x: area.x + zoneStrip + headWidth + diskStrip + sum(widths.slice(0, index)),
       y: room.y,
       width: own,
       height: bottomOf(area) - room.y,
     })),
     heading,
-    head,
+    headWidth,
     zoneStrip,
     diskStrip,
     ...replicaOf(pitch, rowPitch),

@@ -1,12 +1,8 @@
 /** Faults of the network, as on the stage: a sign at the broker that is cut off, and a broken line to the other end. */
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import {
-  describeFault,
-  faultsOf,
-  SIGN_RADIUS,
-  type Fault,
-  type LinkMark,
-} from '../../stage/layout/links';
+import { describeFault, faultsOf, type Fault } from '../../stage/layout/faults';
+import type { LinkMark, Wire } from '../../stage/layout/links';
+import { SIGN_RADIUS } from '../../stage/layout/sizes';
 import { bracket, pathOf, type Path } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
 import { rowOf, type Grid } from './grid';
@@ -58,7 +54,7 @@ function lineOf({ owner, peer }: Fault, place: number, grid: Grid): Path {
   ).toReversed();
 }
 
-export function linkMarks(view: View, grid: Grid): readonly LinkMark[] {
+export function linkMarks(view: View, grid: Grid): readonly (LinkMark & Wire)[] {
   const faults = faultsOf(view);
   return faults.map((fault) => {
     const { from, to, owner, state } = fault;

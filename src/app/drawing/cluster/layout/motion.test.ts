@@ -3,8 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { sampled } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
-import { otherRows } from '../../stage/layout/backdrop';
-import { boxAt } from '../../stage/layout/free-space';
+import { otherRows } from './obstacles';
+import { boxAt } from '../../../ui/layout/geometry';
 import { centerOf, intersects } from '../../stage/layout/labels';
 import { phoneStageHeight } from '../../stage/layout/layout';
 import { DESKTOP, framesOf, momentAt } from '../../stage/layout/testing/pictures';
@@ -45,7 +45,7 @@ test('a rejected request does not rest in the row of a broker that has nothing t
     );
     if (failed === undefined) return [];
     const { requests, rows } = clusterPictureOf({ before: null, frame, progress: 1 }, DESKTOP);
-    const others = otherRows(failed.message, { lanes: rows });
+    const others = otherRows(failed.message, { rows });
     return requests
       .filter(({ key }) => key.startsWith(failed.key))
       .map((mark) => others.some((row) => intersects(row, boxAt(mark, mark))));

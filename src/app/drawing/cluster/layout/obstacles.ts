@@ -1,8 +1,8 @@
 /** What a message at rest keeps clear of in the cluster view. */
+import type { MessageView } from '#core/view';
 import { grow, type Box, type Point } from '../../../ui/layout/geometry';
 import { textBox } from '../../stage/layout/labels';
-import { SIGN_RADIUS } from '../../stage/layout/links';
-import { BADGE_RADIUS } from './broker-rows';
+import { SIGN_RADIUS } from '../../stage/layout/sizes';
 import type { ClusterScene } from './scene';
 
 function around(point: Point, radius: number): Box {
@@ -29,7 +29,10 @@ function contentsOf({
   return [
     ...texts.map(textBox),
     ...zones.flatMap(({ name }) => name?.box ?? []),
-    ...rows.flatMap(({ badge }) => (badge === null ? [] : around(badge, BADGE_RADIUS))),
+    ...rows.flatMap(({ head }) => [
+      around(head.badge, head.badge.size),
+      ...head.texts.map(textBox),
+    ]),
     ...replicas.flatMap(({ cells }) => cells.map(({ box }) => box)),
     ...cards.flatMap((card) => card.rows.map(({ box }) => box)),
   ];
@@ -50,4 +53,14 @@ export function obstaclesOf(scene: ClusterScene): readonly Box[] {
     ...cards.map(({ box }) => grow(box, -3)),
     ...links.map((link) => around(link, SIGN_RADIUS)),
   ];
+}
+
+/** The rows of the brokers that have nothing to do with a message. It would seem to be theirs if it rested there. */
+export function otherRows(
+  { from, to }: MessageView,
+  { rows }: Pick<ClusterScene, 'rows'>,
+): readonly Box[] {
+  return rows.flatMap(({ brokerId, box }) =>
+    brokerId === from || brokerId === to ? [] : grow(box, -4),
+  );
 }

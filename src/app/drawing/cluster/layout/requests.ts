@@ -3,23 +3,23 @@
  * it says something about, straight from replica to replica.
  */
 import { interpolateObject } from 'd3';
-import { bottomOf, clamp, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, boxAt, clamp, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
 import { errorIn, isFetch, type Flight } from '#core/flight';
 import type { EndPoint } from '#core/ids';
 import type { MessageView } from '#core/view';
 import { series } from '#i18n/words';
-import { requestLabels } from '../../stage/layout/checks';
 import type { Emphasis } from '../../stage/layout/emphasis';
-import { boxAt, FreeSpace } from '../../stage/layout/free-space';
-import { otherRows } from '../../stage/layout/backdrop';
 import { flightsWith, type Keyframe } from '../../stage/layout/keyframe';
-import { centerOf } from '../../stage/layout/labels';
+import { centerOf, labelSize, type Label } from '../../stage/layout/labels';
+import { messageWords, type MessageWords } from '../../stage/layout/message-labels';
 import { clientOf, describeFlight, selectionOf, toneOf } from '../../stage/layout/message-words';
 import type { Picture } from '../../stage/layout/picture';
-import { chosenRequests, ENVELOPE, shapeOf, type RequestMark } from '../../stage/layout/requests';
+import { shapesOf } from '../../stage/layout/request-shapes';
+import { chosenRequests, type RequestMark } from '../../stage/layout/requests';
 import { hasConsumer } from './cards';
+import { FreeSpace } from './free-space';
 import { rowOf, type Grid } from './grid';
-import { obstaclesOf } from './obstacles';
+import { obstaclesOf, otherRows } from './obstacles';
 import { replicaOn } from './replicas';
 import { clusterOf, type ClusterScene } from './scene';
 
@@ -27,6 +27,10 @@ import { clusterOf, type ClusterScene } from './scene';
 interface Part extends Flight {
   readonly partition: number | null;
 }
+
+/** More than this would bury the picture. */
+const REQUESTS_MAX = 10;
+const WIDEST_CARD = 220;
 
 function hasRecords({ summary, records }: Pick<MessageView, 'summary' | 'records'>): boolean {
   return records.length > 0 && ['records', 'reply', 'answer'].includes(summary.says);
@@ -63,6 +67,7 @@ export function clusterRequests(
   const { view } = keyframe.frame;
   const { changed, partitions } = clusterOf(keyframe.frame);
   const parts = chosenRequests(flightsWith(keyframe, emphasis.selected), emphasis)
+    .slice(0, REQUESTS_MAX)
     .flatMap((flight) => partsOf(flight, changed))
     // A hand-made read has no card to come from in a run without consumers.
     .filter(({ message }) => clientOf(message, view) === 'producer' || hasConsumer(keyframe.frame))
@@ -94,7 +99,7 @@ export function clusterRequests(
       from,
       pointOf(message.to, flight),
     )(isDelivered || state === 'failed' ? 1 : 0.15 + 0.75 * progress);
-    const forms = [shapeOf(flight, { view, emphasis, size }), ENVELOPE].map((shape) => ({
+    const forms = shapesOf(flight, { view, emphasis, size, widest: WIDEST_CARD }).map((shape) => ({
       shape,
       box: boxAt(point, shape),
     }));
@@ -102,13 +107,15 @@ export function clusterRequests(
       ? forms[0]
       : (space.place(forms.slice(0, 1), {
           reach: partition === null ? 320 : 120,
-          avoids: state === 'failed' ? otherRows(message, { lanes: scene.rows }) : [],
+          avoids: state === 'failed' ? otherRows(message, scene) : [],
         }) ?? space.place(forms, { reach: 120 }));
     if (!form) return [];
     const mark: RequestMark = {
       ...form.shape,
       ...centerOf(form.box),
       key,
+      counted: 0,
+      holdsWords: true,
       state,
       tone: toneOf(flight),
       scale: 1,
@@ -124,13 +131,31 @@ export function clusterRequests(
   });
   return {
     requests: placed.map(({ mark }) => mark),
-    labels: requestLabels(placed, {
-      view,
-      emphasis,
-      space,
-      slots: [],
-      lanes: scene.rows,
-      lines: [],
-    }),
+    labels: messageWords(placed, { view, emphasis }).flatMap((words) =>
+      labelOf(words, space, scene),
+    ),
   };
+}
+
+/** The nearest place counts most. Keeping off the rows of other brokers is worth only a short way. */
+function labelOf(
+  { request, wordings, ...label }: MessageWords,
+  space: FreeSpace,
+  scene: ClusterScene,
+): Label[] {
+  const { flight, box } = request;
+  const owner = centerOf(box);
+  const isError = label.testId === 'rejection-error';
+  const forms = wordings.map((texts): Label => {
+    const lines = texts.map((text, at) => ({ text, tone: label.tone, bold: at === 0 || isError }));
+    const size = labelSize(lines, 3);
+    const wanted = isFetch(flight.message)
+      ? { ...owner, x: rightOf(box) + size.width / 2 + 6 }
+      : { ...owner, y: bottomOf(box) + size.height / 2 + 8 };
+    return { ...label, lines, owner, box: boxAt(wanted, size), holdsWords: true };
+  });
+  const placed =
+    space.place(forms, { reach: 70, avoids: otherRows(flight.message, scene) }) ??
+    space.place(forms, { reach: isError ? space.area.width : 160 });
+  return placed === null ? [] : [placed];
 }

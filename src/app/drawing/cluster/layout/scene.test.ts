@@ -182,7 +182,7 @@ describe('a still', () => {
       [3, 'Leader'],
       [4, 'Follower'],
     ]);
-    expect(rows.map(({ texts }) => texts[1]?.text)).toEqual([
+    expect(rows.map(({ head }) => head.texts[1]?.text)).toEqual([
       'Leads 2',
       'Crashed',
       'Leads 2',
@@ -218,9 +218,7 @@ describe('a still', () => {
     expect(linesOf(cards, 'producer')[0]).toContain('g ✗ audit-0');
     expect(linesOf(cards, 'consumer')[0]).toBe('Last read f');
     expect(links).toMatchObject([{ from: 3, to: 'controller', state: 'cut' }]);
-    expect(rows[2]?.texts.map(({ text }) => text).join(' ')).toContain(
-      'Disconnected: broker 3 to the controller',
-    );
+    expect(rows[2]?.head.texts.map(({ text }) => text).join(' ')).toContain('Messages lost');
   });
 
   test('aligns the logs of a partition, and says how far one is behind once it is out of view', () => {

@@ -6,7 +6,7 @@ import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { widthOf, type Text } from '../../stage/layout/labels';
-import type { LinkMark } from '../../stage/layout/links';
+import type { LinkMark, Wire } from '../../stage/layout/links';
 import { cluster as t } from '../messages/cluster';
 import { rowMark, type RowMark } from './broker-rows';
 import { cardsOf, hasConsumer } from './cards';
@@ -44,7 +44,7 @@ export interface ClusterScene {
   /** A small enclosure with its meaning, above the brokers' names. */
   readonly isrKey: { readonly box: Box; readonly text: Text };
   readonly cards: readonly KeyedCard[];
-  readonly links: readonly LinkMark[];
+  readonly links: readonly (LinkMark & Wire)[];
   /** Says that columns can be opened, where there is room for it. */
   readonly hint: readonly Text[];
 }

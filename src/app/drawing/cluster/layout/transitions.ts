@@ -1,8 +1,7 @@
 /** What slides from one frame to the next: an ISR closes or opens, a crown travels along its lane, and the load follows it. */
-import { grow, type Box } from '../../../ui/layout/geometry';
+import { boxAt, grow, type Box } from '../../../ui/layout/geometry';
 import { between } from '../../stage/layout/between';
 import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
-import { boxAt } from '../../stage/layout/free-space';
 import { centerOf } from '../../stage/layout/labels';
 import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';
 import { replicaBox, type Grid } from './grid';

@@ -1,17 +1,17 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import Icon from '../../stage/marks/Icon.svelte';
+  import Head from '../../stage/marks/Head.svelte';
   import Selectable from '../../stage/marks/Selectable.svelte';
   import Texts from '../../stage/marks/Texts.svelte';
-  import { BADGE_RADIUS, type RowMark } from '../layout/broker-rows';
+  import type { RowMark } from '../layout/broker-rows';
   import { diskPath } from '../layout/disks';
   import { cluster as t } from '../messages/cluster';
 
   /** `load` is how full its bar is, from 0 to 1. */
   const { row, load }: { row: RowMark; load: number } = $props();
 
-  const { brokerId, box, badge, state: process } = $derived(row);
+  const { brokerId, box, state: process } = $derived(row);
   const isDown = $derived(process === 'crashed' || process === 'stopped');
 </script>
 
@@ -27,22 +27,7 @@
     fill="var(--{isDown ? 'down' : 'surface'})"
     stroke="var(--{process === 'crashed' ? 'bad' : isDown ? 'ink3' : 'line2'})"
   />
-  {#if badge !== null}
-    <circle
-      cx={badge.x}
-      cy={badge.y}
-      r={BADGE_RADIUS}
-      fill="var(--surface)"
-      stroke="var(--ink2)"
-      stroke-width="2"
-    />
-    {#if process === 'crashed' || process === 'paused'}
-      <Icon name={process === 'crashed' ? 'cross' : 'pause'} {...badge} size={1.8} />
-    {:else if brokerId <= 999}
-      {@const size = brokerId > 99 ? 15 : 18}
-      <Texts texts={[{ text: `${brokerId}`, ...badge, size, bold: true, anchor: 'middle' }]} />
-    {/if}
-  {/if}
+  <Head head={row.head} {brokerId} down={isDown} />
   <Texts texts={row.texts} />
   {#each row.disks as { box: disk, trouble, texts }, dir (dir)}
     <path

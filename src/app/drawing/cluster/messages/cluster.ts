@@ -28,7 +28,6 @@ export const cluster = messages('cluster', {
   preferredFollower: 'Follower, preferred leader',
   preferredShort: 'Preferred',
   replicaList: (brokers: string) => `Replicas: ${brokers}`,
-  stopping: 'Stopping',
   leads: (count: number) => `Leads ${count}`,
   behind: (count: number) => `${count} behind`,
   partitions: 'Partitions',

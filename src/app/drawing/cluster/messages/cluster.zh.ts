@@ -29,7 +29,6 @@ export const cluster: Translation<typeof english> = {
   preferredFollower: 'follower，首选 leader',
   preferredShort: '首选副本',
   replicaList: (brokers) => `副本：${brokers}`,
-  stopping: '关闭中',
   leads: (count) => `${count} 个 leader`,
   behind: (count) => `落后 ${count} 条`,
   partitions: '分区',

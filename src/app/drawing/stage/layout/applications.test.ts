@@ -118,7 +118,7 @@ test('a client’s line leads to the deposed leader for as long as the client ta
   const linesAt = (frame: FrameData | undefined) => {
     const { links, fetches } = pictureOf(momentAt(frames, (each) => each === frame));
     return [
-      ...links.filter(({ state }) => state === 'open').map(({ key, to }) => `${key} ${to}`),
+      ...links.filter(({ state }) => state === 'open').map(({ key }) => key),
       ...fetches
         .flatMap(({ key }) => /^Fetch client (\d)/.exec(key)?.[1] ?? [])
         .map((broker) => `consumer ${broker}`),

@@ -1,8 +1,7 @@
 /** The records in a message. Several are a stack that names their range. */
-import { clamp } from '../../../ui/layout/geometry';
+import { boxAt } from '../../../ui/layout/geometry';
 import type { MessageView } from '#core/view';
 import type { Emphasis } from './emphasis';
-import { boxAt } from './free-space';
 import { widthOf } from './labels';
 import { cellText, type Cell } from './lanes';
 import type { Tweened } from './tween';
@@ -13,16 +12,19 @@ export interface Batch extends Cell, Tweened<Cell> {
   readonly isCommitted: boolean;
 }
 
+const WIDEST = 76;
+
 /** Around the origin; null without records. */
 export function batchOf(
   message: MessageView,
-  look: { size: number; emphasis: Emphasis },
+  look: { size: number; emphasis: Emphasis; widest?: number },
   /** How many like requests the message stands for. */
   requests = 1,
 ): Batch | null {
   const { records, summary, kind } = message;
   const {
     size,
+    widest = WIDEST,
     emphasis: { coloursEpochs, withheld },
   } = look;
   const [first] = records;
@@ -33,15 +35,13 @@ export function batchOf(
   const values = `${first.value}${count === 2 ? ',' : '–'}${records.at(-1)?.value}`;
   const offsets =
     first.offset === null ? `×${count}` : `${first.offset}–${first.offset + count - 1}`;
-  const own =
-    count === 1
-      ? (first.value ?? 'null')
-      : count === records.length && values.length <= 5
-        ? values
-        : offsets;
-  const text = requests > 1 ? `×${requests}` : own;
   const isStack = count > 1 || requests > 1;
-  const width = clamp(widthOf({ text, mono: true }) + 5, { min: size, max: isStack ? 120 : 66 });
+  const ranges = [...(count === records.length && values.length <= 5 ? [values] : []), offsets];
+  const wordings = requests > 1 ? [] : count === 1 ? [first.value ?? 'null'] : ranges;
+  const text =
+    wordings.find((each) => !isStack || widthOf({ text: each, mono: true }) + 4 <= widest) ??
+    `×${requests > 1 ? requests : count}`;
+  const width = Math.min(widest, Math.max(size, widthOf({ text, mono: true }) + 5));
   const box = boxAt({ x: 0, y: 0 }, { width, height: size });
   return {
     box,

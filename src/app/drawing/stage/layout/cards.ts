@@ -66,7 +66,7 @@ function titleOf({ title }: CardContent): Line {
 export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const { name, description, selection, subtitle } = content;
   const isSmall = box.height < 80;
-  const padding = box.width >= 190 && !isSmall ? 15 : 10;
+  const padding = box.width >= 175 && !isSmall ? 13 : box.width >= 156 && !isSmall ? 10 : 8;
   const inner = { x: box.x + padding, width: box.width - 2 * padding };
   const title: Text = {
     ...titleOf(content),
@@ -135,7 +135,8 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const height = shrink
     ? Math.min(box.height, y + (rows.length === 0 ? 7 : 10) - box.y)
     : box.height;
-  return { key: name, name, description, selection, box: { ...box, height }, heading, rows };
+  const own = { ...box, height };
+  return { key: name, name, description, selection, box: own, heading, rows, holdsWords: true };
 }
 
 function extraHeight({ bar, value }: Row): number {
@@ -184,7 +185,7 @@ export function stripCard(content: CardContent, box: Box): Card {
       .filter(({ isOnlyNotes }) => isOnlyNotes !== true)
       .map((row) => ({
         row,
-        text: row.value === undefined ? row.name.text : t().field(row.name.text, row.value.text),
+        text: phraseOf(row),
         tone: row.value?.tone ?? row.name.tone ?? 'ink',
       })),
   ];
@@ -211,11 +212,19 @@ export function stripCard(content: CardContent, box: Box): Card {
   };
 }
 
-/** A phrase whose value is a leader epoch, with that value in its hexagon. */
+/** A value in a shape is measured as that many spaces. */
+function phraseOf({ name, value }: Row): string {
+  if (value === undefined) return name.text;
+  if (value.shape === undefined) return t().field(name.text, value.text);
+  const spaces = (widthOf({ ...value, size: 14 }) + 4) / widthOf({ text: ' ' });
+  return name.text + ' '.repeat(Math.ceil(spaces));
+}
+
+/** A phrase with its value in its shape. */
 function withShape(text: Text, { name, value }: Row): readonly Text[] {
-  if (value?.shape !== 'epoch') return [text];
+  if (value?.shape === undefined) return [text];
   return [
-    { ...text, text: name.text },
-    { ...value, size: 14, x: text.x + widthOf(name) + 3, y: text.y },
+    { ...text, ...name },
+    { ...value, size: 14, x: text.x + widthOf(name) + 4, y: text.y },
   ];
 }

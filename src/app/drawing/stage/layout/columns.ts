@@ -2,13 +2,10 @@ import type { Offset } from '#core/ids';
 import type { FrameData } from '#worker/protocol/index';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
-import {
-  ROOM_BESIDE_LOG,
-  stageLayout,
-  type Lane,
-  type StageLayout,
-  type StageSize,
-} from './layout';
+import { stageLayout, type StageLayout, type StageSize } from './layout';
+import { isUnusable } from './replicas';
+import type { Lane } from './rows';
+import { CELL } from './sizes';
 import { truncatedIn } from './truncation';
 
 /** The offsets that are shown. An offset has the same x in every lane. */
@@ -18,6 +15,9 @@ export interface Columns {
   readonly end: Offset;
   /** How many offsets there are in all, including the longest log's empty slot. */
   readonly total: number;
+  /** Whether a column before and after these says that a log or its high watermark lies beyond them. */
+  readonly hasEdge: { readonly before: boolean; readonly after: boolean };
+  /** The left end of the first offset's column. */
   readonly x: number;
   readonly cellWidth: number;
   readonly cellHeight: number;
@@ -28,40 +28,33 @@ export interface Columns {
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
 /** A lesson's records are at most this many times as wide as high. */
-const WIDEST_ASPECT = 1.38;
-/** The room that a log leaves for fetches and notes, unless a lesson's log fits without scrolling. */
-const NOTE_ROOM = 110;
+const WIDEST_ASPECT = 1.45;
 
-function gapOf({ cellSize, longestLog, log }: StageLayout): number {
-  return cellSize < 46 ? 6 : longestLog !== null && log.width >= 330 ? 12 : 8;
+function gapOf({ cellSize, log }: StageLayout): number {
+  return log.width < 240 ? 5 : cellSize < 46 ? 6 : 9;
 }
 
-function columnCount(layout: StageLayout, cellWidth: number, spared = 0): number {
+function columnCount(layout: StageLayout, cellWidth: number): number {
   const gap = gapOf(layout);
-  return Math.max(2, Math.floor((layout.log.width - spared + gap) / (cellWidth + gap) + 0.001));
+  return Math.max(2, Math.floor((layout.log.width + gap) / (cellWidth + gap) + 0.001));
 }
 
-/** Records grow into the room that a lesson's longest log leaves. Without a lesson, logs have no known end. */
-function fittedWidth(layout: StageLayout, total: number): number {
-  const { longestLog, log, cellSize, stacked } = layout;
-  if (longestLog === null) return 0;
-  const count = Math.max(total, longestLog + 1);
-  const shareOf = (room: number, cells: number): number => room / cells - gapOf(layout);
-  const roomy = Math.min(cellSize * WIDEST_ASPECT, shareOf(log.width - ROOM_BESIDE_LOG, count));
-  if (stacked) return Math.floor(roomy);
-  // In a short row, a note goes on its lower edge.
-  const tight = Math.min(
-    cellSize * WIDEST_ASPECT,
-    shareOf(log.width - NOTE_ROOM, Math.max(1, count - 1)),
-    shareOf(log.width, count),
+/** Records share the log's width: among a lesson's longest log, or else among as many as are about square. */
+function sharedWidth(layout: StageLayout, total: number): number {
+  const { longestLog, log, cellSize } = layout;
+  const gap = gapOf(layout);
+  const square = Math.max(FEWEST_COLUMNS, Math.round(log.width / (cellSize + gap)));
+  const count = longestLog === null ? square : Math.max(Math.min(total, square), longestLog + 1);
+  const most = columnCount(layout, CELL.min);
+  return Math.floor(
+    Math.min(cellSize * WIDEST_ASPECT, (log.width + gap) / Math.min(count, most) - gap),
   );
-  return Math.floor(Math.max(roomy, tight));
 }
 
 /** How many offsets the page should request for a stage of this size: the most that it can show. */
 export function stageColumns(size: StageSize): number {
   const layout = stageLayout({ ...size, hasController: false, internals: [] });
-  return columnCount(layout, Math.min(layout.cellSize, 44));
+  return Math.max(FEWEST_COLUMNS + 2, columnCount(layout, Math.min(layout.cellSize, 44)));
 }
 
 /** The window of a frame: the end of the logs, unless the user has moved it. */
@@ -79,25 +72,24 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   );
   const gap = gapOf(layout);
   const most = Math.min(WIDEST_CELL, (layout.log.width + gap) / FEWEST_COLUMNS - gap);
-  const cellWidth = Math.max(
-    clamp(widest + 10, { min: layout.cellSize, max: most }),
-    fittedWidth(layout, total),
+  const cellWidth = Math.max(Math.min(widest + 10, most), sharedWidth(layout, total));
+  const count = columnCount(layout, cellWidth);
+  const from = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
+  const to = Math.min(from + count, held === null || held.to >= total ? Infinity : held.to);
+  const lowest = Math.min(
+    ...view.brokers.map((broker) => (isUnusable(broker) ? Infinity : broker.highWatermark)),
   );
-  const fitting = columnCount(layout, cellWidth);
-  const fewer = Math.max(FEWEST_COLUMNS + 1, columnCount(layout, cellWidth, NOTE_ROOM));
-  const count =
-    layout.rows !== null && (total > fitting || layout.longestLog === null)
-      ? Math.min(fitting, fewer)
-      : fitting;
-  const first = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
+  const hasEdge = { before: lowest < from && to - from > 2, after: to < total };
+  const pitch = cellWidth + gap;
   return {
-    first,
-    end: Math.min(first + count, held === null || held.to >= total ? Infinity : held.to),
+    first: from + Number(hasEdge.before),
+    end: Math.min(to, from + count - Number(hasEdge.after)),
     total,
-    x: layout.log.x,
+    hasEdge,
+    x: layout.log.x + (hasEdge.before ? pitch : 0),
     cellWidth,
     cellHeight: layout.cellSize,
-    pitch: cellWidth + gap,
+    pitch,
   };
 }
 
@@ -105,9 +97,10 @@ export function isInWindow({ first, end }: Columns, offset: Offset): boolean {
   return offset >= first && offset < end;
 }
 
-/** The left edge of an offset's cell, or of the nearest one in the window. */
-export function columnX({ first, end, x, pitch }: Columns, offset: Offset): number {
-  return x + (clamp(offset, { min: first, max: end - 1 }) - first) * pitch;
+/** The left edge of an offset's cell. An offset outside the window has the column at that edge. */
+export function columnX({ first, end, x, pitch, hasEdge }: Columns, offset: Offset): number {
+  const limits = { min: first - Number(hasEdge.before), max: end - 1 + Number(hasEdge.after) };
+  return x + (clamp(offset, limits) - first) * pitch;
 }
 
 export function cellBox(columns: Columns, lane: Lane, offset: Offset): Box {
@@ -115,7 +108,13 @@ export function cellBox(columns: Columns, lane: Lane, offset: Offset): Box {
   return { x: columnX(columns, offset), y: lane.cellY, width, height };
 }
 
-/** The boundary before an offset, where an exclusive end is drawn, or the window's nearest edge. */
-export function boundaryX({ first, end, x, pitch, cellWidth }: Columns, offset: number): number {
-  return x + (clamp(offset, { min: first, max: end }) - first) * pitch - (pitch - cellWidth) / 2;
+/** The boundary before an offset, where an exclusive end is drawn. One outside the window lies beyond the column at that edge. */
+export function boundaryX(columns: Columns, offset: number): number {
+  const { first, end, x, pitch, cellWidth, hasEdge } = columns;
+  const limits = { min: first - Number(hasEdge.before), max: end + Number(hasEdge.after) };
+  return x + (clamp(offset, limits) - first) * pitch - (pitch - cellWidth) / 2;
+}
+
+export function hasBoundary({ first, end }: Columns, offset: Offset): boolean {
+  return offset >= first && offset <= end;
 }

@@ -16,8 +16,9 @@ import type { Box, Point } from '../../../ui/layout/geometry';
 import { conditions as t } from '../messages/conditions';
 import type { Keyframe } from './keyframe';
 import { fitted, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
-import { CONDITIONS_WIDTH, type StageLayout } from './layout';
+import type { StageLayout } from './layout';
 import { note, type Note } from './note';
+import { detailsBox } from './rows';
 import type { Tweened } from './tween';
 
 type Name = (typeof ISR_CONDITIONS)[number];
@@ -33,6 +34,8 @@ export interface Condition extends Point, Tweened {
 }
 
 const LAMP_WIDTH = 21;
+/** The least width for the conditions at all, and for their whole names. */
+const WIDTH = { least: 200, whole: 296 };
 /** Where each of three columns begins and ends. */
 const COLUMNS = [0, 0.29, 0.64, 1];
 
@@ -43,9 +46,11 @@ export function conditionsOf(
   if (!layout.hasConditions || !frame.view.open) return [];
   const known = evaluated ?? (frame.isIsrAsked === true ? 0 : Infinity);
   const isRefreshing = evaluated !== undefined || isRefresh(frame.event);
-  return layout.lanes.flatMap(({ brokerId, details: room }) => {
+  return layout.lanes.flatMap((lane) => {
+    const { brokerId } = lane;
+    const room = detailsBox(lane, true);
     const compared = isrConditionsOf(frame.view, brokerId);
-    if (compared === null || room === null) return [];
+    if (compared === null || room.width < WIDTH.least || room.height < 2 * LINE_HEIGHT) return [];
     return ISR_CONDITIONS.map((name, index): Condition => {
       const state = index >= known ? 'open' : compared[name].holds ? 'met' : 'unmet';
       const numbers = numbersOf(name, compared[name], state);
@@ -100,7 +105,7 @@ function numbersIn(width: number, { numbers, look }: Words): Line {
 function inLine(room: Box, index: number, words: Words): Placed {
   const height = Math.min(23, room.height / 3);
   const y = room.y + room.height / 2 + (index - 1) * height;
-  const text = t()[room.width >= CONDITIONS_WIDTH ? words.name : (`${words.name}Short` as const)];
+  const text = t()[room.width >= WIDTH.whole ? words.name : (`${words.name}Short` as const)];
   const name: Text = { text, tone: 'ink2', x: room.x + LAMP_WIDTH, y };
   const numbers = numbersIn(room.width - LAMP_WIDTH - widthOf(name) - 12, words);
   return {

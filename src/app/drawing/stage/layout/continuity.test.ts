@@ -69,7 +69,7 @@ function faultsIn(frames: readonly FrameData[], turn: number): readonly string[]
       reach(objects);
       last = objects;
     }
-    return [...faults, ...problemsOf(still, Infinity)].map((fault) => `frame ${index}: ${fault}`);
+    return [...faults, ...problemsOf(still)].map((fault) => `frame ${index}: ${fault}`);
   });
 }
 

@@ -28,11 +28,13 @@ export function controllerContent(
     added,
     showsEpoch,
     compact,
+    isNarrow = false,
   }: {
     internals: readonly Internal[];
     added: readonly Topic[];
     showsEpoch: boolean;
     compact: boolean;
+    isNarrow?: boolean;
   },
 ): CardContent {
   const { controller, partition } = view;
@@ -42,11 +44,11 @@ export function controllerContent(
   const { none, off } = stage();
   const showsChanges = added.includes('metadata') && !internals.includes('metadataLog');
   const state = [
-    plainRow('leader', t().leader, leader === null ? none : t().broker(leader), {
+    plainRow('leader', t().leader, leader ?? none, {
       tone: leader === null ? 'bad' : 'ink',
       tooltip: t().leaderTooltip,
     }),
-    plainRow('leader-epoch', t().leaderEpoch, partition.leaderEpoch, {
+    plainRow('leader-epoch', isNarrow ? t().epoch : t().leaderEpoch, partition.leaderEpoch, {
       tooltip: t().leaderEpochTooltip,
     }),
     plainRow('isr', 'ISR', series(partition.isr) || none, { tooltip: t().isrTooltip }),
@@ -105,16 +107,13 @@ export function controllerContent(
 
 function withShape(row: Row): Row {
   const { key, value } = row;
-  if (
-    value === undefined ||
-    key === 'leader' ||
-    value.text === stage().none ||
-    value.text.length > 16
-  )
-    return row;
+  if (value === undefined || value.text === stage().none || value.text.length > 16) return row;
   return {
     ...row,
-    value: key === 'isr' ? { ...value, shape: 'brokers' } : { ...value, shape: 'epoch', size: 17 },
+    value:
+      key === 'leader-epoch'
+        ? { ...value, shape: 'epoch', size: 17 }
+        : { ...value, shape: 'brokers' },
   };
 }
 

@@ -1,7 +1,7 @@
 import { polygonContains } from 'd3';
 import { expect, test } from 'vitest';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
-import { cornersAround, enclosurePadding } from './enclosure';
+import { cornersAround } from './enclosure';
 import { centerOf } from './labels';
 import { stageLayout } from './layout';
 import { DESKTOP } from './testing/pictures';
@@ -14,7 +14,7 @@ const EVERY_ISR = Array.from({ length: 16 }, (_, bits) =>
 
 function cornersOf(from: readonly number[], to: readonly number[], change: number) {
   const { lanes, cluster } = layout;
-  const padding = enclosurePadding(layout);
+  const padding = layout.isrPadding;
   const bounds = { lanes, left: cluster.x, right: rightOf(cluster), spine: 6, padding };
   return cornersAround(bounds, { from, to, change });
 }
@@ -44,7 +44,7 @@ test('it slides shut past the last member', () => {
   const [start = NaN, middle, end = NaN] = [0, 0.5, 1].map((change) =>
     Math.max(...cornersOf(BROKERS, [1, 2, 3], change).map(({ y }) => y)),
   );
-  expect(start).toBeGreaterThan(bottomOf(layout.cluster));
+  expect(start).toBeGreaterThan(bottomOf(layout.lanes[3]?.box ?? layout.cluster));
   expect(end).toBeLessThan(layout.lanes[3]?.box.y ?? NaN);
   expect(middle).toBeCloseTo((start + end) / 2);
 });

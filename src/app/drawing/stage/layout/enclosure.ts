@@ -16,11 +16,6 @@ import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geom
 import { between } from './between';
 import type { StageLayout } from './layout';
 
-/** The space between a member's lane and the outline. */
-export function enclosurePadding({ spacious }: StageLayout): number {
-  return spacious ? 10 : 4;
-}
-
 /** Where an outline can run. */
 interface Bounds {
   /** From top to bottom. */
@@ -62,17 +57,16 @@ function collapsed({ top, bottom, reach }: Extent): Extent {
 
 /** The outline around the lanes of the stage. */
 export function enclosurePath(layout: StageLayout, lanes: Bounds['lanes'], slide: Slide): string {
-  const { cluster, spacious } = layout;
-  const padding = enclosurePadding(layout);
+  const { cluster, isrPadding: padding } = layout;
   const bounds = {
     lanes,
-    left: cluster.x - 11,
+    left: cluster.x - padding,
     right: rightOf(cluster) + padding,
-    spine: 6,
+    spine: Math.max(0, padding - 5),
     padding,
   };
   const corners = cornersAround(bounds, slide);
-  return corners.length === 0 ? '' : roundedPath(corners, spacious ? 18 : 12);
+  return corners.length === 0 ? '' : roundedPath(corners, 12 + padding);
 }
 
 /** Two ISRs, and how far the outline is from one to the other. */

@@ -40,13 +40,16 @@ export function halosOf(
   const labels = [...marks.labels, ...flags];
   const boxesOf = (topic: Topic): Box[] => [
     ...marks.requests
+      .filter(({ mark }) => mark.counted === 0)
       .toSorted((one, other) => other.box.x - one.box.x)
       .flatMap(({ flight: { key, message }, box }) => {
         const isOwn = [message.from, message.to].every(
           (end) => typeof end !== 'number' || brokers.includes(end),
         );
         const own = topicOfMessage(message);
-        const comparison = marks.comparisons.find((each) => each.key === key);
+        const comparison = marks.comparisons.find(
+          (each) => each.request.key === key && !each.isQuiet,
+        );
         const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
         return isOwn && isOnTopic && topic !== 'metadata' ? (comparison?.box ?? box) : [];
       }),

@@ -1,4 +1,4 @@
-/** The name of the ISR's enclosure, and the minimum that it is compared with. */
+/** The name of the ISR's enclosure, and the minimum that it is compared with. Both stay left of the high watermark's flag. */
 import { effectiveMinIsrOf } from '#core/view';
 import { braces, series } from '#i18n/words';
 import { rightOf } from '../../../ui/layout/geometry';
@@ -6,75 +6,106 @@ import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { describeIsr } from './describe';
 import type { Emphasis } from './emphasis';
-import { enclosurePadding } from './enclosure';
-import type { LabelRequest } from './labels';
+import type { Label } from './labels';
 import type { StageLayout } from './layout';
 import type { View } from './replicas';
+import { Room } from './room';
+import { gapLabel, type Lane } from './rows';
+import { FLAG_OVERHANG } from './watermarks';
 
-export function isrLabels(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest[] {
-  const { withheld } = emphasis;
-  return [
-    ...(withheld.includes('isr') ? [] : [isrLabel(view, layout, emphasis)]),
-    ...(withheld.includes('minIsr') ? [] : [minIsrLabel(view, layout, emphasis)]),
-  ];
+/** The room on the enclosure's top edge, up to `right`. */
+export function isrRoom(layout: StageLayout, first: Lane | undefined, right: number): Room {
+  const x = layout.cluster.x + layout.isrPadding + 2;
+  return new Room(
+    { x, width: right - x, ...gapLabel(layout, (first?.box ?? layout.cluster).y) },
+    'left',
+  );
 }
 
-function isTooSmall(view: View): boolean {
-  return view.open && view.partition.isr.length < effectiveMinIsrOf(view);
+/** The room in the line of the offsets, up to `right`. */
+export function rulerRoom(
+  { cluster, rulerY, partitionBar, stacked }: StageLayout,
+  right: number,
+): Room {
+  const x =
+    partitionBar !== null && !stacked
+      ? rightOf(partitionBar)
+      : stacked
+        ? cluster.x
+        : cluster.x - 130;
+  return new Room(
+    { x: Math.max(2, x), y: rulerY - 10, width: right - Math.max(2, x), height: 20 },
+    'right',
+  );
 }
 
-/** On the enclosure's top edge. */
-function isrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest {
-  // The full name would be in the way of the sliding flag.
-  const isSpelledOut = emphasis.withheld.includes('highWatermark');
+/** `rulerX` is where the line of the offsets is free up to. */
+export function isrLabels(
+  view: View,
+  layout: StageLayout,
+  { emphasis, rulerX }: { emphasis: Emphasis; rulerX: number },
+): readonly Label[] {
+  const { withheld, lessonTopics, added } = emphasis;
   const { isr } = view.partition;
+  const minimum = effectiveMinIsrOf(view);
+  const isShort = view.open && isr.length < minimum;
+  // The full name would be in the way of the sliding flag.
+  const isSpelledOut = withheld.includes('highWatermark');
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
+  const room = isrRoom(
+    layout,
+    first,
+    isSpelledOut ? layout.epochX : layout.log.x - FLAG_OVERHANG - 4,
+  );
   // A single number would read as a count.
   const listed = isr.length === 1 ? braces(isr) : series(isr);
   const members = view.open ? listed || stage().none : t().notSaved;
-  const counted = isr.length > 3 ? [t().isr(t().brokerCount(isr.length))] : [];
-  const tone = isTooSmall(view) ? 'bad' : 'accent';
-  return {
-    key: 'isr',
-    testId: 'isr-label',
-    tone,
-    look: 'flag',
-    tooltip: describeIsr(view),
-    wordings: [
-      ...(isSpelledOut ? [t().inSyncReplicas(members)] : []),
-      ...(isr.length > 4 ? [] : [t().isr(members)]),
-      ...counted,
-      ...(isr.length > 4 || isr.length === 0
-        ? []
-        : [`ISR ${isr.length === 1 ? listed : isr.join(', ')}`]),
-      'ISR',
-    ].map((text) => [{ text, tone, bold: true }]),
-    x: layout.cluster.x + (layout.head === 'badge' ? 58 : 12),
-    rows: [(first?.box.y ?? 0) - Math.max(10, enclosurePadding(layout) + 1)],
-    within: {
-      min: layout.cluster.x + 10,
-      max: isSpelledOut ? rightOf(layout.cluster) : layout.log.x,
-    },
-  };
-}
+  const names = [
+    ...(isSpelledOut ? [t().inSyncReplicas(members)] : []),
+    t().isr(members),
+    ...(isr.length > 1 ? [`ISR ${isr.join()}`, t().isr(t().brokerCount(isr.length))] : []),
+    'ISR',
+  ];
+  const name = withheld.includes('isr')
+    ? null
+    : room.label({ tone: isShort ? 'bad' : 'accent', wordings: names.map((text) => [text]) });
 
-/** In the row of the offsets. */
-function minIsrLabel(view: View, layout: StageLayout, emphasis: Emphasis): LabelRequest {
-  const minimum = effectiveMinIsrOf(view);
-  const isShort = isTooSmall(view);
-  const isNamed = isShort || emphasis.added.includes('minIsr');
-  const tone = !isNamed ? 'ink2' : isShort ? 'bad' : 'accent';
-  const texts = [`min.insync.replicas = ${minimum}`, t().minIsr(minimum)];
-  return {
-    key: 'min-isr',
-    testId: 'min-isr',
-    tone,
-    look: 'plain',
-    tooltip: t().minIsrTooltip(minimum),
-    wordings: texts.map((text) => [{ text: isShort ? `✗ ${text}` : text, tone, bold: isNamed }]),
-    x: layout.log.x - (layout.stacked ? 56 : 110),
-    align: 1,
-    rows: [layout.rulerY],
-    within: { min: 2, max: layout.log.x + 10 },
-  };
+  const tone = isShort ? 'bad' : added.includes('minIsr') ? 'accent' : 'ink2';
+  const signed = (text: string) => [isShort ? `✗ ${text}` : text];
+  // A lesson about the minimum gives its full name.
+  const tag =
+    name === null || lessonTopics.includes('minIsr')
+      ? null
+      : room.label({ tone, wordings: [[t().minIsrShort(minimum)]] });
+  const wordings = [
+    `min.insync.replicas = ${minimum}`,
+    t().minIsr(minimum),
+    t().minIsrShort(minimum),
+  ];
+  const least = tag ?? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) });
+  return [
+    ...(name === null
+      ? []
+      : [
+          {
+            ...name,
+            key: 'isr',
+            testId: 'isr-label',
+            look: 'flag',
+            tooltip: describeIsr(view),
+          } as const,
+        ]),
+    ...(least === null || withheld.includes('minIsr')
+      ? []
+      : [
+          {
+            ...least,
+            lines: least.lines.map((line) => ({ ...line, bold: tone !== 'ink2' })),
+            key: tag ? 'min-isr tag' : 'min-isr',
+            testId: 'min-isr',
+            look: tag ? 'tag' : 'plain',
+            tooltip: t().minIsrTooltip(minimum),
+          } as const,
+        ]),
+  ];
 }

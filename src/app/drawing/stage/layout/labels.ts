@@ -1,5 +1,5 @@
-import { clamp, grow, type Box, type Limits, type Point } from '../../../ui/layout/geometry';
-import { shortenText, textWidth, type Font } from '../../../ui/layout/text';
+import type { Box, Point, Size } from '../../../ui/layout/geometry';
+import { shortenText, textWidth, wrapText, type Font } from '../../../ui/layout/text';
 import type { Tweened } from './tween';
 
 /** The name of a colour in theme.css. `bad` is only for failure and loss. */
@@ -31,19 +31,16 @@ export interface Label extends Tweened {
   /** A tag has an outline, a note a tint, and a flag is filled. */
   readonly look: 'tag' | 'note' | 'flag' | 'plain';
   readonly tooltip: string;
-  /** How full the ring before the text is, from 0 to 1. */
+  /** How full its ring is, from 0 to 1. */
   readonly ring?: number;
+  readonly ringSize?: number;
+  readonly isRingAbove?: boolean;
   /** The middle of the message that it is about. A line leads there, so that it cannot seem to be about a broker nearby. */
   readonly owner?: Point;
 }
 
 export const SMALLEST_TYPE = 14;
 export const LINE_HEIGHT = 17;
-
-/** The room of the ring in a label of this height. */
-export function ringWidth(height: number): number {
-  return Math.max(24, height) + 2;
-}
 
 export function epochText(epoch: number, { x, y }: Point, size = SMALLEST_TYPE): Text {
   return { key: 'epoch', text: `${epoch}`, shape: 'epoch', anchor: 'middle', x, y, size };
@@ -77,6 +74,16 @@ export function fitted<Given extends Line>(line: Given, room: number): Given {
   return { ...line, text: shortenText(line.text, { room, font: fontOf(line) }) };
 }
 
+/** The line, broken between words where it is wider than `room`. A number stays with the words around it. */
+export function wrapped<Given extends Line>(line: Given, room: number): readonly Given[] {
+  if (widthOf(line) <= room) return [line];
+  const joined = line.text.replace(/(?<=[Bb]roker|epoch|offset) (?=\d)|(?<=\d) (?=s\b)/g, '\u00a0');
+  return wrapText(joined, { room, font: fontOf(line), keepsWords: true }).map((text) => ({
+    ...line,
+    text: text.replaceAll('\u00a0', ' '),
+  }));
+}
+
 export function textBox(text: Text): Box {
   const width = widthOf(text);
   const height = (text.shape && shapesOf(text)[0]?.height) ?? text.size ?? SMALLEST_TYPE;
@@ -103,99 +110,19 @@ export function intersects(one: Box, other: Box): boolean {
   );
 }
 
-export function labelPadding({ spacious }: { spacious: boolean }): number {
-  return spacious ? 9 : 2;
-}
-
 /** The size of a label. `padding` is the space above and below its lines, in all. */
-export function labelSize(
-  lines: readonly Line[],
-  { padding, hasRing = false }: { padding: number; hasRing?: boolean },
-): Pick<Box, 'width' | 'height'> {
-  const height = lines.length * LINE_HEIGHT + padding;
-  // The seconds beside a ring count, and the label must not change its size with every tenth.
-  const steady = (line: Line): Line => ({
-    ...line,
-    text: line.text.replace(/\d+(\.\d+)?/, (number) =>
-      number.length > 3 ? number.replace(/\d/g, '0') : '000',
-    ),
-  });
-  const words = Math.max(...(hasRing ? lines.map(steady) : lines).map(widthOf));
+export function labelSize(lines: readonly Line[], padding: number): Size {
   return {
-    width:
-      (words === 0 ? 0 : words + 12 + Math.min(9, padding)) + (hasRing ? ringWidth(height) : 0),
-    height,
+    width: Math.max(...lines.map(widthOf)) + 12 + padding,
+    height: lines.length * LINE_HEIGHT + padding,
   };
-}
-
-/** A label that is looking for a place. */
-export interface LabelRequest extends Omit<Label, 'box' | 'lines'> {
-  /** Ways to say it, the best first. */
-  readonly wordings: readonly (readonly Line[])[];
-  /** The preferred x of its left edge, or of the part that `align` names: 0.5 is the middle, 1 the right edge. */
-  readonly x: number;
-  readonly align?: number;
-  /** Possible heights of its middle, the best first. */
-  readonly rows: readonly number[];
-  readonly within?: Limits;
-}
-
-/** What a worse row and a shorter wording cost, as a distance from the preferred x. */
-const ROW_COST = 20;
-const WORDING_COST = 160;
-const OVERLAP_COST = 1000;
-/** A label on another label makes both unreadable, which is worse than covering anything else. */
-const LABEL_OVERLAP_COST = 50 * OVERLAP_COST;
-
-/**
- * Places labels in order, each as near to its preferred spot as it can be without covering an obstacle or an earlier
- * label. If no spot is free, it takes the one that covers least.
- */
-export function placeLabels(
-  requests: readonly LabelRequest[],
-  area: { width: number; height: number; obstacles: readonly Box[]; padding: number },
-): readonly Label[] {
-  const taken = [...area.obstacles];
-  return requests.flatMap((request) => {
-    const { wordings, x, align = 0, rows, within, ...label } = request;
-    const labels = taken.slice(area.obstacles.length);
-    let best = { cost: Infinity, label: [] as Label[] };
-    wordings.forEach((lines, wording) => {
-      const size = labelSize(lines, { padding: area.padding, hasRing: label.ring !== undefined });
-      const max = Math.min(within?.max ?? Infinity, area.width - 2) - size.width;
-      const limits = { min: Math.max(2, Math.min(within?.min ?? 2, max)), max };
-      const wanted = x - align * size.width;
-      rows.forEach((middle, row) => {
-        const baseCost =
-          wording * WORDING_COST + row * ROW_COST + Math.abs(middle - (rows[0] ?? middle));
-        if (baseCost >= best.cost) return;
-        const y = clamp(middle - size.height / 2, { min: 1, max: area.height - size.height - 1 });
-        const near = taken.filter((box) => box.y < y + size.height && box.y + box.height > y);
-        const beside = near.flatMap((box) => [box.x + box.width + 6, box.x - size.width - 6]);
-        for (const left of [wanted, ...beside]) {
-          const box = { x: clamp(left, limits), y, ...size };
-          const inner = grow(box, -0.5);
-          const clipped = Math.max(0, limits.min - max) * size.height;
-          const covered = near.reduce((sum, other) => sum + overlapArea(inner, other), clipped);
-          const onLabels = labels.reduce((sum, other) => sum + overlapArea(inner, other), 0);
-          const cost =
-            baseCost +
-            Math.abs(box.x - wanted) +
-            covered * OVERLAP_COST +
-            onLabels * LABEL_OVERLAP_COST;
-          if (cost < best.cost) best = { cost, label: [{ ...label, box, lines }] };
-        }
-      });
-    });
-    taken.push(...best.label.map(({ box }) => box));
-    return best.label;
-  });
 }
 
 /** Sets phrases from left to right in lines, like words in a paragraph. Those that do not fit are left out. */
 export function flow<Phrase extends Line>(
   phrases: readonly Phrase[],
   box: Box,
+  isCentred = true,
 ): readonly (Phrase & Text)[] {
   const lines: (Phrase & { x: number })[][] = [];
   const ends: number[] = [];
@@ -209,7 +136,7 @@ export function flow<Phrase extends Line>(
     (lines[line] ??= []).push({ ...phrase, x: box.x + x });
     ends[line] = x + width + 14;
   }
-  const top = box.y + (box.height - lines.length * LINE_HEIGHT) / 2;
+  const top = box.y + (isCentred ? (box.height - lines.length * LINE_HEIGHT) / 2 : 0);
   return lines.flatMap((line, index) =>
     line.map((phrase) => ({ ...phrase, y: top + (index + 0.5) * LINE_HEIGHT })),
   );

@@ -1,36 +1,33 @@
 import { range } from 'd3';
 import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
 import type { LogRecord, RecordValue } from '#core/log';
-import { hasHalted } from '#core/log-dir-view';
 import type { FrameData } from '#worker/protocol/index';
-import { epochLook } from '../../../ui/layout/epoch-look';
 import { grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
-import { cellBox, isInWindow, type Columns } from './columns';
+import { cellBox, hasBoundary, isInWindow, type Columns } from './columns';
 import { capturedLines } from './conditions';
-import { crownPlace } from './crown';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
 import { isAbout, type Emphasis } from './emphasis';
-import { centerOf, epochText, flow, widthOf, type Line, type Text, type Tone } from './labels';
-import type { Lane, StageLayout } from './layout';
+import { crownOn, headIn, processStatus, roleStatus, type Head, type Status } from './head';
+import { centerOf, epochText, flow, widthOf, type Line, type Text } from './labels';
+import type { StageLayout } from './layout';
 import { replicaTrouble } from './log-dirs';
 import {
   epochKnownBy,
   isDown,
   isUnusable,
   roleOf,
-  seconds,
   type Broker,
   type Role,
   type View,
 } from './replicas';
+import { detailsBox, type Lane } from './rows';
 import { shortenValue } from './shorten-value';
 import { droppedBox, truncatedIn } from './truncation';
 import type { Tweened } from './tween';
-import { withZone } from './zones';
 
 /** A record, in a log or in flight. */
 export interface Cell {
@@ -39,8 +36,8 @@ export interface Cell {
   readonly fontSize: number;
   /** The epoch whose colour it has; null for a record that no leader has appended yet. */
   readonly epoch: LeaderEpoch | null;
-  /** Its epoch, usually only at the first cell of each, or its sequence number. */
-  readonly corner: string | null;
+  /** Its epoch's hexagon, usually only at the first cell of each, or its sequence number. */
+  readonly corner: Line | null;
 }
 
 interface LogCell extends Cell, Tweened<Cell> {
@@ -57,6 +54,11 @@ interface LogCell extends Cell, Tweened<Cell> {
 
 export type Icon = 'crown' | 'hollow-crown' | 'cross' | 'pause' | 'disk';
 
+interface Edge extends Point, Tweened {
+  readonly key: 'before' | 'after';
+  readonly highWatermark: Offset | null;
+}
+
 export interface LaneMark {
   readonly brokerId: BrokerId;
   readonly box: Box;
@@ -65,32 +67,28 @@ export interface LaneMark {
   readonly down: boolean;
   /** The outline around the records that are not flushed to disk. */
   readonly unflushed: Box | null;
-  readonly badge: Point | null;
-  readonly icon: (Point & Tweened & { readonly name: Icon }) | null;
-  readonly head: readonly Text[];
+  readonly head: Head;
+  /** The hollow crown of a broker that only thinks it leads. */
+  readonly crown: (Point & Tweened & { readonly name: Icon; readonly size: number }) | null;
+  /** The leader epoch that it knows. */
+  readonly epoch: readonly Text[];
   readonly cells: readonly LogCell[];
   /** The empty slot at the log end. */
   readonly slot: Box | null;
   /** Says where a log ends that ends outside the window. */
   readonly elsewhere: Text | null;
+  /** At the edges of the window: the signs that the log goes on, and a high watermark that lies beyond. */
+  readonly edges: readonly Edge[];
   readonly details: readonly Text[];
   readonly description: string;
 }
 
 /** A smaller cell has no corner to spare; its tooltip still names the epoch. */
-const CORNER_CELL = 32;
-
-const ROLE_TONES: Partial<Record<Role, Tone>> = {
-  leader: 'accent',
-  elected: 'accent',
-  deposed: 'warn',
-  offline: 'bad',
-  crashed: 'bad',
-};
-const ROLE_ICONS: Partial<Record<Role, Icon>> = {
-  deposed: 'hollow-crown',
-  crashed: 'cross',
-};
+const CORNER_CELL = 38;
+/** Between a head and its log, for the sign that the log goes on. */
+const EDGE_WIDTH = 11;
+/** An epoch's place of this size has room for a larger hexagon, and for its word. */
+const ROOMY_EPOCH = { width: 43, height: 60 };
 
 interface LaneContext {
   readonly frame: FrameData;
@@ -124,6 +122,8 @@ export function laneMark(given: LaneContext): LaneMark {
     inIsr: view.open && view.partition.isr.includes(brokerId),
     down: isUnusable(broker),
     ...headOf(given),
+    epoch: epochOf(given),
+    edges: hasReplica || log.endOffset > 0 ? edgesOf(given) : [],
     cells,
     unflushed:
       isAbout(emphasis, 'disk') && emphasis.brokers.includes(brokerId) && !isDown(broker)
@@ -131,29 +131,20 @@ export function laneMark(given: LaneContext): LaneMark {
         : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    details:
-      lane.details === null || (layout.hasConditions && !leads) ? [] : flow(details, lane.details),
+    details: layout.hasConditions && !leads ? [] : flow(details, detailsBox(lane), false),
     description: describeBroker(view, broker, details),
   };
 }
 
-function cellsOf({
-  frame,
-  layout,
-  columns,
-  lane,
-  broker,
-  emphasis,
-}: LaneContext): readonly LogCell[] {
+function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): readonly LogCell[] {
   const slotOf = ({ offset }: LogRecord): Box => cellBox(columns, lane, offset);
   const kept = broker.log.records.map((record) => ({
     record,
     box: slotOf(record),
     truncated: false,
   }));
-  const hasRoom = lane.progress === null;
   const removed = truncatedIn(frame, broker).flatMap((record) => {
-    const dropped = hasRoom ? droppedBox(slotOf(record), lane, layout) : null;
+    const dropped = droppedBox(slotOf(record), lane);
     if (dropped === null && record.offset < broker.log.endOffset) return [];
     return { record, box: dropped ?? slotOf(record), truncated: true };
   });
@@ -171,7 +162,7 @@ function cellsOf({
     const sequence = showsSequences && 'producer' in record ? record.producer.sequence : null;
     const startsEpoch = shown[index - 1]?.record.leaderEpoch !== leaderEpoch;
     const hasEpoch = showsEpochs && (startsEpoch || comparesLogs);
-    const epoch = hasEpoch ? epochLook(leaderEpoch).label : null;
+    const epoch = hasEpoch ? ({ text: `${leaderEpoch}`, shape: 'epoch' } as const) : null;
     const corner = sequence === null ? epoch : sequenceText(sequence, box);
     return {
       offset,
@@ -189,10 +180,28 @@ function cellsOf({
   });
 }
 
-function sequenceText(sequence: number, { width }: Box): string | null {
-  return (
-    [t().sequence(sequence), `#${sequence}`].find((text) => widthOf({ text }) <= width - 7) ?? null
-  );
+function sequenceText(sequence: number, { width }: Box): Line | null {
+  const wordings = [t().sequence(sequence), `#${sequence}`].map((text) => ({ text }));
+  return wordings.find((line) => widthOf(line) <= width - 7) ?? null;
+}
+
+function edgesOf({ broker, columns, lane, emphasis }: LaneContext): readonly Edge[] {
+  const { first, end, hasEdge } = columns;
+  const { log, highWatermark } = broker;
+  const isOutside =
+    !hasBoundary(columns, highWatermark) &&
+    !isUnusable(broker) &&
+    !emphasis.withheld.includes('highWatermark');
+  const edge = (key: Edge['key'], offset: Offset, has: boolean): Edge => ({
+    key,
+    x: hasEdge[key] ? centerOf(cellBox(columns, lane, offset)).x : columns.x - EDGE_WIDTH + 3,
+    y: lane.middleY,
+    highWatermark: isOutside && has && hasEdge[key] ? highWatermark : null,
+  });
+  return [
+    ...(first > 0 && log.endOffset > 0 ? [edge('before', first - 1, highWatermark < first)] : []),
+    ...(log.endOffset > end ? [edge('after', end, highWatermark > end)] : []),
+  ];
 }
 
 function unflushedBox(cells: readonly LogCell[], { flushedOffset = 0 }: Broker): Box | null {
@@ -203,18 +212,19 @@ function unflushedBox(cells: readonly LogCell[], { flushedOffset = 0 }: Broker):
 
 /** A broker whose records have all scrolled out of view says so. */
 function elsewhereText(
-  { broker: { log }, columns, lane, layout }: LaneContext,
+  { broker: { log }, columns, lane }: LaneContext,
   cells: readonly LogCell[],
 ): Text | null {
   if (log.endOffset > columns.first || cells.length > 0 || columns.first === 0) return null;
   // The empty slot can still be in view.
   const indent = log.endOffset === columns.first ? columns.pitch : 0;
   const words = t().logEndsEarlier(log.endOffset);
-  const text =
-    indent + widthOf({ text: words }) + columns.pitch < layout.log.width
-      ? words
-      : `← ${log.endOffset}`;
-  return { text, tone: 'ink2', x: columns.x + indent + 4, y: lane.cellY + columns.cellHeight / 2 };
+  const room = (columns.end - columns.first) * columns.pitch - indent - 8;
+  const text = [words, t().logEndsEarlierShort(log.endOffset)].find(
+    (each) => widthOf({ text: each }) <= room,
+  );
+  if (text === undefined) return null;
+  return { text, tone: 'ink2', x: columns.x + indent + 4, y: lane.middleY };
 }
 
 function valuesIn({ brokers }: View): readonly string[] {
@@ -241,135 +251,48 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 
-function headOf({
-  frame,
-  broker,
-  lane,
-  layout,
-  emphasis,
-}: LaneContext): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
+/** The room for a row's head. */
+export function headBox({ box, middleY, progress }: Lane, { log }: StageLayout): Box {
+  const height = 2 * Math.min(middleY - box.y, (progress?.y ?? Infinity) + 2 - middleY);
+  return { x: box.x, y: middleY - height / 2, width: log.x - box.x - EDGE_WIDTH, height };
+}
+
+function headOf(given: LaneContext): Pick<LaneMark, 'head' | 'crown'> {
+  const { frame, broker, lane, layout, emphasis } = given;
   const { view } = frame;
-  const role = roleOf(view, broker);
-  const placed = laneHead(lane, layout, {
-    status:
-      processStatus(
-        frame,
-        broker,
-        role !== 'deposed' && !emphasis.withheld.includes('heartbeats'),
-      ) ?? replicaStatus(view, broker),
-    epoch: null,
-    icon: broker.state === 'paused' ? 'pause' : ROLE_ICONS[role],
+  const isDeposed = roleOf(view, broker) === 'deposed';
+  const namesFencing = !isDeposed && !emphasis.withheld.includes('heartbeats');
+  const head = headIn(headBox(lane, layout), {
+    ...broker,
+    size: layout.head,
+    statuses: [processStatus(frame, broker, namesFencing) ?? replicaStatus(view, broker)],
     zones: view.zones,
   });
-  const epoch = emphasis.coloursEpochs && !isUnusable(broker) ? epochKnownBy(view, broker) : null;
-  if (epoch === null) return placed;
-  const { head } = placed;
-  if (!layout.hasEpochColumn)
-    return {
-      ...placed,
-      head: [...head, epochText(epoch, { x: layout.log.x - 18, y: head[0]?.y ?? 0 })],
-    };
-  const place = { x: rightOf(lane.box) - 29, y: lane.cellY + layout.cellSize / 2 - 6 };
-  const word: Text = {
-    key: 'epoch-word',
-    text: t().epochWord,
-    tone: 'ink2',
-    anchor: 'middle',
-    ...place,
-    y: place.y + 27,
-  };
-  return { ...placed, head: [...head, epochText(epoch, place, 21), word] };
+  return { head, crown: isDeposed ? { name: 'hollow-crown', ...crownOn(head.badge) } : null };
 }
 
-/** Places a broker's name, status, epoch and icon at the left end of its lane. */
-export function laneHead(
-  lane: Lane,
-  layout: StageLayout,
-  {
-    status,
-    epoch,
-    icon,
-    zones = [],
-  }: {
-    status: Line;
-    epoch: Line | null;
-    icon: Icon | undefined;
-    zones?: View['zones'];
-  },
-): Pick<LaneMark, 'badge' | 'icon' | 'head'> {
-  const hasBadge = layout.head === 'badge';
-  const x = lane.box.x + (hasBadge ? 66 : 15);
-  const y = lane.cellY + layout.cellSize / 2;
-  const name: Line = { text: t().broker(lane.brokerId), bold: true, size: hasBadge ? 17 : 15 };
-  const maxLines = layout.head === 'two-lines' ? 2 : 3;
-  const lines = withZone(
-    epoch === null || maxLines === 2 ? [name, status] : [name, status, epoch],
-    {
-      zones,
-      brokerId: lane.brokerId,
-      room: layout.log.x - 10 - x,
-      maxLines,
-    },
-  );
-  const spacing = hasBadge ? 20 : 16;
-  const head = lines.flatMap((phrases, index) =>
-    phrases.map(({ indent = 0, ...phrase }): Text => ({
-      ...phrase,
-      x: x + indent,
-      y: y + (index - (lines.length - 1) / 2) * spacing,
-    })),
-  );
-  const badge = hasBadge ? { x: lane.box.x + 36, y: y + 6 } : null;
-  const afterName = { x: x + widthOf(name) + 10, y: head[0]?.y ?? y };
-  if (epoch !== null && layout.head === 'two-lines')
-    head.push({ ...epoch, x: afterName.x + (icon === undefined ? -5 : 13), y: afterName.y });
-  const iconAt =
-    icon?.endsWith('crown') === true
-      ? crownPlace(lane, layout)
-      : icon === 'cross'
-        ? (badge ?? afterName)
-        : afterName;
-  return { badge, head, icon: icon === undefined ? null : { name: icon, ...iconAt } };
-}
-
-/** What is wrong with a broker as a whole, whatever its role; null if nothing is. */
-export function processStatus(
-  { view, pausedAtMs }: FrameData,
-  broker: Broker,
-  namesFencing = true,
-): Line | null {
-  if (broker.state === 'paused') {
-    const pausedMs = view.nowMs - (pausedAtMs[broker.brokerId] ?? view.nowMs);
-    return {
-      text: pausedMs < 100 ? t().paused : t().pausedFor(seconds(pausedMs)),
-      tone: 'warn',
-      bold: true,
-    };
-  }
-  if (hasHalted(broker)) return { text: logDirs().halted, tone: 'bad', bold: true };
-  const role = roleOf(view, broker);
-  const registered = view.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
-  if (!isDown(broker) && role !== 'starting') {
-    if (registered?.shuttingDown === true) return { text: t().shuttingDown, tone: 'warn' };
-    if (registered?.fenced === true && namesFencing) return { text: t().fenced, tone: 'warn' };
-  }
-  return isDown(broker) || role === 'starting' ? roleLine(role) : null;
+function epochOf({ frame, broker, lane, layout, emphasis }: LaneContext): readonly Text[] {
+  const epoch = epochKnownBy(frame.view, broker);
+  if (epoch === null || !emphasis.coloursEpochs || isUnusable(broker)) return [];
+  const width = rightOf(lane.box) - layout.epochX;
+  const place = { x: layout.epochX + width / 2 - 1, y: lane.middleY };
+  if (width < ROOMY_EPOCH.width || layout.rows.logHeight < ROOMY_EPOCH.height)
+    return [epochText(epoch, place)];
+  return [
+    epochText(epoch, { ...place, y: place.y - 8 }, 19),
+    { key: 'word', text: t().epochWord, tone: 'ink2', anchor: 'middle', ...place, y: place.y + 17 },
+  ];
 }
 
 /** Its role, unless its fetcher or its disk has a fault that has not taken it offline. The crown still marks a leader. */
-function replicaStatus(view: View, broker: Broker): Line {
+function replicaStatus(view: View, broker: Broker): Status {
   const role = roleOf(view, broker);
   const trouble = role === 'offline' ? null : replicaTrouble(broker);
   const text = trouble?.wordings.at(-1);
   if (trouble !== null && text !== undefined) return { text, tone: trouble.tone, bold: true };
   return broker.isDroppedByFetcher === true
     ? { text: logDirs().fetcherFailed, tone: 'bad', bold: true }
-    : roleLine(role);
-}
-
-function roleLine(role: Role): Line {
-  const tone = ROLE_TONES[role];
-  return { text: t()[role], tone: tone ?? 'ink2', bold: tone !== undefined };
+    : roleStatus(role);
 }
 
 /** The offsets above the columns. */

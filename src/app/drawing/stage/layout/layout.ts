@@ -1,19 +1,30 @@
 /**
- * Divides the stage into regions. They depend on its size and the brokers, never on the frame. rows.ts then places the lanes.
+ * Gives each kind of thing its place. The places depend on the stage's size and the run, never on the frame.
  *
- *   wide                                                                   stacked (phones, small embeds)
- *                 min.insync.replicas  offset 0  1  2                      [Producer] [Consumer]
- *   [Producer]   [ head | log     note | details ]          [Controller]     offset 0  1
- *   [Consumer]   [ head | log     note | details ]  traffic [Tiles     ]   [ head | log    note ] traffic
- *                [ head | log     note | details ]                         [ Controller                 ]
- *
- * Lengths are in the stage's own units, in which the smallest type is 14. `scale` turns them into pixels.
+ *   wide                                                                       stacked (phones, small embeds)
+ *                              offset 0  1  2                                  [Producer] [Consumer]
+ *   [Producer]  wires  [ head | log | fetches | notes | epoch ]  wires  comparison    | [ head | log | fetches | epoch ] |
+ *                      [ head | log | fetches | notes | epoch ]         [Controller]  | [ notes                        ] |
+ *   [Consumer]         [ head | log | fetches | notes | epoch ]         sessions       comparison          request
+ *                                                                                     [ Controller                     ]
  */
-import { scaleBand } from 'd3';
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { RunInfo } from '#worker/protocol/index';
-import { clamp, grow, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { isComplete } from './emphasis';
+import { headSizeFor, type HeadSize } from './head';
+import { leastRowsHeight, placeRows, rowMeasures, type Lane, type RowMeasures } from './rows';
+import {
+  CELL,
+  COMPARISON_HEIGHT,
+  LEAST_WIDTH,
+  ROW,
+  STACK,
+  STACKED,
+  widthsAt,
+  type Widths,
+} from './sizes';
 import { TILE_ROW } from './tiles';
 
 export interface StageSize {
@@ -27,8 +38,10 @@ export interface StageSize {
   readonly hasController?: boolean;
   /** Whether followers show MiniKafka's conditions for the ISR, in the place of their internals. */
   readonly hasConditions?: boolean;
-  /** False leaves no room for the producer's and the consumer's cards. */
+  /** False leaves no room for the clients, or for any request. */
   readonly hasClients?: boolean;
+  /** False leaves no room for leader epochs, or for a second broker that thinks it leads. */
+  readonly hasEpochs?: boolean;
   readonly internals?: readonly Internal[];
   /** How many metrics the user has pinned. */
   readonly pinnedTiles?: number;
@@ -38,137 +51,107 @@ export interface StageSize {
   readonly longestLog?: number | null;
   /** Whether it shows one of several partitions, and so has its name and a way back. */
   readonly hasPartitionBar?: boolean;
-  /** The lanes fill the stage, with no room for cards, offsets or messages. */
+  /** The rows fill the stage, with no room for cards, offsets or requests. */
   readonly isPlain?: boolean;
-  /** The rows move closer together before the type shrinks. A phone leaves out the cards instead. */
+  /** The cards are left out before the type shrinks. */
   readonly keepsScale?: boolean | undefined;
 }
 
-/** One broker's row. */
-export interface Lane {
-  readonly brokerId: BrokerId;
-  readonly index: number;
-  readonly box: Box;
-  /** The top of its cells. */
-  readonly cellY: number;
-  /** Under a leader's log, the room for its followers' progress and their fetches. */
-  readonly progress: Box | null;
-  /** Where its internals are listed; null if none are shown. */
-  readonly details: Box | null;
+/** The places around the rows. */
+interface Surroundings {
+  /** The box around all rows. */
+  readonly cluster: Box;
+  /** The middle of the row of offsets. */
+  readonly rulerY: number;
+  readonly producer: Box;
+  readonly consumer: Box;
+  /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
+  readonly controller: Box | null;
+  /** For the controller's comparison, and for one that does not fit its broker's row. */
+  readonly comparison: Box | null;
+  /** The stacked layout's room for pinned metrics. */
+  readonly tiles: Box | null;
 }
 
-export interface StageLayout {
+export interface StageLayout extends Surroundings {
   /** Pixels per unit. */
   readonly scale: number;
   readonly width: number;
   readonly height: number;
   readonly stacked: boolean;
-  /** Whether a lane's details are under its log, and not beside it. */
-  readonly hasDetailsBelow: boolean;
-  readonly internals: readonly Internal[];
-  readonly lanes: readonly Lane[];
-  /** The box around all lanes, and the space between two of them. */
-  readonly cluster: Box;
-  readonly gap: number;
-  /** Whether the gaps have room for padded labels. */
-  readonly spacious: boolean;
-  /** A broker's name and role: beside a numbered badge, in three lines, or in two. */
-  readonly head: 'badge' | 'three-lines' | 'two-lines';
-  readonly log: { readonly x: number; readonly width: number };
-  readonly cellSize: number;
-  readonly longestLog: number | null;
-  /** The measures by which rows.ts places the lanes of a state; null where all lanes stay alike. */
-  readonly rows: Readonly<Record<'height' | 'logHeight' | 'progress' | 'apart', number>> | null;
-  /** Whether a broker's leader epoch is at the right end of its row, and not beside its name. */
-  readonly hasEpochColumn: boolean;
-  /** The middle of the row of offsets. */
-  readonly rulerY: number;
-  /** False on a stage so small that only the lanes are drawn. Messages still start at the cards' places. */
+  /** False on a stage so small that only the rows are drawn. Wires still lead to the cards' places. */
   readonly hasCards: boolean;
-  readonly producer: Box;
-  readonly consumer: Box;
-  /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
-  readonly controller: Box | null;
   readonly hasThirdCard: boolean;
   readonly hasConditions: boolean;
-  /** Where the page puts its Internals button; null where it has none. */
-  readonly corner: Box | null;
-  /** The stacked layout's room for pinned metrics. */
-  readonly tiles: Box | null;
+  readonly internals: readonly Internal[];
+  readonly longestLog: number | null;
   readonly partitionBar: Box | null;
+  /** The height that the page's Legend and Internals buttons take in the bottom right corner. */
+  readonly cornerHeight: number;
+  readonly isrPadding: number;
+  readonly head: HeadSize;
+  readonly log: Pick<Box, 'x' | 'width'>;
+  /** Where the place for the fetches' wires ends, and where that for the leader epoch begins. The notes lie between them, or below. */
+  readonly fetchesEnd: number;
+  readonly epochX: number;
+  readonly cellSize: number;
+  readonly rows: RowMeasures;
+  /** The rows while no broker leads. rows.ts places those of a state. */
+  readonly lanes: readonly Lane[];
 }
 
-const WIDE_MIN_WIDTH = 860;
-const STACKED_MIN_WIDTH = 350;
-const LANES_MIN_WIDTH = 380;
+type Area = Pick<Box, 'width' | 'height'>;
+type Contents = Required<Omit<StageSize, 'width' | 'height' | 'scale' | 'keepsScale'>>;
+
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const HEAD_WIDTH = { badge: 196, 'three-lines': 126, 'two-lines': 126 };
-const EPOCH_COLUMN = 40;
-/** The room for MiniKafka's conditions: beside a log with their whole names, and under it. */
-export const CONDITIONS_WIDTH = 300;
-const CONDITIONS_HEIGHT = 40;
-/** The least gap above a row, and above one with a flag or the ISR's label. */
-export const ROW_GAP = { least: 5, labelled: 19 };
-/** On a phone, a request to the controller is checked between the rows and the controller's card. */
-const CHECK_HEIGHT = 28;
-/** What a lesson would like to have for each offset, and beside its longest log for notes and messages. */
-const LESSON_PITCH = 78;
-export const ROOM_BESIDE_LOG = 160;
-/** The room that the cards and their margins take where there is plenty. */
-const ROOMY_SIDES = 560;
-/** The least height of a lane and of the gap under it, on average. */
-const WIDE_ROW = { lane: 34, gap: 19 };
-const STACKED_ROW = { lane: 54, gap: 22 };
-const TIGHT_ROW = { lane: 34, gap: 22 };
-/** The page puts its Internals button into the bottom right corner. A presentation, which sets the scale, has none. */
-const SWITCH_HEIGHT = 52;
-const SWITCH_WIDTH = 204;
-/** The wide layout has room for the partition bar above the producer. The others move down by this much. */
+/** The wide arrangement reads better, so it is worth a slightly smaller scale. */
+const WIDE_BONUS = 1.12;
+/** The size up to which a stage keeps a scale of 1. */
+const LAPTOP = { width: 1400, height: 520 };
+/** What the rows leave above and below them, without cards and in the wide layout. */
+const EDGE = { top: 46, roomyTop: 60, bottom: 8, roomyBottom: 20, side: 34 };
+const CORNER = { width: 204, height: 52 };
 const BAR_HEIGHT = 28;
-/** The stacked layout's margins. Messages run in the right one. */
-const STACKED_MARGIN = { left: 14, right: 26 };
-
-/** The internals that add lines to a lane, with the width that they need. The others appear on the cards. */
-const DETAIL_WIDTHS: Partial<Record<Internal, number>> = {
-  metadataLog: 190,
-  partitionEpoch: 170,
-  brokerEpochs: 130,
-  fetchTimers: 200,
-  epochCache: 200,
-  savedState: 195,
+/** The width that the other places gain without the clients and the wires. */
+const WITHOUT_CLIENTS = 440;
+const HIGHEST_PHONE_ROW = 230;
+/** What a lesson would like to have for each offset, for its notes, and added to the clients' wires. */
+const LESSON = { pitch: 86, notes: 240, clientWires: 90 };
+const CARD_HEIGHT = {
+  producer: 216,
+  crowdedProducer: 290,
+  consumer: 100,
+  controller: 124,
+  withMetrics: 310,
 };
+/** More internals than this need all the room that there is. */
+const FEW_INTERNALS = 3;
 
-/** The internals that need a wider controller card. */
+/** The internals that add lines to a row's notes. The others appear on the cards. */
+const ROW_INTERNALS: readonly Internal[] = [
+  'metadataLog',
+  'partitionEpoch',
+  'brokerEpochs',
+  'fetchTimers',
+  'epochCache',
+  'savedState',
+];
+/** The least and the wanted width of such lines, and their height under a log. */
+const DETAILS = {
+  conditions: { least: 215, width: 308, height: 38 },
+  few: { least: 150, width: 200, height: 36 },
+  many: { least: 170, width: 440, height: 72 },
+};
+/** The internals that need a wider controller card, and how much wider. */
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
+const LONG_ROWS_WIDTH = 70;
+const CARD_LINE = 18;
 
-type Contents = Required<
-  Pick<
-    StageSize,
-    | 'hasController'
-    | 'hasConditions'
-    | 'hasClients'
-    | 'internals'
-    | 'pinnedTiles'
-    | 'hasTiles'
-    | 'longestLog'
-  >
-> & {
-  count: number;
-  /** The height of the partition bar; 0 without one. */
-  bar: number;
-  keepsScale?: boolean;
-};
-
-/** Where the lanes of the stacked layout begin. */
-function stackedTop({ hasClients, bar }: Contents): number {
-  return bar + (hasClients ? 110 : 50);
-}
-
-function hasDetails({ hasController, hasConditions, internals }: Contents): boolean {
-  return (
-    hasConditions ||
-    internals.some((name) => (hasController ? name in DETAIL_WIDTHS : name === 'fetchTimers'))
-  );
+function detailsOf({ hasController, hasConditions, internals }: Contents) {
+  if (hasConditions) return DETAILS.conditions;
+  const listed = hasController ? ROW_INTERNALS : ['fetchTimers'];
+  if (!internals.some((name) => listed.includes(name))) return null;
+  return internals.length > FEW_INTERNALS ? DETAILS.many : DETAILS.few;
 }
 
 /** MiniKafka has no controller, but the internals that it saves take that card's place. */
@@ -176,69 +159,70 @@ function hasThirdCard({ hasController, internals }: Contents): boolean {
   return hasController || internals.includes('savedState') || internals.includes('producerState');
 }
 
-/** The height that the stacked layout needs beside its lanes and its bottom card. */
-function stackedRest(contents: Contents): number {
-  return stackedTop(contents) + 24 + contents.pinnedTiles * TILE_ROW;
-}
-
-function rowsHeight(count: number, { lane, gap }: typeof WIDE_ROW): number {
-  return count * lane + (count - 1) * gap;
-}
-
-/** The least height of the stacked layout's lanes, without their details. */
-function stackedRows({ count, keepsScale }: Contents): number {
-  return rowsHeight(count, keepsScale === true ? TIGHT_ROW : STACKED_ROW);
-}
-
-/** The height of the stacked layout's bottom card, and that of the details under each log. */
-function stackedExtras(contents: Contents): { card: number; details: number } {
-  const { length } = contents.internals;
+function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Contents {
   return {
-    card: hasThirdCard(contents) ? 46 + 18 * Math.min(length, 5) : 0,
-    details: contents.hasConditions
-      ? CONDITIONS_HEIGHT
-      : hasDetails(contents)
-        ? 16 + 17 * Math.min(length, 4)
-        : 0,
+    hasController: true,
+    hasConditions: false,
+    hasClients: true,
+    hasEpochs: true,
+    internals: [],
+    pinnedTiles: 0,
+    hasTiles: false,
+    longestLog: null,
+    hasPartitionBar: false,
+    isPlain: false,
+    phone: false,
+    ...size,
   };
 }
 
-/** The same, as far as a given height allows: the lanes lose lines first, then the card. */
-function fittingExtras(height: number, contents: Contents): { card: number; details: number } {
-  const { card, details } = stackedExtras(contents);
-  const spare = height - stackedRest(contents) - stackedRows(contents) + 0.01;
-  if (contents.hasConditions)
-    return { card: Math.min(card, spare - contents.count * details), details };
-  const perLane = Math.min(details, (spare - card) / contents.count);
-  return { card: Math.min(card, spare), details: perLane < 33 ? 0 : perLane };
+/** The least height that the stacked layout needs above and below its rows. */
+function stackedRest(contents: Contents): number {
+  return (
+    (contents.hasPartitionBar ? BAR_HEIGHT : 0) +
+    (contents.hasClients ? STACK.clients.min + STACK.comparison : 0) +
+    STACK.ruler +
+    EDGE.bottom +
+    (hasThirdCard(contents) ? STACK.controller.min : 0) +
+    contents.pinnedTiles * TILE_ROW
+  );
 }
 
-function stackedHeight(contents: Contents): number {
-  const { card, details } = stackedExtras(contents);
-  return stackedRest(contents) + stackedRows(contents) + contents.count * details + card;
-}
-
-/** The height in pixels that the stage needs on a phone. */
+/**
+ * The height in pixels that the stage needs on a phone. Published embeds have frames that are computed from it, so it must
+ * never grow. With `rowsHeight`, the rows get at least that much.
+ */
 export function phoneStageHeight(
   brokers: number,
   internals: readonly Internal[] = [],
   run: Pick<RunInfo, 'partitions' | 'capabilities'> | null = null,
+  rowsHeight = 0,
 ): number {
   const hasController = run?.capabilities.controller ?? true;
-  return (
-    (hasController ? CHECK_HEIGHT : 0) +
-    stackedHeight({
-      count: Math.max(1, brokers),
-      hasController,
-      hasConditions: !hasController,
-      hasClients: true,
-      internals,
-      pinnedTiles: 0,
-      hasTiles: false,
-      longestLog: null,
-      bar: (run?.partitions.length ?? 0) > 0 ? BAR_HEIGHT : 0,
-    })
+  const hasPartitionBar = (run?.partitions.length ?? 0) > 0;
+  const kind = { hasController, hasConditions: !hasController, internals, hasPartitionBar };
+  const contents = contentsIn({ brokers: [], ...kind });
+  const { length } = internals;
+  const details = !hasController ? 40 : detailsOf(contents) ? 16 + 17 * Math.min(length, 4) : 0;
+  const card = hasThirdCard(contents) ? 46 + CARD_LINE * Math.min(length, 5) : 0;
+  const published =
+    (hasController ? 140 : 112) +
+    (hasPartitionBar ? BAR_HEIGHT : 0) +
+    Math.max(1, brokers) * (76 + details) +
+    card;
+  const more =
+    STACK.clients.max -
+    STACK.clients.min +
+    (length > 0 && card > 0 ? CARD_LINE * (1 + Math.min(length, 5)) : 0);
+  return Math.max(
+    published,
+    rowsHeight === 0 ? 0 : Math.ceil(rowsHeight + stackedRest(contents) + more),
   );
+}
+
+/** The height in pixels that the brokers' rows get on a phone: half of its screen, as far as so few rows can fill that. */
+export function phoneRowsHeight(brokers: number, screenHeight: number): number {
+  return Math.min(screenHeight / 2 + 4 * STACKED.isrPadding, brokers * HIGHEST_PHONE_ROW);
 }
 
 /** Shrinks the stage's smallest type from 14 px to 11 px. */
@@ -247,351 +231,250 @@ export const READABLE_SCALE = 11 / 14;
 /** The scale for a size in pixels: 1 on a laptop, up to 1.5 on a large screen. */
 export function stageScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>): number {
   if (size.phone === true) return 1;
-  return clamp(Math.min(size.width / 1300, size.height / 520), { min: 1, max: 1.5 });
+  const fitting = Math.min(size.width / LAPTOP.width, size.height / LAPTOP.height);
+  return clamp(fitting, { min: 1, max: 1.5 });
 }
 
-/** The regions for one size. If they do not fit at the requested scale, the whole picture shrinks. */
-export function stageLayout(size: StageSize): StageLayout {
-  const {
-    brokers,
-    hasController = true,
-    hasConditions = false,
-    hasClients = true,
-    internals = [],
-    pinnedTiles = 0,
-    hasTiles = false,
-    longestLog = null,
-    isPlain = false,
-  } = size;
-  const width = Math.max(1, size.width);
-  const height = Math.max(1, size.height);
-  const contents = {
-    count: Math.max(1, brokers.length),
-    hasController,
-    hasConditions,
-    hasClients,
-    internals,
-    pinnedTiles,
-    hasTiles,
-    longestLog,
-    bar: size.hasPartitionBar === true ? BAR_HEIGHT : 0,
-    keepsScale: size.keepsScale === true && size.phone !== true,
-  };
+/** The arrangement that keeps the largest type. If none fits at the wanted scale, the whole picture shrinks. */
+function arrangementOf(size: StageSize, contents: Contents) {
   // Internals need every line that a low stage can give, so their type goes down to 13 px.
-  const isCrowded = internals.length > 3 && height < 420 && size.phone !== true;
-  const wanted = size.scale ?? (isCrowded ? 0.93 : stageScale(size));
-  const lanesHeight = 64 + rowsHeight(contents.count, WIDE_ROW);
-  const wideScale = Math.min(wanted, width / WIDE_MIN_WIDTH, height / Math.max(250, lanesHeight));
-  const stackedScale = Math.min(
-    wanted,
-    width / STACKED_MIN_WIDTH,
-    height /
-      stackedHeight({
-        ...contents,
-        internals: hasConditions && hasThirdCard(contents) ? ['savedState'] : [],
-      }),
+  const isLow = isComplete(contents.internals) && size.height < 420 && !contents.phone;
+  const wanted = size.scale ?? (isLow ? 0.93 : stageScale(size));
+  const scaleFor = (width: number, height: number): number =>
+    Math.min(wanted, Math.max(1, size.width) / width, Math.max(1, size.height) / height);
+  const { length } = contents.brokers;
+  const edges = EDGE.top + EDGE.bottom;
+  const wideHeight = Math.max(edges + leastRowsHeight(length, 0), 2 * CARD_HEIGHT.controller);
+  const wide = scaleFor(LEAST_WIDTH.wide, wideHeight);
+  const stacked = Math.max(
+    scaleFor(LEAST_WIDTH.stacked, stackedRest(contents) + leastRowsHeight(length, 0)),
+    scaleFor(LEAST_WIDTH.phone, stackedRest(contents) + leastRowsHeight(length, ROW.note.oneLine)),
   );
-  // The wide arrangement reads better, so it is worth a slightly smaller scale.
-  const prefersStacked = stackedScale > wideScale * 1.12;
-  const fullScale = prefersStacked ? stackedScale : wideScale;
-  // The conditions give way before the cards or the type do.
-  if (contents.keepsScale && hasConditions && fullScale < wanted)
-    return stageLayout({ ...size, hasConditions: false });
+  const isStacked = stacked > wide * WIDE_BONUS;
+  const scale = isStacked ? stacked : wide;
   const smallest =
-    size.keepsScale === true && size.phone === true
-      ? wanted
-      : SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
-  const hasCards = !isPlain && fullScale >= smallest;
-  const stacked = !hasCards || prefersStacked;
-  const scale = hasCards
-    ? fullScale
-    : Math.min(wanted, width / LANES_MIN_WIDTH, height / (lanesHeight + contents.bar));
-  const area = { width: width / scale, height: height / scale };
-  const extras = hasCards ? fittingExtras(area.height, contents) : { card: 0, details: 0 };
-  const regions = !hasCards
-    ? (isPlain ? plainRegions : lanesOnlyRegions)(area, contents)
-    : stacked
-      ? stackedRegions(area, contents, extras)
-      : wideRegions(area, contents, size.scale === undefined ? SWITCH_HEIGHT : 10);
-  const { cluster, gap } = regions;
-
-  const laneHeight = (cluster.height + gap) / contents.count - gap;
-  // Beside a short log, the conditions would leave no room for the records.
-  const isShort = hasConditions && cluster.width < 560 && cluster.height >= 92 * contents.count;
-  const hasDetailsBelow = stacked || isShort;
-  const detailsHeight = stacked ? extras.details : isShort ? CONDITIONS_HEIGHT : 0;
-  const { gap: rowGap, ...measured } = rowMeasures(cluster.height, contents, {
-    details: detailsHeight,
-    stacked,
-  });
-  const measures = isPlain || !hasClients ? null : measured;
-  const logHeight = measures?.logHeight ?? laneHeight - detailsHeight;
-  const needed = hasConditions
-    ? cluster.width >= 680
-      ? CONDITIONS_WIDTH + 8
-      : 215
-    : Math.max(...internals.map((name) => DETAIL_WIDTHS[name] ?? 0));
-  const share = internals.length > 3 && hasController ? cluster.width * 0.42 : needed;
-  const detailsWidth =
-    hasDetailsBelow || !hasDetails(contents)
-      ? 0
-      : clamp(share, {
-          min: Math.min(needed, 170),
-          max: Math.min(400, cluster.width * (hasConditions ? 0.46 : 0.42)),
-        });
-  const roomy =
-    logHeight >= (measures ? 68 : 84) && cluster.width - detailsWidth >= (isPlain ? 480 : 580);
-  const head = roomy ? 'badge' : logHeight >= 53.5 ? 'three-lines' : 'two-lines';
-  const hasEpochColumn = roomy && measures !== null && detailsWidth === 0;
-  const digits = Math.min(4, Math.max(1, ...brokers.map((id) => `${id}`.length)));
-  const logX =
-    cluster.x + HEAD_WIDTH[head] + (hasClients ? 9 * (digits - 1) : head === 'two-lines' ? 52 : 0);
-  const log = {
-    x: logX,
-    width:
-      cluster.x +
-      cluster.width -
-      detailsWidth -
-      (stacked ? 6 : 14) -
-      (hasEpochColumn ? EPOCH_COLUMN : 0) -
-      logX,
-  };
-  const cellSize = Math.round(
-    clamp(Math.min(logHeight * (measures ? 0.58 : 0.47) + 12, logHeight - 6, log.width / 5 - 7), {
-      min: 28,
-      max: 56,
-    }),
-  );
-  const linesHeight = Math.max(WIDE_ROW.lane, laneHeight - 6);
-  const rows = scaleBand(brokers, [cluster.y, cluster.y + cluster.height])
-    .paddingInner(gap / (laneHeight + gap))
-    .align(0);
-  const lanes = brokers.map((brokerId, index): Lane => {
-    const y = rows(brokerId) ?? cluster.y;
-    const box = { x: cluster.x, y, width: cluster.width, height: laneHeight };
-    const spare = logHeight - cellSize;
-    const details = hasDetailsBelow
-      ? {
-          x: box.x + 10,
-          y: y + logHeight + 13,
-          width: box.width - 20,
-          height: detailsHeight - (hasConditions ? 6 : 16),
-        }
-      : {
-          x: log.x + log.width + 10,
-          y: y + (laneHeight - linesHeight) / 2,
-          width: detailsWidth - 8,
-          height: linesHeight,
-        };
-    return {
-      brokerId,
-      index,
-      box,
-      cellY: y + spare / 2,
-      progress: null,
-      details: detailsWidth + detailsHeight > 0 ? details : null,
-    };
-  });
-  const barX = stacked ? 6 : regions.producer.x;
-  const barWidth = (stacked ? area.width - 6 : logX - 90) - barX;
+    size.keepsScale === true ? wanted : SMALLEST_SCALE_WITH_CARDS * Math.min(1, wanted);
+  if (scale >= smallest && !contents.isPlain) return { scale, stacked: isStacked, hasCards: true };
+  const bare = STACK.ruler + EDGE.bottom + (contents.hasPartitionBar ? BAR_HEIGHT : 0);
   return {
+    scale: scaleFor(LEAST_WIDTH.phone, bare + leastRowsHeight(length, 0)),
+    stacked: true,
+    hasCards: false,
+  };
+}
+
+export function stageLayout(size: StageSize): StageLayout {
+  const contents = contentsIn(size);
+  const { scale, stacked, hasCards } = arrangementOf(size, contents);
+  const area = { width: Math.max(1, size.width) / scale, height: Math.max(1, size.height) / scale };
+  const details = detailsOf(contents);
+  // Lines of internals take their width from all other places.
+  const widths = stacked
+    ? STACKED
+    : {
+        ...widthsAt(
+          area.width +
+            (contents.hasClients
+              ? -(details === DETAILS.many && isComplete(contents.internals)
+                  ? details.width
+                  : (details?.least ?? 0) / 2)
+              : WITHOUT_CLIENTS),
+        ),
+      };
+  const hasCorner = !stacked && size.scale === undefined && contents.hasClients;
+  const cornerHeight = hasCorner ? CORNER.height : 0;
+  const around = stacked
+    ? stackedSurroundings(area, contents, hasCards)
+    : wideSurroundings(area, contents, { widths, cornerHeight });
+  const places = {
     ...area,
-    ...regions,
-    gap: measures === null ? gap : rowGap,
+    ...around,
+    ...placesInRow(around.cluster, contents, widths),
     scale,
     stacked,
-    hasDetailsBelow,
     hasCards,
+    cornerHeight,
+    isrPadding: widths.isrPadding,
     hasThirdCard: hasThirdCard(contents),
-    hasConditions,
-    corner:
-      stacked || size.scale !== undefined
-        ? null
-        : {
-            x: area.width - SWITCH_WIDTH,
-            y: area.height - SWITCH_HEIGHT,
-            width: SWITCH_WIDTH,
-            height: SWITCH_HEIGHT,
-          },
-    partitionBar:
-      contents.bar === 0
-        ? null
-        : {
-            x: barX,
-            y: stacked ? 2 : regions.rulerY - 15,
-            width: barWidth,
-            height: stacked ? 24 : 26,
-          },
-    spacious: gap >= 28 && (isPlain || (!stacked && cluster.y >= 60)),
-    internals,
-    lanes,
-    head,
-    log,
-    cellSize,
-    longestLog,
-    rows: measures,
-    hasEpochColumn,
+    hasConditions: contents.hasConditions,
+    internals: contents.internals,
+    longestLog: contents.longestLog,
+  };
+  const barEnd = stacked ? area.width - widths.margin : around.cluster.x + widths.head / 3;
+  const bar = { x: widths.margin, y: stacked ? 2 : around.rulerY - 15, height: BAR_HEIGHT - 4 };
+  return {
+    ...places,
+    partitionBar: contents.hasPartitionBar ? { ...bar, width: barEnd - bar.x } : null,
+    lanes: placeRows(
+      places,
+      contents.brokers.map((brokerId) => ({ brokerId })),
+    ),
   };
 }
 
-/** Rows share `height` so that two brokers can think that they lead, as far as that leaves a row its least height. */
-function rowMeasures(
-  height: number,
-  { count, hasController }: Contents,
-  { details, stacked }: { details: number; stacked: boolean },
-) {
-  const room = height - count * details;
-  const progress =
-    room / count >= 120 ? 42 : room / count >= 88 || (room >= 390 && !stacked) ? 38 : 24;
-  const leaders = hasController && count > 1 ? 2 : 1;
-  const apart = progress > 38 ? 18 : 10;
-  const gaps =
-    (count - 1) * clamp((room / count) * 0.25, { min: 10, max: 30 }) +
-    (leaders > 1 ? 5 : 2 * apart);
-  const logHeight = Math.floor(
-    clamp((room - leaders * progress - gaps) / count, { min: WIDE_ROW.lane, max: 86 }),
-  );
-  const left = room - count * logHeight - progress - Math.min(3, count) * apart;
-  const gap = clamp(left / Math.max(1, count - 1), { min: ROW_GAP.least, max: 38 });
-  return { height: logHeight + details, logHeight, progress, apart, gap };
-}
-
-type Area = Pick<Box, 'width' | 'height'>;
-type Regions = Pick<
-  StageLayout,
-  'cluster' | 'gap' | 'rulerY' | 'producer' | 'consumer' | 'controller' | 'tiles'
->;
-
-function wideRegions({ width, height }: Area, contents: Contents, cornerHeight: number): Regions {
-  const { count, internals, pinnedTiles, longestLog } = contents;
-  const wanted =
-    longestLog === null
-      ? 0
-      : HEAD_WIDTH.badge + (longestLog + 1) * LESSON_PITCH + ROOM_BESIDE_LOG + 14;
-  const roomy = width >= Math.max(1200, Math.min(1500, wanted + ROOMY_SIDES));
-  const isCrowded = internals.length > 3;
-  const margin = roomy ? 14 : 8;
-  const gutter = roomy && !isCrowded ? 64 : 46;
-  const clientWidth = roomy && !isCrowded ? 180 : hasDetails(contents) ? 156 : 172;
-  const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
-  const cardWidth =
-    (roomy && !contents.hasTiles ? 166 : roomy ? 196 : 156) + (hasLongRows ? (roomy ? 54 : 44) : 0);
-  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || contents.hasTiles;
-  // Traffic with the controller has its own lane, as wide as the logs can spare.
-  const spare = width - (hasDetails(contents) ? 1260 : 1040);
-  const unwanted = width - 2 * margin - clientWidth - gutter - cardWidth - wanted;
-  const trafficLane =
-    contents.hasController && contents.hasClients
-      ? clamp(Math.min(spare * 0.76, unwanted), { min: 52, max: longestLog === null ? 185 : 270 })
-      : 40;
-  // Rows are as long as the lesson's logs need, and the clients' messages get the rest.
-  const isFitted = longestLog !== null && (contents.hasConditions ? roomy : !hasDetails(contents));
-  const rest = isFitted ? unwanted - trafficLane - (contents.hasConditions ? 80 : 0) : 0;
-  const x = contents.hasClients
-    ? margin + clientWidth + gutter + clamp(rest - 60, { min: 0, max: 110 })
-    : 34;
-  const isCornerTaken = cornerHeight === SWITCH_HEIGHT;
-  // Rows with conditions need the width, so they end above the corner instead of beside it.
-  const isAboveCorner = isCornerTaken && contents.hasConditions && !hasColumn && width < 1200;
-  const right =
-    width -
-    margin -
-    (hasColumn || (isCornerTaken && !isAboveCorner) ? cardWidth + trafficLane : 30);
-
-  const tight = height < 100 + count * 64;
-  const top = tight ? 46 : 60;
-  const available = height - top - (isAboveCorner ? SWITCH_HEIGHT + 8 : tight ? 18 : 22);
-  const gap = clamp((available / count) * 0.4 - 16, { min: WIDE_ROW.gap, max: 46 });
-  const laneHeight = Math.min(count === 1 ? 150 : 132, (available + gap) / count - gap);
-  const cardsY = top - 12;
-  const controllerY = internals.length > 1 && height < 470 ? 6 : cardsY;
-  const cardsHeight = height - cardsY - 10;
-  const consumerHeight = clamp(cardsHeight * 0.33, { min: 84, max: 136 });
-  const producerHeight = Math.min(
-    internals.length > 3 ? 290 : 216,
-    cardsHeight - consumerHeight - 16,
-  );
-  return {
-    cluster: { x, y: top, width: right - x, height: rowsHeight(count, { lane: laneHeight, gap }) },
-    gap,
-    rulerY: tight ? 18 : 22,
-    producer: { x: margin, y: cardsY, width: clientWidth, height: producerHeight },
-    consumer: {
-      x: margin,
-      y: cardsY + producerHeight + 16,
-      width: clientWidth,
-      height: consumerHeight,
+/** Divides a row from left to right. The notes go under the log where their column would leave the records too narrow. */
+function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
+  const { brokers, longestLog, isPlain, hasClients, hasEpochs, hasController } = contents;
+  const details = detailsOf(contents);
+  const columns = longestLog === null ? (widths === STACKED ? 5 : 4) : Math.min(6, longestLog + 1);
+  const leaders = isPlain || !hasClients ? 0 : hasController && hasEpochs ? 2 : 1;
+  const epochX = rightOf(cluster) - (hasEpochs && leaders > 0 ? widths.epoch : widths.isrPadding);
+  const fetches = leaders === 0 ? 0 : widths.fetches;
+  const digits = Math.min(4, Math.max(1, ...brokers.map((id) => `${id}`.length)));
+  const logX = cluster.x + (isPlain ? widthsAt(2.4 * cluster.width).head : widths.head);
+  const x = logX + 9 * (digits - 1);
+  const shared = epochX - fetches - x;
+  const leastNotes = isPlain ? 0 : (details?.least ?? widths.notes);
+  const given = { count: brokers.length, leaders, isrPadding: widths.isrPadding };
+  const below = rowMeasures(cluster.height, { ...given, notes: details?.height ?? 0 });
+  const pitch = (shared - leastNotes) / columns;
+  const hasNotesBelow =
+    !isPlain &&
+    cluster.height + 0.01 >= leastRowsHeight(brokers.length, ROW.note.oneLine) &&
+    pitch <
+      (widths === STACKED && below.logHeight >= CELL.phonePitch - 10
+        ? CELL.phonePitch
+        : CELL.pitch);
+  const rows = hasNotesBelow ? below : rowMeasures(cluster.height, { ...given, notes: null });
+  const spare = longestLog === null ? 0 : shared - (longestLog + 1) * LESSON.pitch;
+  const wanted = Math.max(details?.width ?? leastNotes, Math.min(LESSON.notes, spare));
+  const notes = clamp(
+    shared - columns * (isComplete(contents.internals) ? CELL.pitch : widths.pitch),
+    {
+      min:
+        cluster.width < LEAST_WIDTH.phone
+          ? 0
+          : clamp(shared - columns * CELL.pitch, {
+              min: Math.min(widths.notes, leastNotes),
+              max: leastNotes,
+            }),
+      max: wanted,
     },
-    tiles: null,
-    controller: hasColumn
-      ? {
-          x: right + trafficLane,
-          y: controllerY,
-          width: cardWidth,
-          height: height - controllerY - cornerHeight,
-        }
-      : null,
-  };
-}
-
-function lanesOnlyRegions({ width, height }: Area, { count, bar }: Contents): Regions {
-  const available = height - 64 - bar;
-  const gap = clamp((available / count) * 0.3, { min: WIDE_ROW.gap, max: 30 });
-  const lane = Math.min(80, (available + gap) / count - gap);
-  const edge = { x: 20, y: bar, width: 0, height: 0 };
+  );
+  const log = { x, width: shared - (hasNotesBelow ? 0 : notes) };
+  const byHeight = Math.min(
+    rows.logHeight - 6,
+    rows.logHeight * 0.58 + 12,
+    longestLog === null && !isPlain ? CELL.unscripted : Infinity,
+  );
   return {
-    cluster: { ...stackedSpan(width), y: 46 + bar, height: rowsHeight(count, { lane, gap }) },
-    gap,
-    rulerY: 18 + bar,
-    producer: edge,
-    consumer: { ...edge, x: width - 20 },
-    controller: { ...edge, y: height - 2 },
-    tiles: null,
+    rows,
+    head: headSizeFor({ width: logX - cluster.x, height: rows.logHeight }),
+    log,
+    fetchesEnd: x + log.width + fetches,
+    epochX,
+    cellSize: Math.round(clamp(Math.min(byHeight, (1.25 * log.width) / columns), CELL)),
   };
 }
 
-function plainRegions(area: Area, contents: Contents): Regions {
-  const cluster = grow({ x: 0, y: 0, ...area }, -STACKED_MARGIN.left);
-  return { ...lanesOnlyRegions(area, contents), cluster };
-}
-
-function stackedSpan(width: number): Pick<Box, 'x' | 'width'> {
-  return { x: STACKED_MARGIN.left, width: width - STACKED_MARGIN.left - STACKED_MARGIN.right };
-}
-
-function stackedRegions(
+function wideSurroundings(
   { width, height }: Area,
   contents: Contents,
-  { card, details }: Record<'card' | 'details', number>,
-): Regions {
-  const { count, pinnedTiles, bar } = contents;
-  const top = stackedTop(contents);
-  const room = height - stackedRest(contents) - card;
-  const spare = room - rowsHeight(count, STACKED_ROW) - count * details;
-  const check =
-    contents.hasController && contents.hasClients && width < 500
-      ? clamp(spare, { min: 0, max: CHECK_HEIGHT })
-      : 0;
-  const available = room - check;
-  const gap = clamp((available / count - details) * 0.3, { min: STACKED_ROW.gap, max: 32 });
-  const laneHeight = Math.min(110 + details, (available + gap) / count - gap);
-  const clusterHeight = rowsHeight(count, { lane: laneHeight, gap });
-  const producerWidth = (width - 20) * 0.6;
-  const bottom = { x: 6, y: top + clusterHeight + 22 + check, width: width - 12 };
+  { widths, cornerHeight }: { widths: Widths; cornerHeight: number },
+): Surroundings {
+  const { brokers, internals, pinnedTiles, longestLog, hasTiles, hasClients } = contents;
+  const { margin } = widths;
+  const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || hasTiles;
+  const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
+  const usual = hasTiles ? widths.comparison - margin / 2 : widths.controller;
+  const cardWidth = hasLongRows ? widths.controller + LONG_ROWS_WIDTH : usual;
+  const wires = contents.hasController && hasClients ? widths.controllerWires : EDGE.side;
+  const left = hasClients ? margin + widths.clients + widths.clientWires : EDGE.side;
+  const right = hasColumn ? wires + cardWidth + margin : EDGE.side;
+  // Rows are no longer than a lesson needs. The clients' wires get the rest, and then the right margin.
+  const notes = detailsOf(contents)?.width ?? LESSON.notes;
+  const row = widths.head + widths.fetches + notes + widths.epoch;
+  const spare =
+    longestLog === null
+      ? 0
+      : Math.max(0, width - left - right - row - (longestLog + 1) * LESSON.pitch);
+  const x = left + Math.min(LESSON.clientWires, spare / 2);
+  const isBesideCorner = !hasColumn && spare - (x - left) >= CORNER.width - right;
+  const end = width - (isBesideCorner ? CORNER.width : right);
+
+  const isRoomy = height >= 2 * leastRowsHeight(brokers.length, 0) + EDGE.roomyTop;
+  const top = isRoomy && widths.isrPadding > 7 ? EDGE.roomyTop : EDGE.top;
+  const bottom =
+    (top > EDGE.top ? EDGE.roomyBottom : EDGE.bottom) +
+    (hasColumn || isBesideCorner ? 0 : Math.max(0, cornerHeight - EDGE.bottom));
+  const cluster = { x, y: top, width: end - x, height: height - top - bottom };
+
+  const clients = { x: margin, width: widths.clients };
+  const consumer = {
+    ...clients,
+    y: height - EDGE.bottom - CARD_HEIGHT.consumer - (isRoomy ? 2 * CARD_LINE : 0),
+  };
+  const isCrowded = internals.length > FEW_INTERNALS;
+  const producerHeight = isCrowded ? CARD_HEIGHT.crowdedProducer : CARD_HEIGHT.producer;
+  const column = { x: width - margin - cardWidth, width: cardWidth };
+  const comparisonWidth = Math.max(widths.comparison, cardWidth);
+  const least = margin + COMPARISON_HEIGHT;
+  // The card is centred, as far as its rows and the metrics leave the height for that.
+  const bottomY = height - Math.max(margin, cornerHeight);
+  const under = hasLongRows || hasTiles ? CARD_HEIGHT.withMetrics : 0;
+  const centred = middleOf(cluster) - CARD_HEIGHT.controller / 2;
+  const cardY = isCrowded ? least : Math.max(least, Math.min(centred, bottomY - under));
   return {
-    cluster: { ...stackedSpan(width), y: top, height: clusterHeight },
-    gap,
-    rulerY: top - 30,
-    producer: { x: 6, y: 2 + bar, width: producerWidth, height: 60 },
-    consumer: { x: producerWidth + 14, y: 2 + bar, width: width - producerWidth - 20, height: 60 },
-    controller: card === 0 ? null : { ...bottom, height: card },
-    tiles:
-      pinnedTiles === 0
-        ? null
-        : { ...bottom, y: bottom.y + card + 2, height: pinnedTiles * TILE_ROW },
+    cluster,
+    rulerY: top > EDGE.top ? 22 : 16,
+    producer: { ...clients, y: top, height: Math.min(producerHeight, consumer.y - top - margin) },
+    consumer: { ...consumer, height: height - EDGE.bottom - consumer.y },
+    controller: hasColumn ? { ...column, y: cardY, height: bottomY - cardY } : null,
+    comparison: hasColumn
+      ? {
+          x: width - margin / 2 - comparisonWidth,
+          y: margin,
+          width: comparisonWidth,
+          height: cardY - 2 * margin,
+        }
+      : null,
+    tiles: null,
   };
 }
 
-export function laneOf({ lanes }: StageLayout, brokerId: unknown): Lane | undefined {
+function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean): Surroundings {
+  const { width, height } = area;
+  const { brokers, internals, pinnedTiles } = contents;
+  const { margin, clientWires, controllerWires } = STACKED;
+  const whole = { x: margin, width: width - 2 * margin };
+  const bar = contents.hasPartitionBar ? BAR_HEIGHT : 0;
+  const hasClients = hasCards && contents.hasClients;
+  const hasCard = hasCards && hasThirdCard(contents);
+  // The cards get more lines once the rows have what they need.
+  const below = ROW.note.oneLine + (detailsOf(contents)?.height ?? 0);
+  const needed = leastRowsHeight(brokers.length, width < LEAST_WIDTH.stacked ? below : 0);
+  const spare = Math.max(0, height - stackedRest(contents) - needed);
+  const lines = Math.min(Math.floor(spare / CARD_LINE), 1 + Math.min(internals.length, 5));
+  const moreLines = hasCard && (internals.length > 0 || !contents.phone) ? lines : 0;
+  const card = hasCard ? STACK.controller.min + moreLines * CARD_LINE : 0;
+  const isHigh = spare >= (moreLines + 1) * CARD_LINE;
+  const clients = hasClients ? STACK.clients[isHigh ? 'max' : 'min'] : 0;
+  const tiles = hasCards ? pinnedTiles * TILE_ROW : 0;
+  const comparison = hasClients ? STACK.comparison : 0;
+
+  const top = bar + clients + STACK.ruler;
+  const cluster = {
+    x: clientWires,
+    y: top,
+    width: width - clientWires - controllerWires,
+    height: height - top - EDGE.bottom - comparison - card - tiles,
+  };
+  const producer = { x: margin, y: bar + 3, width: whole.width * 0.58, height: clients };
+  const consumerX = rightOf(producer) + 2 * margin;
+  const controller = { ...whole, y: height - 3 - tiles - card, height: card };
+  return {
+    cluster: contents.isPlain ? grow({ x: 0, y: 0, ...area }, -14) : cluster,
+    rulerY: top - 30,
+    producer,
+    consumer: { ...producer, x: consumerX, width: rightOf({ ...producer, ...whole }) - consumerX },
+    controller: hasCard ? controller : null,
+    comparison: hasClients
+      ? { ...whole, y: controller.y - comparison, height: comparison - 4 }
+      : null,
+    tiles: tiles === 0 ? null : { ...whole, y: bottomOf(controller) + 2, height: tiles },
+  };
+}
+
+export function laneOf({ lanes }: Pick<StageLayout, 'lanes'>, brokerId: unknown): Lane | undefined {
   return lanes.find((lane) => lane.brokerId === brokerId);
 }

@@ -1,215 +1,202 @@
-/** Faults of the network. Each is one sign on the path that is broken, where its messages stop. */
-import { groups } from 'd3';
-import { rightOf, type Point } from '../../../ui/layout/geometry';
+/** The wires that are drawn, and the one sign on each faulty link. */
+import { groups, sort } from 'd3';
+import { endsOf, type Flight } from '#core/flight';
 import type { BrokerId, EndPoint } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
-import type { LinkView } from '#core/view';
-import { capitalized, listed, nodeNamed, paragraph } from '#i18n/words';
+import { capitalized, nodeNamed, paragraph } from '#i18n/words';
+import type { CardName } from '#worker/protocol/index';
+import { bottomOf, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
-import type { FetchPath } from './fetches';
-import { boxAt, square } from './free-space';
-import { portOf, type Backdrop } from './backdrop';
-import { centerOf } from './labels';
-import { bracket, pointAlong, type Path } from './paths';
-import { seconds, type View } from './replicas';
+import type { Backdrop } from './backdrop';
+import { isChecked } from './checks';
+import { describeFault, faultsOf, hasFault, type Fault } from './faults';
+import type { FetchWire } from './fetch-wires';
+import type { Tone } from './labels';
+import { laneOf } from './layout';
+import { toneOf } from './message-words';
+import { angleAt, pointAlong, type Path } from './paths';
+import type { View } from './replicas';
+import { clientRoute, controllerRoute, operatorRoute, routeOf, type Route } from './routes';
+import { SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 
-/** A connection with a fault, a client's healthy one, or a broker's heartbeats. Its point is that of its sign. */
+export interface Wire extends Tweened {
+  readonly key: string;
+  readonly line: Path;
+  readonly state: 'open' | Fault['state'];
+  /** The colour of the verdict on a request that it has carried. */
+  readonly tone?: Tone;
+  /** Where it meets a broker. */
+  readonly ports?: readonly Point[];
+}
+
+/** The sign of a fault or of a broker's heartbeats, or a healthy link that can be selected. */
 export interface LinkMark extends Point, Tweened {
   readonly key: string;
   readonly from: EndPoint;
   readonly to: EndPoint;
-  readonly state: 'open' | 'cut' | 'held' | 'slow' | 'heartbeat';
+  readonly state: Wire['state'] | 'heartbeat';
   readonly line: Path;
-  /** Present if only the messages to the right (1) or to the left (-1) are affected. */
+  /** If one direction works: that direction, in degrees clockwise from the right. */
   readonly direction?: number;
   readonly description: string;
 }
 
-export interface Fault extends Pick<LinkMark, 'from' | 'to' | 'state'> {
-  readonly oneWay: boolean;
-  /** The end that is cut off, and the other one. */
-  readonly owner: EndPoint;
-  readonly peer: EndPoint;
-  readonly words: string;
+type Way = Pick<Route, 'key' | 'ends' | 'line'> & {
+  readonly sign: Point | null;
+  readonly ports?: readonly Point[];
+};
+
+/** Where the ISR's outline is nearer to the rows than this, a wire ends without a dot. */
+const PORT_ROOM = 8;
+
+function isBetween({ from, to }: Pick<Fault, 'from' | 'to'>, ends: readonly EndPoint[]): boolean {
+  return ends.includes(from) && ends.includes(to);
 }
 
-export const SIGN_RADIUS = 10;
-
-export function faultsOf({ links }: View): readonly Fault[] {
-  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
-  const blame = (end: EndPoint): number =>
-    typeof end === 'number'
-      ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
-      : -1;
-  return links.flatMap((link, index): Fault[] => {
-    const { from, to, delayMs } = link;
-    const backAt = links.findIndex((other) => other.from === to && other.to === from);
-    const back = links[backAt];
-    const oneWay = back?.state !== link.state || back.delayMs !== delayMs;
-    if (!oneWay && backAt < index) return [];
-    const [owner, peer] = blame(from) > blame(to) ? [from, to] : [to, from];
-    const state = link.state === 'open' ? 'slow' : link.state;
-    return [{ from, to, owner, peer, oneWay, state, words: wordsOf(link) }];
-  });
-}
-
-function wordsOf({ state, delayMs }: LinkView): string {
-  if (state === 'open') return t().delayed(seconds(delayMs ?? 0));
-  return state === 'cut' ? t().disconnected : t().messagesHeld;
-}
-
-/** What a broker's row says about the faults that cut it off, in ever shorter words; none if there are none. */
-export function faultWordings(view: View, brokerId: BrokerId): readonly (readonly string[])[] {
-  const own = faultsOf(view).filter(({ owner }) => owner === brokerId);
-  const kinds = groups(own, ({ words }) => words).slice(0, 2);
-  if (kinds.length === 0) return [];
-  const full = kinds.map(([words, faults]) => {
-    const [first] = faults;
-    if (faults.length === 1 && first?.oneWay === true)
-      return t().faultOnTheWay(words, nodeNamed(first.from), nodeNamed(first.to));
-    const peers = faults.map(({ peer }) => peer);
-    if (first?.state !== 'cut') return t().faultWith(words, listed(peers.map(nodeNamed)));
-    const isIsolated = view.brokers.every(
-      ({ brokerId: id }) => id === brokerId || peers.includes(id),
-    );
-    return isIsolated && peers.includes('controller')
-      ? t().isolated
-      : t().disconnectedFrom(listed(peers.map(nodeNamed)));
-  });
-  const peers = listed([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
-  const isUnreachable =
-    kinds.length > 1 &&
-    own.every(({ state, oneWay, from }) => state !== 'slow' && (!oneWay || from === brokerId));
-  return [
-    isUnreachable ? [t().cannotReach(peers)] : full,
-    kinds.map(([words]) => words),
-    kinds.slice(0, 1).map(([words]) => words),
-    ...(own.some(({ state }) => state === 'cut') ? [[t().disconnectedShort]] : []),
-  ];
-}
-
-export function describeFault({ from, to, oneWay, words }: Fault): string {
-  return (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words);
-}
-
-/** From a row or a card to another one, with the place for a sign near the first. */
-function lineBetween(
-  { owner, peer }: Pick<Fault, 'owner' | 'peer'>,
-  backdrop: Backdrop,
-): { line: Path; sign: Point } {
-  const { stacked, cluster } = backdrop.layout;
-  const [{ x, y }, end] = [
-    portOf({ end: owner, peer }, backdrop),
-    portOf({ end: peer, peer: owner }, backdrop),
-  ];
-  const to = { x: end.x, y: end.y };
-  const margin = rightOf(cluster) + (stacked ? 14 : 24);
-  if (typeof peer === 'number') {
-    const line = bracket({ x, y }, margin, to);
-    return { line, sign: pointAlong(line, 0.5) };
-  }
-  if (stacked)
-    return { line: bracket({ x: rightOf(cluster), y }, margin, to), sign: { x: margin, y } };
-  // In a narrow margin, the sign leaves the place in front of the controller's gate free.
-  const isAtGate = peer === 'controller' && to.x - x < 190 && Math.abs(to.y - y) < 42;
-  const sign = {
-    x: x + Math.sign(to.x - x) * Math.min(24, Math.abs(to.x - x) / 3),
-    y: isAtGate ? to.y + 42 : y,
+/** Each card's wires to the brokers that it uses, and those that a request or a fault adds. */
+function routesOf(flights: readonly Flight[], faults: readonly Fault[], backdrop: Backdrop) {
+  const { view, layout, cards, writtenTo } = backdrop;
+  const has = (name: CardName): boolean => cards.some((card) => card.name === name);
+  const { producers = [], consumers = [] } = view.clients ?? {};
+  const { leader } = view.partition;
+  const used = {
+    producer: producers.length > 0 ? producers.map((each) => each.leader) : writtenTo,
+    consumer:
+      consumers.length > 0 ? consumers.map((each) => each.readReplica ?? each.leader) : [leader],
   };
-  return { line: [{ x, y }, sign, to], sign };
+  const always = layout.lanes.flatMap((lane) => [
+    ...(['producer', 'consumer'] as const)
+      .filter((name) => has(name) && used[name].includes(lane.brokerId))
+      .map((name) => clientRoute(name, lane, backdrop)),
+    ...(has('controller') ? [controllerRoute(lane, backdrop)] : []),
+  ]);
+  const inUse = [...always, ...flights.flatMap((flight) => routeOf(flight, backdrop) ?? [])];
+  const faulty = faults.flatMap((fault) => {
+    const [lane, other] = [fault.from, fault.to].flatMap((end) => laneOf(layout, end) ?? []);
+    if (other !== undefined || inUse.some(({ ends }) => isBetween(fault, ends))) return [];
+    if (lane === undefined) return operatorRoute(backdrop);
+    return fault.peer === 'controller'
+      ? controllerRoute(lane, backdrop)
+      : clientRoute(has('producer') ? 'producer' : 'consumer', lane, backdrop);
+  });
+  return [...new Map([...inUse, ...faulty].map((route) => [route.key, route])).values()].map(
+    (route): Way => ({
+      ...route,
+      ports:
+        route.key === 'operator' || layout.isrPadding < PORT_ROOM
+          ? []
+          : route.line.slice(...(route.ends[0] === 'client' ? [-1] : [0, 1])),
+    }),
+  );
 }
 
-export function linkMarks(paths: readonly FetchPath[], backdrop: Backdrop): readonly LinkMark[] {
-  const { view, emphasis, space } = backdrop;
-  const faults = faultsOf(view).filter(
+/** The link of two brokers that do not fetch from each other runs before their epochs, with its sign in the gap beside the one that is cut off. */
+function sideLink({ owner, peer }: Fault, { layout }: Backdrop): Way[] {
+  const [from, to] = [owner, peer].map((end) => laneOf(layout, end));
+  if (from === undefined || to === undefined) return [];
+  const [above, below] = layout.lanes.slice(from.index - Number(to.index < from.index));
+  if (above === undefined || below === undefined) return [];
+  const gap = below.box.y - bottomOf(above.box);
+  const line = [from, to].map(({ middleY }) => ({ x: layout.epochX, y: middleY }));
+  const sign = {
+    x: layout.epochX + (gap < 2 * SIGN_RADIUS ? SIGN_RADIUS : 0),
+    y: below.box.y - gap / 2,
+  };
+  return [{ key: `side ${owner} ${peer}`, ends: [owner, peer], line, sign, ports: line }];
+}
+
+export function linksOf(
+  flights: readonly Flight[],
+  fetchWires: readonly FetchWire[],
+  backdrop: Backdrop,
+): { wires: readonly Wire[]; links: readonly LinkMark[] } {
+  const { view, emphasis } = backdrop;
+  // Where the two directions of a link have different faults, a disconnection comes first.
+  const faults = sort(faultsOf(view), ({ state }) => state !== 'cut').filter(
     ({ peer }) => peer !== 'controller' || !emphasis.withheld.includes('controller'),
   );
-  const pathOf = ({ from, to }: Fault) =>
-    paths.find(
-      ({ requester, broker, sign }) =>
-        sign !== null && [from, to].every((end) => end === requester || end === broker),
-    );
-  const signed = (mark: Omit<LinkMark, 'x' | 'y'>, sign: Point): LinkMark[] => {
-    const placed = space.place([{ box: boxAt(sign, square(2 * SIGN_RADIUS + 2)) }]);
-    return placed === null ? [] : [{ ...mark, ...centerOf(placed.box) }];
-  };
-  const marked = new Set(
-    faults.flatMap((fault) => (pathOf(fault) || fault.peer === 'controller' ? fault.owner : [])),
-  );
-  const marks = groups(faults, ({ owner, peer }) => `${owner} ${peer}`).flatMap(([key, both]) => {
-    const fault = both.find(({ state }) => state === 'cut') ?? both[0];
-    if (fault === undefined) return [];
-    const { from, to, state, owner, peer } = fault;
-    const path = pathOf(fault);
-    // Nothing travels between these two, and the broker is seen to be cut off already.
-    if (path === undefined && typeof peer === 'number' && marked.size === marked.add(owner).size)
-      return [];
-    const { line, sign } = path ?? lineBetween(fault, backdrop);
-    const direction =
-      (from === (path?.requester ?? owner) ? 1 : -1) *
-      Math.sign((sign?.x ?? 0) - (line[0]?.x ?? 0));
-    const description = paragraph(both.map(describeFault));
-    return sign === null
-      ? []
-      : signed(
-          {
-            key: `${key} ${line.length}`,
-            from,
-            to,
-            state,
-            line,
-            description,
-            ...(fault.oneWay && both.length === 1 && { direction }),
-          },
-          sign,
-        );
+  const usual = [
+    ...routesOf(flights, faults, backdrop),
+    ...fetchWires.map(({ follower, broker, line, sign }): Way => ({
+      key: `fetch ${follower} ${broker}`,
+      ends: [follower, broker],
+      line,
+      sign,
+      ports: [0, 1].map((end) => pointAlong(line, end)),
+    })),
+  ];
+  const byLink = groups(faults, ({ owner, peer }) => `${owner} ${peer}`).map(([, own]) => own);
+  const wayOf = (fault: Fault, ways: readonly Way[]) =>
+    ways.find(({ ends, sign }) => sign !== null && isBetween(fault, ends));
+  const ways = [
+    ...usual,
+    ...byLink.flatMap(([fault]) =>
+      !fault || wayOf(fault, usual) ? [] : sideLink(fault, backdrop),
+    ),
+  ];
+
+  const signs = byLink.flatMap(([fault, other]): LinkMark | [] => {
+    const way = fault && wayOf(fault, ways);
+    if (!fault || !way?.sign) return [];
+    const { from, to, state, oneWay } = fault;
+    const { line, sign, ends } = way;
+    const direction = angleAt(line, sign) + (from === ends[0] ? 180 : 0);
+    return {
+      key: `${sort(ends.map(String)).join(' ')} ${way.key.split(' ')[0]}`,
+      from,
+      to,
+      state,
+      line,
+      ...sign,
+      ...(oneWay && other === undefined && state !== 'slow' && { direction }),
+      description: paragraph([fault, other].flatMap((each) => (each ? describeFault(each) : []))),
+    };
   });
-  const heartbeats = (emphasis.added.includes('heartbeats') ? beatingBrokers(view) : []).flatMap(
-    (from) => {
-      const { line, sign } = lineBetween({ owner: from, peer: 'controller' }, backdrop);
-      const description = t().oneWayLink(nodeNamed(from), nodeNamed('controller'), t().heartbeat);
-      return signed(
-        { key: `heartbeat ${from}`, from, to: 'controller', state: 'heartbeat', line, description },
-        sign,
-      );
-    },
+  // Links that cross the same gap share a sign.
+  const shared = groups(signs, ({ x, y }) => `${x} ${y}`).flatMap(([, own]) =>
+    own.slice(0, 1).map((first) => ({
+      ...first,
+      description: paragraph(own.map(({ description }) => description)),
+    })),
   );
-  return [...healthyLinks(faults, backdrop), ...marks, ...heartbeats];
+  const wires = ways.map(({ key, ends, line, ports }): Wire => {
+    const verdict = flights.find((flight) => {
+      const { requester, receiver } = endsOf(flight.message);
+      const own = routeOf(flight, backdrop)?.key ?? `fetch ${requester} ${receiver}`;
+      return isChecked(flight) && own === key;
+    });
+    const state = faults.find((fault) => isBetween(fault, ends))?.state ?? 'open';
+    return { key, line, state, ...(ports && { ports }), ...(verdict && { tone: toneOf(verdict) }) };
+  });
+  return { wires, links: [...healthyLinks(ways, backdrop), ...shared] };
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
 function beatingBrokers(view: View): readonly BrokerId[] {
   const silent = silencesOf(view).map(({ brokerId }) => brokerId);
-  return view.brokers.flatMap(({ brokerId, state }) => {
-    const isFaulty = view.links.some(({ from, to }) => from === brokerId && to === 'controller');
-    return view.controller === null || state !== 'running' || isFaulty || silent.includes(brokerId)
-      ? []
-      : brokerId;
-  });
+  return view.brokers.flatMap(({ brokerId, state }) =>
+    state === 'running' && !silent.includes(brokerId) ? brokerId : [],
+  );
 }
 
-/** The way of a proposal while it is pending, and the producer's connection where the user can click it to break it. */
-function healthyLinks(faults: readonly Fault[], backdrop: Backdrop): readonly LinkMark[] {
-  const { view, layout, emphasis } = backdrop;
-  const { leader } = view.clients?.producers[0] ?? view.partition;
-  const hasProducer =
-    !layout.stacked && emphasis.use === 'free play' && !emphasis.unusedCards.includes('producer');
-  const links = [
-    ...(hasProducer && leader !== null
-      ? [{ key: 'producer', owner: leader, peer: 'client' } as const]
-      : []),
-    ...view.brokers.flatMap(({ brokerId: owner, internals }) =>
-      internals?.proposal && !emphasis.isOutcome && !emphasis.withheld.includes('alterPartition')
-        ? ({ key: `proposal ${owner}`, owner, peer: 'controller' } as const)
-        : [],
-    ),
-  ];
-  return links
-    .filter((link) => !faults.some(({ owner, peer }) => owner === link.owner && peer === link.peer))
-    .map(({ key, owner, peer }) => {
-      const { line, sign } = lineBetween({ owner, peer }, backdrop);
-      const description = capitalized(t().link(nodeNamed(peer), nodeNamed(owner), t().connected));
-      return { key, from: peer, to: owner, state: 'open', line, ...sign, description };
-    });
+/** The signs of heartbeats where a step is about them, and the producer's link where the user can click it to break it. */
+function healthyLinks(ways: readonly Way[], { view, layout, emphasis }: Backdrop): LinkMark[] {
+  const beating = emphasis.added.includes('heartbeats') ? beatingBrokers(view) : [];
+  const isOffered = !layout.stacked && emphasis.use === 'free play';
+  return ways.flatMap(({ key, ends: [from, to], line, sign }): LinkMark | [] => {
+    if (sign === null || hasFault(view, [from, to])) return [];
+    const [one, other] = [nodeNamed(from), nodeNamed(to)];
+    const common = { from, to, line, ...sign };
+    if (isOffered && key.startsWith('producer'))
+      return {
+        ...common,
+        key,
+        state: 'open',
+        description: capitalized(t().link(one, other, t().connected)),
+      };
+    if (to !== 'controller' || !beating.some((id) => id === from)) return [];
+    const description = t().oneWayLink(one, other, t().heartbeat);
+    return { ...common, key: `heartbeat ${from}`, state: 'heartbeat', description };
+  });
 }

@@ -2,6 +2,7 @@
 import type { MetadataRecord } from '#core/controller-view';
 import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
+import { topicOfMessage } from '#core/subject';
 import type { MessageView } from '#core/view';
 import {
   capitalized,
@@ -25,6 +26,33 @@ export function clientOf(
 ): 'producer' | 'consumer' {
   const isProducers = clients?.producers.some(({ name }) => name === client) === true;
   return isProducers || !kind.startsWith('Client') ? 'producer' : 'consumer';
+}
+
+export function isOnSubject({ message, state }: Flight, emphasis: Emphasis): boolean {
+  return (
+    isAbout(
+      emphasis,
+      state === 'waiting' && endsOf(message).requester !== 'client'
+        ? 'fetch'
+        : topicOfMessage(message),
+    ) &&
+    [message.from, message.to].every(
+      (end) => typeof end !== 'number' || emphasis.brokers.includes(end),
+    )
+  );
+}
+
+/** Of the requests that want one place, the one with the lowest rank gets it. */
+export function rankOf(flight: Flight, emphasis: Emphasis): number {
+  const { message, check, state } = flight;
+  const isAside = message.kind === 'Metadata' || state === 'waiting';
+  return [
+    message.id === emphasis.selected,
+    check !== null,
+    isOnSubject(flight, emphasis) && !isAside,
+    !isAside,
+    true,
+  ].indexOf(true);
 }
 
 export function toneOf({ message, state, check }: Flight): Tone {

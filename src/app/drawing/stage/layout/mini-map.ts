@@ -25,9 +25,10 @@ const SMALLEST_THUMB = 14;
 
 /** Null while every record is in the window. */
 export function miniMapOf(view: View, columns: Columns, layout: StageLayout): MiniMap | null {
-  const { first, end, total } = columns;
+  const { end, total, hasEdge } = columns;
+  const first = columns.first - Number(hasEdge.before);
   if (first === 0 && end >= total) return null;
-  const bar = { x: layout.log.x, y: layout.rulerY - 16, width: layout.log.width, height: 6 };
+  const bar = { x: layout.log.x, y: layout.rulerY - 14, width: layout.log.width, height: 5 };
   const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
@@ -36,9 +37,9 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
     thumb: { ...bar, x: Math.min(x(first), rightOf(bar) - width), width },
     highWatermarkX: x(view.partition.highWatermark),
     first,
-    latest: first + Math.max(0, total - end),
+    latest: first + Math.max(0, total - end - Number(hasEdge.after)),
     page: Math.max(1, Math.min(end, total) - first - 1),
-    description: t().window(first, Math.min(end, total - 1) - 1, total - 1),
+    description: t().window(columns.first, Math.min(end, total - 1) - 1, total - 1),
   };
 }
 

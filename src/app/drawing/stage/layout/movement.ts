@@ -30,6 +30,8 @@ const INCIDENTAL = new Set([
   'details',
   'request',
   'line',
+  'wires',
+  'epoch',
 ]);
 
 export interface Movement {
@@ -136,7 +138,7 @@ function truncationIn({ lanes, crown, labels, ruler }: Picture): readonly Box[] 
 
 /** Comparisons with their requests. For a fetch, the names of the brokers at both ends belong to it. */
 function comparisonIn({ comparisons, fetches, lanes }: Picture): readonly Box[] {
-  return comparisons.flatMap(({ key, box, request }) => {
+  return comparisons.flatMap(({ box, request: { key, box: request } }) => {
     const line = fetches.find((fetch) => fetch.key === key)?.line ?? [];
     const ends = [...line.slice(0, 1), ...line.slice(-1)].map(around);
     const rows = lanes.filter((lane) => ends.some((end) => intersects(end, lane.box)));

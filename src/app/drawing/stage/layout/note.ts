@@ -17,6 +17,8 @@ export interface Note {
   readonly lasts?: 'moving' | 'quiet' | 'always';
   /** How full its ring is, from 0 to 1. */
   readonly ring?: number;
+  /** What a ring says in one short line, under another note's words. */
+  readonly brief?: string;
   readonly tooltip?: string;
 }
 

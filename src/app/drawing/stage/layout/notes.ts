@@ -9,7 +9,7 @@ import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { traffic } from '../messages/traffic';
 import { refreshNotes, removalWordings } from './conditions';
-import { faultWordings } from './links';
+import { faultWordings } from './faults';
 import { logDirNotes } from './log-dirs';
 import { note, type Note } from './note';
 import { readReplicaNotes } from './read-replicas';
@@ -235,6 +235,7 @@ function lagNotes(view: View): readonly Note[] {
         tone: lagMs >= limitMs ? 'bad' : 'warn',
         lasts: counts && lagMs > limitMs / 4 ? 'always' : 'quiet',
         ring: limitMs === 0 ? 1 : Math.min(1, lagMs / limitMs),
+        brief: t().lagShort(lag),
         tooltip: t().lagTooltip(brokerId, limit),
       } as const;
       notes.push(

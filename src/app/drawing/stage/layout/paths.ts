@@ -1,4 +1,4 @@
-import { arc, curveLinearClosed, line, range } from 'd3';
+import { arc, curveLinearClosed, least, line, pairs, range } from 'd3';
 import { type Point } from '../../../ui/layout/geometry';
 
 const openLine = line<Point>(
@@ -64,24 +64,60 @@ export function pointAlong(path: Path, share: number): Point {
   return from;
 }
 
-/** `count` points of a Bézier curve, without its start. Paths with as many points can turn into each other. */
-export function curve(given: {
-  from: Point;
-  controls: readonly [Point, Point];
-  to: Point;
-  count: number;
-}): Path {
-  const {
-    from,
-    controls: [one, two],
-    to,
-    count,
-  } = given;
+/** The part of a path between two shares of its length. */
+export function partOf(path: Path, one: number, other: number): Path {
+  const [from, to] = [Math.min(one, other), Math.max(one, other)];
+  const inner = path.filter((_, index) => {
+    const share = lengthOf(path.slice(0, index + 1)) / lengthOf(path);
+    return share > from && share < to;
+  });
+  return [pointAlong(path, from), ...inner, pointAlong(path, to)];
+}
+
+/** The direction of a path where it passes a point, in degrees clockwise from the right. */
+export function angleAt(path: Path, point: Point): number {
+  const detour = ([from, to]: [Point, Point]): number =>
+    distance(from, to) === 0
+      ? Infinity
+      : distance(from, point) + distance(point, to) - distance(from, to);
+  const [from = point, to = point] = least(pairs(path), detour) ?? [];
+  return Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
+}
+
+/** Points of a Bézier curve with two control points, without its start. */
+function curve([from, one, two, to]: readonly [Point, Point, Point, Point], count: number): Path {
   return range(1, count + 1).map((step) => {
     const [t, s] = [step / count, 1 - step / count];
     const at = (axis: 'x' | 'y'): number =>
       s * s * s * from[axis] + 3 * s * t * (s * one[axis] + t * two[axis]) + t * t * t * to[axis];
     return { x: Math.round(at('x') * 10) / 10, y: Math.round(at('y') * 10) / 10 };
+  });
+}
+
+/** A curve that leaves one point and reaches the other horizontally. */
+export function sideways(from: Point, to: Point): Path {
+  const x = (from.x + to.x) / 2;
+  return [from, ...curve([from, { x, y: from.y }, { x, y: to.y }, to], 20)];
+}
+
+/** The point at most `length` from `from`, and at most half-way to `to`. */
+function towards(from: Point, to: Point, length: number): Point {
+  const share = Math.min(0.5, length / Math.max(1, distance(from, to)));
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
+
+/** A path with round corners. Paths with as many corners have as many points, so they can turn into each other. */
+export function rounded(corners: Path, radius = 10): Path {
+  const differs = (corner: Point) => (other: Point) => distance(corner, other) > 0.01;
+  return corners.flatMap((corner, index) => {
+    if (index === 0 || index === corners.length - 1) return corner;
+    const before = corners.slice(0, index).findLast(differs(corner)) ?? corner;
+    const after = corners.slice(index).find(differs(corner)) ?? corner;
+    const [start, end] = [towards(corner, before, radius), towards(corner, after, radius)];
+    // A corner that repeats has been turned already.
+    if (!differs(corner)(corners[index - 1] ?? corner)) return range(4).map(() => end);
+    const [one, two] = [towards(start, corner, radius), towards(end, corner, radius)];
+    return [start, ...curve([start, one, two, end], 3)];
   });
 }
 

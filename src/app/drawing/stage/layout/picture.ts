@@ -6,7 +6,7 @@ import type { Crown } from './crown';
 import type { FetchMark } from './fetches';
 import type { Label, Text } from './labels';
 import type { LaneMark } from './lanes';
-import type { LinkMark } from './links';
+import type { LinkMark, Wire } from './links';
 import type { MiniMap } from './mini-map';
 import type { RequestMark } from './requests';
 import type { Tweened } from './tween';
@@ -32,6 +32,7 @@ export interface Picture {
   readonly progress: readonly FollowerProgress[];
   /** Around the brokers whose ISR membership is about to change. */
   readonly pending: readonly Outline[];
+  readonly wires: readonly Wire[];
   readonly links: readonly LinkMark[];
   readonly fetches: readonly FetchMark[];
   readonly requests: readonly RequestMark[];
@@ -54,6 +55,7 @@ export const EMPTY_PICTURE: Picture = {
   watermarks: [],
   progress: [],
   pending: [],
+  wires: [],
   links: [],
   fetches: [],
   requests: [],

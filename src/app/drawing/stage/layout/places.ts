@@ -10,6 +10,4 @@ export interface StagePlaces {
   readonly columns: Columns | null;
   /** None if the partition is not shown. The only partition of a run has no name. */
   replicasOf(partition: string | undefined): readonly { brokerId: BrokerId; box: Box }[];
-  /** The nearest place at which a label covers no words. */
-  readonly freePlace?: (wanted: Box) => Box;
 }

@@ -10,7 +10,7 @@ import { EMPTY_PICTURE } from './picture';
 
 export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'height'>) {
   const brokers = frame.view.brokers.map(({ brokerId }) => brokerId);
-  const layout = stageLayout({ ...size, brokers, isPlain: true });
+  const layout = stageLayout({ ...size, brokers, isPlain: true, hasClients: false });
   const columns = columnsOf(frame, layout);
   const emphasis = {
     ...emphasisOf({ frame, flights: [], isStop: false, isLeadIn: false }, []),

@@ -1,76 +1,242 @@
 /**
- * The height and the place of each broker's row in one state. Rows keep their order. One that leads, or is fetched from, has room under its log
- * for what it knows of its followers, and one outside the ISR stands apart.
+ * The height and the place of each broker's row in one state. Rows keep their order, and share the stage's height.
  *
  *          [High watermark]
- *   [ 1    a  b  _ ]     row
- *   [      ====  U ]     progress
+ *   [ 1    a  b  _ ]     log
+ *   [      ====  U ]     progress, if it leads or is fetched from
+ *   [ -------U     ]     reader, if a consumer fetches from it
  *   [ 2    a  b  _ ]
- *                        apart
+ *   [            c ]     dropped, if it has just truncated records
+ *                        apart, where the ISR ends
  *   [ 3    a  _    ]
  */
 import { sum } from 'd3';
+import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
-import { ROW_GAP, type Lane, type StageLayout } from './layout';
-import { roleOf, type View } from './replicas';
+import type { FrameData } from '#worker/protocol/index';
+import { clamp, type Box } from '../../../ui/layout/geometry';
+import { isComplete } from './emphasis';
+import type { StageLayout } from './layout';
+import { roleOf } from './replicas';
+import { GAP, ROW } from './sizes';
+import { truncatedIn } from './truncation';
 
-export function withRows(layout: StageLayout, view: View): StageLayout {
-  const { lanes, cluster, rows, hasDetailsBelow, cellSize } = layout;
-  if (rows === null) return layout;
-  const { leader, isr } = view.partition;
-  const isMember = lanes.map(({ brokerId }) => isr.includes(brokerId));
-  const deposed = view.brokers.flatMap((each) =>
-    roleOf(view, each) === 'deposed' ? each.brokerId : [],
-  );
-  const sources = [
-    ...view.brokers.map(({ internals, believes }) =>
-      internals?.role === 'follower' ? believes?.leader : null,
-    ),
-    ...(view.clients?.consumers.map(({ readReplica }) => readReplica) ?? []),
-  ].filter((id) => brokerOf(view, id ?? null)?.state === 'running');
-  const leaders = [...new Set([leader, ...deposed, ...sources])].filter(
-    (id) => typeof id === 'number',
-  );
-  const leastGaps = (): number[] =>
-    lanes.map(({ brokerId, index }) => {
-      const hasLabel = leaders.includes(brokerId) || isMember.indexOf(true) === index;
-      return index === 0 ? 0 : hasLabel ? ROW_GAP.labelled : ROW_GAP.least;
-    });
-  const spare = (): number =>
-    cluster.height - lanes.length * rows.height - leaders.length * rows.progress - sum(leastGaps());
-  while (leaders.length > 1 && spare() < 0) leaders.pop();
+/** One broker's row. */
+export interface Lane {
+  readonly brokerId: BrokerId;
+  readonly index: number;
+  readonly box: Box;
+  /** The top and the middle of its records. */
+  readonly cellY: number;
+  readonly middleY: number;
+  /** Under a leader's log, the room for its followers' progress and their fetches. */
+  readonly progress: Box | null;
+  /** The room for the records that it has just truncated, and that for a consumer's fetch. */
+  readonly dropped: Box | null;
+  readonly reader: Box | null;
+  /** The room for its note and its internals. */
+  readonly notes: Box;
+}
 
-  const least = leastGaps();
-  const wanted = least.map((gap, index) => {
-    // The first row steps back into room that it keeps above itself, so that the others can stay.
-    if (index === 0) return isMember[0] === true ? rows.apart : 0;
-    return (
-      Math.max(0, layout.gap - gap) + (isMember[index] === isMember[index - 1] ? 0 : rows.apart)
-    );
-  });
-  const share = Math.min(1, Math.max(0, spare()) / Math.max(1, sum(wanted)));
-  let bottom = cluster.y;
+/** The heights of a row's parts. `notesBelow` is 0 where the notes have a column. */
+export type RowMeasures = Readonly<
+  Record<
+    'logHeight' | 'notesBelow' | 'progress' | 'reader' | 'gap' | 'labelledGap' | 'apart',
+    number
+  >
+>;
+
+function leastGaps(count: number, labelled = GAP.labelled): number {
+  return Math.min(2, count - 1) * labelled + Math.max(0, count - 3) * GAP.least;
+}
+
+export function leastRowsHeight(brokers: number, notesBelow: number): number {
+  const count = Math.max(1, brokers);
+  return count * (ROW.log.min + notesBelow) + ROW.progress.low + leastGaps(count);
+}
+
+/** `leaders` brokers can have progress at once. `notes` is the height of the internals under each log; null if notes have a column. */
+export function rowMeasures(
+  height: number,
+  given: Record<'count' | 'leaders' | 'isrPadding', number> & { notes: number | null },
+): RowMeasures {
+  const { notes, isrPadding } = given;
+  const count = Math.max(1, given.count);
+  const leaders = Math.min(count, given.leaders);
+  const share = height / count - (notes === null ? 0 : ROW.note.oneLine + notes);
+  const progress = ROW.progress[share >= 120 ? 'high' : share >= 75 ? 'medium' : 'low'];
+  const isLow = progress === ROW.progress.low;
+  const labelledGap = isLow ? GAP.labelled : GAP.labelled + isrPadding - 3;
+  const gap = clamp(share / 6, { min: leaders === 0 ? labelledGap : GAP.least, max: GAP.most });
+  const apart = isLow ? isrPadding : 1.8 * isrPadding;
+  const gaps = Math.max(leastGaps(count, labelledGap), (count - 1) * gap) + 2 * apart;
+  const row = (height - leaders * progress - gaps) / count;
+  const { oneLine, twoLines } = ROW.note;
+  const wanted = notes === null ? 0 : notes + (notes === 0 && row > 84 ? twoLines : oneLine);
+  const notesBelow = Math.min(wanted, Math.max(oneLine, Math.floor(row - ROW.log.min)));
+  const logHeight = Math.floor(clamp(row - notesBelow, ROW.log));
   return {
-    ...layout,
-    lanes: lanes.map((lane, index): Lane => {
-      const y = Math.round(bottom + (least[index] ?? 0) + (wanted[index] ?? 0) * share);
-      const extra = leaders.includes(lane.brokerId) ? rows.progress : 0;
-      const box = { ...lane.box, y, height: rows.height + extra };
-      const cellY = y + (rows.logHeight - cellSize) / 2;
-      const under = y + rows.logHeight + extra;
-      const details = hasDetailsBelow ? { y: under + 2 } : { y, height: box.height };
-      bottom = y + box.height;
-      return {
-        ...lane,
-        box,
-        cellY,
-        progress: extra === 0 ? null : { ...box, y: under - extra - 3, height: extra },
-        details: lane.details && { ...lane.details, ...details },
-      };
-    }),
+    logHeight,
+    notesBelow,
+    progress,
+    reader: Math.max(24, progress - 14),
+    gap,
+    labelledGap,
+    apart,
   };
 }
 
-export function rowRadius({ height }: Lane['box']): number {
-  return Math.min(12, height / 5);
+interface Needs {
+  readonly brokerId: BrokerId;
+  readonly hasProgress?: boolean;
+  readonly hasDropped?: boolean;
+  readonly hasReader?: boolean;
+  readonly isMember?: boolean;
+}
+
+type Places = Pick<StageLayout, 'cluster' | 'rows' | 'cellSize' | 'fetchesEnd' | 'epochX'>;
+
+function gapsOf({ rows }: Places, all: readonly Needs[]): readonly number[] {
+  const firstMember = all.find(({ isMember }) => isMember);
+  return all.map((each, index) => {
+    if (index === 0) return 0;
+    return each.hasProgress === true || each === firstMember ? rows.labelledGap : GAP.least;
+  });
+}
+
+/** The height that is left when every row and gap has the least that it needs. */
+function spareOf(places: Places, all: readonly Needs[]): number {
+  const { logHeight, notesBelow, progress, reader } = places.rows;
+  const heights = all.map(
+    ({ hasProgress = false, hasDropped = false, hasReader = false }) =>
+      logHeight +
+      notesBelow +
+      (hasProgress ? progress : 0) +
+      reader * (Number(hasDropped) + Number(hasReader)),
+  );
+  return places.cluster.height - sum(heights) - sum(gapsOf(places, all));
+}
+
+export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[] {
+  const { cluster, rows, cellSize, fetchesEnd, epochX } = places;
+  let spare = Math.max(0, spareOf(places, all));
+  const spend = (wanted: number): number => {
+    const spent = Math.min(spare, wanted);
+    spare -= spent;
+    return spent;
+  };
+  // The room to step apart is always kept, so that the other rows can stay when one leaves the ISR.
+  const apart = spend(2 * rows.apart);
+  const least = gapsOf(places, all);
+  const wanted = least.map((gap, index) => (index === 0 ? 0 : Math.max(0, rows.gap - gap)));
+  const share = spend(sum(wanted)) / Math.max(1, sum(wanted));
+  const growth = spend(ROW.growth * all.length) / all.length;
+  const ends = all.map(
+    ({ isMember = false }, index) => isMember !== (all[index - 1]?.isMember ?? false),
+  );
+  const step = Math.min(rows.apart, apart / Math.max(1, sum(ends, Number)));
+
+  let bottom = cluster.y + spare / 2;
+  return all.map(
+    ({ brokerId, hasProgress = false, hasDropped = false, hasReader = false }, index): Lane => {
+      const gap = (least[index] ?? 0) + (wanted[index] ?? 0) * share + (ends[index] ? step : 0);
+      const y = bottom + gap;
+      bottom = y;
+      const next = (height: number): Box => {
+        bottom += height;
+        return { x: cluster.x, width: cluster.width, y: Math.round(bottom - height), height };
+      };
+      const log = next(rows.logHeight + growth);
+      const middleY = Math.round(log.y + log.height / 2);
+      // The progress stays close to the records, however high the row is.
+      const lift = Math.min(growth, Math.max(0, (log.height - cellSize) / 2 - 8));
+      const lifted = (box: Box): Box => ({ ...box, y: box.y - Math.max(2, lift) });
+      const progress = hasProgress ? lifted(next(rows.progress)) : null;
+      const dropped = hasDropped ? lifted(next(rows.reader)) : null;
+      const reader = hasReader ? lifted(next(rows.reader)) : null;
+      const below = next(rows.notesBelow);
+      const box = { ...log, height: Math.round(bottom) - log.y };
+      const inset = clamp((log.height - ROW.log.min) / 8 - 1, { min: 0, max: 4 });
+      const notes =
+        rows.notesBelow > 0
+          ? { x: box.x + 6, y: below.y - 1, width: fetchesEnd - box.x - 14, height: below.height }
+          : {
+              x: fetchesEnd,
+              y: log.y + inset,
+              width: epochX - fetchesEnd,
+              height: log.height - 2 * inset,
+            };
+      return {
+        brokerId,
+        index,
+        box,
+        middleY,
+        cellY: middleY - cellSize / 2,
+        progress,
+        dropped,
+        reader,
+        notes,
+      };
+    },
+  );
+}
+
+/** The layout with the rows of a state. Where the height is short, the leader's progress comes first, and a consumer's fetch last. */
+export function withRows(layout: StageLayout, frame: FrameData, hasConsumer: boolean): StageLayout {
+  const { view } = frame;
+  const running = (ids: readonly (BrokerId | null | undefined)[]) =>
+    ids.filter((id) => brokerOf(view, id ?? null)?.state === 'running');
+  const leaders = [
+    view.partition.leader,
+    ...view.brokers.flatMap((each) => (roleOf(view, each) === 'deposed' ? each.brokerId : [])),
+    ...running(
+      view.brokers.map(({ internals, believes }) =>
+        internals?.role === 'follower' ? believes?.leader : null,
+      ),
+    ),
+  ];
+  const { consumers = [] } = view.clients ?? {};
+  const read = running(
+    consumers.length > 0 || !hasConsumer
+      ? consumers.map(({ leader, readReplica = leader }) => readReplica)
+      : [view.partition.leader],
+  );
+  const truncating = view.brokers.filter(
+    (each) => !leaders.includes(each.brokerId) && truncatedIn(frame, each).length > 0,
+  );
+  const wishes = [
+    ...leaders.map((id) => [id, { hasProgress: true }] as const),
+    ...truncating.map(({ brokerId }) => [brokerId, { hasDropped: true }] as const),
+    ...(isComplete(layout.internals) ? [] : read).map((id) => [id, { hasReader: true }] as const),
+  ];
+  let all: readonly Needs[] = layout.lanes.map(({ brokerId }) => ({
+    brokerId,
+    isMember: view.partition.isr.includes(brokerId),
+  }));
+  for (const [place, [id, wish]] of wishes.entries()) {
+    const tried = all.map((each) => (each.brokerId === id ? { ...each, ...wish } : each));
+    if (place === 0 || spareOf(layout, tried) >= ('hasReader' in wish ? all.length * GAP.least : 0))
+      all = tried;
+  }
+  return { ...layout, lanes: placeRows(layout, all) };
+}
+
+/** The room for a row's internals. With `keepsLine`, they leave a line for its note where there is enough. */
+export function detailsBox({ notes }: Lane, keepsLine = false): Box {
+  const hasLine = keepsLine && notes.height >= ROW.note.twoLines + ROW.note.oneLine - 4;
+  const height = notes.height - (hasLine ? ROW.note.oneLine : 0);
+  return { ...notes, x: notes.x + 4, width: notes.width - 8, height };
+}
+
+/** The height and the top of a label in the gap above a row. It stands on the ISR's outline. */
+export function gapLabel(
+  { rows, isrPadding }: StageLayout,
+  rowTop: number,
+): Pick<Box, 'y' | 'height'> {
+  const { labelledGap: height } = rows;
+  return { height, y: rowTop - height + (isrPadding > 7 && rows.logHeight > 60 ? 3 : 0) };
+}
+
+export function rowRadius({ height }: Box): number {
+  return Math.min(14, height / 4);
 }

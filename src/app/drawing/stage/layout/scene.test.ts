@@ -65,7 +65,9 @@ describe('the followers’ bars', () => {
     expect(rightOf(defined(picture.progress[1]).box)).toBeCloseTo(defined(picture.watermarks[0]).x);
     const waiting = slowFollower.findLast(is('ProduceWaiting'));
     const { labels } = pictureOf(momentAt(slowFollower, (frame) => frame === waiting));
-    expect(labels.at(-1)?.key).toBe('held-back 3');
+    expect(wordsOf(labels.filter(({ key }) => key.endsWith(' 3'))).join(' ')).toMatch(
+      /^Holds the high watermark back/,
+    );
   });
 
   test('turn hollow once the leader stops waiting for the follower', () => {
@@ -79,7 +81,7 @@ describe('the followers’ bars', () => {
 describe('a still says what has changed', () => {
   test('when an ISR change is pending', () => {
     const picture = pictureOf(momentAt(slowFollower, is('IsrChangeProposed')));
-    expect(notesOf(picture, 'isr-pending')).toEqual(['Leaving the ISR']);
+    expect(notesOf(picture, 'lag')).toEqual(['Leaving the ISR Lag 14 s']);
     expect(picture.pending.map(({ box }) => box)).toEqual([picture.lanes[2]?.box]);
   });
 
@@ -187,20 +189,27 @@ describe('messages', () => {
 });
 
 describe('a rejection names the error, the request and both epochs', () => {
-  function expectFenced(picture: Drawn, request: string): void {
+  function expectFenced(picture: Drawn, request: string, owners: readonly string[]): void {
     expect(errorsIn(picture)).toEqual(['FENCED_LEADER_EPOCH']);
-    const { key, texts } = defined(picture.comparisons[0]);
-    expect(texts.slice(0, 3).map(({ text }) => text)).toEqual(['0', '<', '1']);
+    const {
+      request: { key },
+      texts,
+    } = defined(picture.comparisons[0]);
+    expect(texts.slice(0, 5).map(({ text }) => text)).toEqual(['0', '<', '1', ...owners]);
     const rejected = [...picture.fetches, ...picture.requests].find((mark) => mark.key === key);
     expect(rejected?.description).toContain(request);
     expect(rejected?.texts.find(({ shape }) => shape === 'epoch')?.text).toBe('0');
   }
 
   test.each([
-    ['planned-move', 'Fetch'],
-    ['shrink-recover-fence', 'Produce'],
-  ])('in %s', async (id, request) => {
-    expectFenced(pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH'))), request);
+    ['planned-move', 'Fetch', ['broker 2', 'broker 1']],
+    ['shrink-recover-fence', 'Produce', ['producer', 'broker 2']],
+  ])('in %s', async (id, request, owners) => {
+    expectFenced(
+      pictureOf(momentAt(await framesOf(id), fails('FENCED_LEADER_EPOCH'))),
+      request,
+      owners,
+    );
   });
 
   test('when the controller fences a deposed leader', async () => {
@@ -221,13 +230,13 @@ describe('a rejection names the error, the request and both epochs', () => {
       ],
     });
     const deposed = pictureOf(momentAt(frames, is('IsrChangeProposed'))).lanes[0];
-    expect([deposed?.icon?.name, deposed?.head[1]?.text]).toEqual([
+    expect([deposed?.crown?.name, deposed?.head.texts[1]?.text]).toEqual([
       'hollow-crown',
       'Thinks it leads',
     ]);
 
     const picture = pictureOf(momentAt(frames, fails('FENCED_LEADER_EPOCH')));
-    expectFenced(picture, 'AlterPartition');
+    expectFenced(picture, 'AlterPartition', ['broker 1', 'controller']);
     expect(picture.gates).toMatchObject([{ key: 'controller', open: 0, tone: 'bad' }]);
   });
 
@@ -281,8 +290,8 @@ describe('countdowns run while the clock fast-forwards', () => {
       ],
     });
     const at = (progress: number) => pictureOf(momentAt(frames, is('ClockAdvanced'), progress));
-    expect(at(1).lanes[2]?.head[1]?.text).toBe('Paused 5 s');
-    expect(at(0.4).lanes[2]?.head[1]?.text).toMatch(/^Paused [1-4]/);
+    expect(at(1).lanes[2]?.head.texts[1]?.text).toBe('Paused 5 s');
+    expect(at(0.4).lanes[2]?.head.texts[1]?.text).toMatch(/^Paused [1-4]/);
     for (const progress of [0.6, 1])
       expect(at(progress).labels.filter(({ testId }) => testId === 'session')).toMatchObject([
         { key: 'session of 3' },
@@ -353,19 +362,19 @@ test('a long log shows its end, tells similar values apart, and has a mini-map',
       { type: 'advanceClock', ms: 100 },
     ],
   });
-  const { lanes, miniMap, columns } = pictureOf(momentAt(frames, is('RecordsAppended')));
+  const { lanes, miniMap } = pictureOf(momentAt(frames, is('RecordsAppended')));
   const texts = lanes[0]?.cells.map(({ text }) => text) ?? [];
   expect(texts.at(-1)).toMatch(/39$/);
   expect(new Set(texts).size).toBe(texts.length);
-  expect(lanes[1]?.elsewhere?.text).toBe('← log ends at 0');
+  expect(lanes[1]?.elsewhere?.text).toBe('log ends at 0');
   if (miniMap === null) throw new Error('There is no mini-map.');
   expect(['Home', 'ArrowLeft', 'End', 'x'].map((key) => firstAfterKey(miniMap, key))).toEqual([
     0,
-    columns.first - 1,
-    columns.first,
+    miniMap.first - 1,
+    miniMap.first,
     undefined,
   ]);
-  expect(firstAround(miniMap, centerOf(miniMap.thumb).x)).toBe(columns.first);
+  expect(firstAround(miniMap, centerOf(miniMap.thumb).x)).toBe(miniMap.first);
 });
 
 test('a step that truncates ends with the removed records in view', async () => {

@@ -1,38 +1,38 @@
-/**
- * Lays out one keyframe. Each thing takes only the room that the earlier ones have left: rows and cards, the ISR's labels,
- * the signs of faults, fetches, rings, other requests, their checks and names, and last the notes.
- */
-import { grow, rightOf, type Box } from '../../../ui/layout/geometry';
-import { isFetch } from '#core/flight';
+/** Lays out one keyframe: the rows and cards, then the wires, what rests on them, and last the words in their rooms. */
+import { endsOf, isFetch } from '#core/flight';
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { FrameData } from '#worker/protocol/index';
+import { boxAt, grow, square, type Box } from '../../../ui/layout/geometry';
 import { stage as t } from '../messages/stage';
-import { comparisonsOf, controllerGate, gateBox, gatesOf, requestLabels } from './checks';
+import type { Backdrop } from './backdrop';
+import { comparisonsOf, gatesOf, isChecked } from './checks';
 import { columnsOf, columnX, type Columns } from './columns';
 import { conditionsOf } from './conditions';
 import { crownOf } from './crown';
 import { emphasisOf, isComplete, type Attention } from './emphasis';
 import { enclosurePath } from './enclosure';
-import { fetchesOf, fetchPaths } from './fetches';
-import { boxAt, FreeSpace, square } from './free-space';
-import type { Backdrop } from './backdrop';
+import { fetchWiresOf } from './fetch-wires';
+import { fetchesOf } from './fetches';
 import { halosOf } from './halo';
 import { isrLabels } from './isr-labels';
 import { flightsWith, type Keyframe } from './keyframe';
-import { intersects, labelPadding, placeLabels, textBox, type Text } from './labels';
-import { laneMark, ruler, type LaneMark } from './lanes';
+import { intersects, textBox, type Text } from './labels';
+import { laneMark, ruler } from './lanes';
 import { laneOf, type StageLayout, type StageSize } from './layout';
-import { linkMarks } from './links';
+import { linksOf } from './links';
+import { messageLabels, messageWords } from './message-labels';
 import { miniMapOf } from './mini-map';
 import { notesOf } from './notes';
 import { partitionBar, type PartitionBar } from './partition-bar';
 import type { Picture } from './picture';
 import { pendingChanges } from './replicas';
-import { requestsOf } from './requests';
+import { chosenRequests, requestsOf } from './requests';
+import { roomsOf } from './rooms';
 import { rowNotes } from './row-notes';
 import { withRows } from './rows';
 import { sessionRings } from './sessions';
+import { SIGN_RADIUS } from './sizes';
 import { cardsOf } from './stage-cards';
 import { tween, withGetter } from './tween';
 import { followerProgressOf, watermarksOf } from './watermarks';
@@ -49,6 +49,7 @@ export function contentsOf(
     | 'brokers'
     | 'hasController'
     | 'hasConditions'
+    | 'hasEpochs'
     | 'internals'
     | 'pinnedTiles'
     | 'hasTiles'
@@ -62,6 +63,7 @@ export function contentsOf(
     hasController: view.capabilities.controller && !isUnused,
     // Half a screen has no room for them.
     hasConditions: !view.capabilities.controller && staging.use !== 'comparison',
+    hasEpochs: staging.coloursEpochs || internals.includes('epochCache'),
     internals,
     pinnedTiles,
     hasTiles: staging.hasTiles,
@@ -77,8 +79,6 @@ export interface Scene extends Pick<Backdrop, 'layout' | 'columns' | 'cards'> {
   readonly isr: readonly BrokerId[];
   /** Null unless this is one of several partitions. */
   readonly bar: PartitionBar | null;
-  /** The nearest place at which a further label covers nothing. */
-  readonly freePlace: (wanted: Box) => Box;
 }
 
 export function sceneOf(
@@ -88,115 +88,110 @@ export function sceneOf(
 ): Scene {
   const { frame } = keyframe;
   const { view } = frame;
-  const layout = withRows(regions, view);
-  const emphasis = emphasisOf(keyframe, layout.internals, attention);
+  const emphasis = emphasisOf(keyframe, regions.internals, attention);
+  const layout = withRows(
+    regions,
+    frame,
+    regions.hasCards && !emphasis.unusedCards.includes('consumer'),
+  );
   const flights = flightsWith(keyframe, emphasis.selected);
   const columns = columnsOf(frame, layout);
   const lanes = view.brokers.flatMap((broker) => {
     const lane = laneOf(layout, broker.brokerId);
     return lane === undefined ? [] : [laneMark({ frame, layout, columns, lane, broker, emphasis })];
   });
-  const conditions = conditionsOf(keyframe, layout);
-  const cards = cardsOf(frame, layout, { ...emphasis, wording: attention?.wording }, flights);
-  const watermarks = watermarksOf({ view, layout, columns, emphasis });
-  const progress = followerProgressOf({ view, layout, columns, emphasis });
-  const offsets = ruler(columns, layout);
-  const crown = crownOf(view, layout);
-  const bar =
-    frame.partition === undefined || layout.partitionBar === null
-      ? null
-      : partitionBar(frame.partition, layout.partitionBar);
-
-  const space = new FreeSpace(layout);
-  space.take(
-    ...lanes.flatMap(occupiedIn),
-    ...cards.map(({ box }) => box),
-    ...conditions.map(({ box }) => ({ ...box, x: box.x - 8, width: box.width + 8 })),
-    ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
-    ...[...offsets, ...progress.flatMap(({ texts }) => texts)].map(textBox),
-    ...(crown === null ? [] : [boxAt(crown, square(16))]),
-    ...(bar === null ? [] : [bar.button, textBox(bar.name)]),
-    ...(layout.corner === null ? [] : [layout.corner]),
+  const isRejecting = flights.some((flight) => isChecked(flight) && flight.check?.error !== null);
+  const cards = cardsOf(
+    frame,
+    layout,
+    { ...emphasis, wording: attention?.wording, isRejecting },
+    flights,
   );
+  const waiting = frame.produceRequests.promises.filter(({ status }) => status === 'pending');
+  const writtenTo =
+    waiting.length > 0 ? waiting.map(({ broker }) => broker) : [view.partition.leader];
+  const backdrop = {
+    writtenTo,
+    view,
+    layout,
+    columns,
+    emphasis,
+    lanes,
+    cards,
+    taken: [
+      ...cards.map(({ box }) => box),
+      ...(layout.stacked ? [] : [layout.comparison ?? []].flat()),
+    ],
+  };
+
+  const others = chosenRequests(
+    flights.filter(({ message }) => !isFetch(message)),
+    emphasis,
+  );
+  const fetching = flights.filter(({ message }) => isFetch(message));
+  const ofConsumers = fetching.filter(({ message }) => endsOf(message).requester === 'client');
+  const { wires: fetchWires, uses } = fetchWiresOf(fetching, backdrop);
+  const { wires, links } = linksOf([...others, ...fetching], fetchWires, backdrop);
+  for (const link of links)
+    if (link.state !== 'open') backdrop.taken.push(boxAt(link, square(2 * SIGN_RADIUS)));
+  // A rejection comes first on the wire that a consumer shares with the producer.
+  const early = ofConsumers.some(isChecked) ? fetchesOf(fetchWires, ofConsumers, backdrop) : null;
+  const requests = requestsOf(others, backdrop);
+  const fetches = early ?? fetchesOf(fetchWires, ofConsumers, backdrop);
+  const all = [...requests, ...fetches];
+
+  const conditions = conditionsOf(keyframe, layout);
+  const rooms = roomsOf({ uses, wires, conditions }, backdrop);
+  const comparisons = comparisonsOf(all, rooms, backdrop);
+  const words = messageWords(all, backdrop);
+  const errors = messageLabels(
+    words.filter(({ testId }) => testId === 'rejection-error'),
+    rooms,
+  );
+  const notes = [...(attention?.wording?.notes(frame) ?? []), ...notesOf(frame)].filter(
+    ({ topic }) => topic !== 'lag' || conditions.length === 0,
+  );
+  const hasOffsets = !emphasis.withheld.includes('logEndOffset');
   const caption: Text = {
     key: 'caption',
     text: t().offset,
-    x: columns.x - 6,
+    x: layout.log.x - 6,
     y: layout.rulerY,
     anchor: 'end',
     tone: 'ink2',
   };
-  const tags = placeLabels(isrLabels(view, layout, emphasis), {
-    ...layout,
-    // A partition's name pushes the labels to the right, where the offsets would read as a part of them.
-    obstacles: bar === null ? space.obstacles : [...space.obstacles, textBox(caption)],
-    padding: Math.min(7, labelPadding(layout)),
-  });
-  const captions = tags.some(({ box }) => intersects(box, textBox(caption))) ? [] : [caption];
-  space.take(...tags.map(({ box }) => box), ...captions.map(textBox));
-
-  const slots = [
-    ...lanes.flatMap(({ slot }) => slot ?? []),
-    ...progress.map(({ box }) => box),
-    ...watermarks.map(({ x, top, bottom }) => ({
-      x: x - 2,
-      y: top,
-      width: 4,
-      height: bottom - top,
-    })),
-  ];
-  const lines: Box[] = [];
-  const backdrop: Backdrop = { view, layout, columns, emphasis, lanes, cards, space, slots, lines };
-  if (layout.hasThirdCard) space.take(gateBox(controllerGate(backdrop)));
-  const paths = fetchPaths(
-    flights.filter(({ message }) => isFetch(message)),
-    backdrop,
-  );
-
-  const links = linkMarks(paths, backdrop);
-  const fetches = fetchesOf(paths, backdrop);
-  // A waiting fetch comes and goes, and a note must not move for that. A line to a fault is only dotted.
-  for (const { line, sign } of paths)
-    if (sign === null)
-      lines.push(...line.flatMap((point, at) => (at % 2 === 0 ? [] : boxAt(point, square(8)))));
-  const notes = [...(attention?.wording?.notes(frame) ?? []), ...notesOf(frame)].filter(
-    ({ topic }) => topic !== 'lag' || conditions.length === 0,
-  );
-
-  const rings = rowNotes(
-    notes.filter(({ ring }) => ring !== undefined),
-    backdrop,
-  );
-  const requests = requestsOf(
-    flights.filter(({ message }) => !isFetch(message)),
-    links,
-    backdrop,
-  );
-  const all = [...requests, ...fetches];
-  const comparisons = comparisonsOf(all, backdrop);
+  const rulerX = hasOffsets ? textBox(caption).x - 6 : layout.log.x;
   const labels = [
-    ...tags,
-    ...rings,
-    ...requestLabels(all, backdrop),
-    ...sessionRings(backdrop),
-    ...rowNotes(
-      notes.filter(({ ring }) => ring === undefined),
-      backdrop,
+    ...isrLabels(view, layout, { emphasis, rulerX }),
+    ...errors,
+    ...sessionRings(rooms, backdrop),
+    ...rowNotes(notes, rooms, backdrop),
+    ...messageLabels(
+      words.filter(({ testId }) => testId !== 'rejection-error'),
+      rooms,
     ),
   ];
+  // Internals give way to a note or a comparison in their place, and an epoch to the comparison that repeats it.
+  const isClear = (box: Box): boolean =>
+    ![...labels, ...comparisons].some((each) => intersects(grow(each.box, -1), box));
+  const watermarks = watermarksOf(backdrop);
   const isr = view.open && !emphasis.withheld.includes('isr') ? view.partition.isr : [];
-  const hasOffsets = !emphasis.withheld.includes('logEndOffset');
   const picture: Picture = {
     enclosure: enclosurePath(layout, lanes, { from: isr, to: isr, change: 1 }),
-    ruler: hasOffsets ? [...captions, ...offsets] : [],
+    ruler: hasOffsets ? [caption, ...ruler(columns, layout)] : [],
     miniMap: hasOffsets ? miniMapOf(view, columns, layout) : null,
     zoneBands: zoneBands(view, layout, cards.find(({ name }) => name === 'consumer')?.box),
-    lanes,
-    conditions,
+    lanes: lanes.map((lane) => ({
+      ...lane,
+      epoch: lane.epoch.every((text) => isClear(textBox(text))) ? lane.epoch : [],
+      details: lane.details.filter((text) => isClear(textBox(text))),
+    })),
+    conditions: conditions.filter(({ box }) => isClear(box)),
     cards,
-    crown,
+    crown: crownOf(view, layout),
     watermarks,
-    progress,
+    progress: followerProgressOf(backdrop),
+    wires,
     links,
     labels,
     comparisons,
@@ -211,24 +206,11 @@ export function sceneOf(
     gates: gatesOf(all, backdrop),
     halos: halosOf({ requests: all, comparisons, labels, watermarks }, backdrop),
   };
-  const freePlace = (wanted: Box): Box => space.nearest(wanted) ?? wanted;
-  return { layout, columns, cards, picture, isr, bar, freePlace };
-}
-
-/** The parts of a lane that are not empty. */
-function occupiedIn(lane: LaneMark): readonly Box[] {
-  const { head, badge, icon, cells, details, elsewhere } = lane;
-  const boxes = cells.flatMap(({ box, truncated }) => (truncated ? [] : box));
-  const [first] = boxes;
-  return [
-    ...[...head, ...details, ...(elsewhere === null ? [] : [elsewhere])].map(textBox),
-    ...(badge === null ? [] : [grow({ ...badge, width: 0, height: 0 }, 20)]),
-    ...(icon === null ? [] : [grow({ x: icon.x, y: icon.y, width: 0, height: 0 }, 7)]),
-    ...(first === undefined
-      ? []
-      : [{ ...first, width: Math.max(...boxes.map(rightOf)) - first.x }]),
-    ...cells.flatMap(({ box, truncated }) => (truncated ? box : [])),
-  ];
+  const bar =
+    frame.partition === undefined || layout.partitionBar === null
+      ? null
+      : partitionBar(frame.partition, layout.partitionBar);
+  return { layout, columns, cards, picture, isr, bar };
 }
 
 /** The picture between two scenes, which follows `share`. The ISR's outline follows the rows as they move. */

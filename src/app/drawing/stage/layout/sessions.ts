@@ -1,41 +1,48 @@
-/** Beside the controller, a ring for each broker whose session is expiring. */
-import { bottomOf } from '../../../ui/layout/geometry';
+/** Under the controller, a ring for each broker whose session is expiring. Too many for that place share the fullest ring. */
+import { greatest } from 'd3';
 import { silencesOf } from '#core/timeouts';
+import { annotations } from '../messages/annotations';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
-import { cardBox, type Backdrop } from './backdrop';
-import { labelSize, type Label } from './labels';
+import type { Backdrop } from './backdrop';
+import type { Label } from './labels';
 import { seconds } from './replicas';
+import type { Room } from './room';
+import type { Rooms } from './rooms';
 
-export function sessionRings(backdrop: Backdrop): readonly Label[] {
-  const { view, layout, space, slots } = backdrop;
-  if (!layout.hasThirdCard) return [];
-  const card = cardBox('controller', backdrop);
-  return silencesOf(view).flatMap(({ brokerId, elapsedMs, limitMs }) => {
-    const [name, silence, limit] = [stage().broker(brokerId), seconds(elapsedMs), seconds(limitMs)];
-    const tone = elapsedMs < limitMs ? 'warn' : 'bad';
-    const time = t().secondsOf(silence, limit);
-    const wordings = layout.stacked
-      ? [[t().field(name, t().silent), time], [name]]
-      : [[name, t().silent, time], [name]];
-    const forms = wordings.map((texts): Label => {
-      const lines = texts.map((text, index) => ({ text, tone, bold: index === 0 }) as const);
-      const size = labelSize(lines, { padding: 4, hasRing: true });
-      return {
-        key: `session of ${brokerId}`,
-        testId: 'session',
-        box: {
-          x: card.x,
-          y: layout.stacked ? card.y - size.height - 4 : bottomOf(card) + 8,
-          ...size,
-        },
-        lines,
-        tone,
-        look: 'note',
-        ring: elapsedMs / limitMs,
-        tooltip: t().noHeartbeat(name, silence, limit),
-      };
-    });
-    return space.place(forms, { reach: 240, avoids: slots }) ?? [];
+type Silence = ReturnType<typeof silencesOf>[number];
+
+function ringIn(room: Room, { brokerId, elapsedMs, limitMs }: Silence, name: string): Label[] {
+  const [silence, limit] = [seconds(elapsedMs), seconds(limitMs)];
+  const time = t().secondsOf(silence, limit);
+  const placed = room.label({
+    tone: elapsedMs < limitMs ? 'warn' : 'bad',
+    ring: elapsedMs / limitMs,
+    wordings: [
+      [name, t().silent, time],
+      [t().field(name, t().silent), time],
+      [name, t().silent],
+      [name],
+    ],
   });
+  const tooltip = t().noHeartbeat(name, silence, limit);
+  return placed
+    ? [{ ...placed, key: `session of ${brokerId}`, testId: 'session', look: 'note', tooltip }]
+    : [];
+}
+
+export function sessionRings(rooms: Rooms, { view, layout }: Backdrop): readonly Label[] {
+  const silences = layout.hasThirdCard ? silencesOf(view) : [];
+  const longest = greatest(silences, ({ elapsedMs }) => elapsedMs);
+  if (longest === undefined) return [];
+  for (const room of [rooms.sessions, rooms.comparison]) {
+    const { box } = room;
+    const rings = silences.flatMap((each) => ringIn(room, each, stage().broker(each.brokerId)));
+    if (rings.length === silences.length) return rings;
+    room.box = box;
+    const shared =
+      silences.length > 1 ? ringIn(room, longest, annotations().brokerCount(silences.length)) : [];
+    if (shared.length > 0) return shared;
+  }
+  return [];
 }

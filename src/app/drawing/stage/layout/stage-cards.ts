@@ -7,17 +7,16 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
-import { isAbout, type Emphasis } from './emphasis';
+import type { Emphasis } from './emphasis';
 import type { StageLayout } from './layout';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import type { Wording } from './wording';
-import { consumerPlace } from './zones';
 
-const TOPICS_OF: Readonly<Record<CardName, readonly Topic[]>> = {
-  producer: ['producer', 'produce'],
-  consumer: ['consumer', 'read'],
-  controller: ['controller', 'alterPartition', 'metadata', 'heartbeats', 'operator'],
-};
+const CARD_GAP = 8;
+/** Tiles have large numbers in this many times their least height. */
+const TILE_COMFORT = 1.4;
+/** The least height of the controller's card with its usual rows, and with its title alone. */
+const LEAST_CARD = { rows: 84, title: 28 };
 
 /** In a lesson, the controller's card has these rows only if a step is about them. */
 const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
@@ -27,12 +26,12 @@ const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
 export function cardsOf(
   frame: FrameData,
   layout: StageLayout,
-  emphasis: Emphasis & { readonly wording?: Wording | undefined },
+  emphasis: Emphasis & { readonly wording?: Wording | undefined; readonly isRejecting: boolean },
   flights: readonly Flight[],
 ): readonly Card[] {
   if (!layout.hasCards) return [];
   const { view } = frame;
-  const { stacked, controller: box } = layout;
+  const { stacked, controller: box, comparison } = layout;
   const { internals } = emphasis;
   const draw = (name: CardName, place: Box, contentOf: () => CardContent): Card[] => {
     const isTrimmed = name !== 'controller' || layout.internals.length === 0;
@@ -57,9 +56,7 @@ export function cardsOf(
     ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
       withProducers(producerContent(frame, internals, namesError), view, { namesError, event }),
     ),
-    ...draw('consumer', consumerPlace(view, layout), () =>
-      withConsumers(consumerContent(frame), frame),
-    ),
+    ...draw('consumer', layout.consumer, () => withConsumers(consumerContent(frame), frame)),
   ];
   const thirdIn = (place: Box | null): Card[] =>
     place === null || !layout.hasThirdCard
@@ -70,38 +67,42 @@ export function cardsOf(
             added: emphasis.added,
             showsEpoch: emphasis.coloursEpochs,
             compact: stacked,
+            isNarrow: stacked || place.width < 145,
           }),
         );
 
   const tiles = frame.tiles.filter(({ isPinned }) => isPinned || emphasis.isStop);
-  if (tiles.length === 0) return [...clients, ...thirdIn(box)];
   if (stacked) {
-    // A step's tiles take the place of the cards that it is not about.
-    const needsClients = isAbout(emphasis, ...TOPICS_OF.producer, ...TOPICS_OF.consumer);
     const height = tiles.length * TILE_ROW;
-    if (layout.tiles !== null && layout.tiles.height >= height)
-      return [...clients, ...thirdIn(box), ...tileCards(tiles, layout.tiles)];
-    return needsClients && box !== null
-      ? [...clients, ...tileCards(tiles, { ...box, y: Math.min(box.y, layout.height - height) })]
-      : [...tileCards(tiles, wholeRow), ...thirdIn(box)];
+    if (tiles.length === 0 || (layout.tiles !== null && layout.tiles.height >= height))
+      return [...clients, ...thirdIn(box), ...(layout.tiles ? tileCards(tiles, layout.tiles) : [])];
+    // A step's tiles take the comparison's place, and the controller's too if they need it.
+    const area = { ...wholeRow, y: Math.min(comparison?.y ?? 0, layout.height - height - 2) };
+    const isCovered = box !== null && area.y + height > box.y;
+    return [...clients, ...(isCovered ? [] : thirdIn(box)), ...tileCards(tiles, area)];
   }
   if (box === null) return clients;
-  const hasTraffic =
-    view.links.some(({ from, to }) => from === 'controller' || to === 'controller') ||
-    !emphasis.isFocused ||
-    isAbout(emphasis, ...TOPICS_OF.controller.slice(1));
-  const x = hasTraffic
-    ? box.x
-    : Math.min(box.x, Math.max(rightOf(layout.cluster) + 40, rightOf(box) - 220));
-  const area = { ...box, x, width: rightOf(box) - x };
+  const heightOf = (own: typeof tiles): number =>
+    own.length === 0 ? 0 : leastTilesHeight(own, box.width) + CARD_GAP;
+  // While no request is rejected, the comparison's place takes all internals, or a tile that would crowd the others.
+  const above =
+    emphasis.isRejecting || comparison === null
+      ? null
+      : { ...box, y: comparison.y, height: box.y - comparison.y };
+  const y = above && emphasis.isComplete ? above.y : box.y;
+  const isCrowded =
+    above !== null && y === box.y && box.height - TILE_COMFORT * heightOf(tiles) < LEAST_CARD.rows;
+  const first = isCrowded ? tileCards(tiles.slice(0, 1), above) : [];
+  const rest = tiles.slice(first.length);
   // The controller's card drops rows, and then gives way, before a tile does.
-  const left = box.height - leastTilesHeight(tiles, area.width) - 8;
-  const [above] = left >= 60 ? thirdIn({ ...box, height: left }) : [];
-  const y = above === undefined ? box.y : bottomOf(above.box) + 8;
+  const left = bottomOf(box) - y - heightOf(rest);
+  const third = left >= LEAST_CARD.title ? thirdIn({ ...box, y, height: left }) : [];
+  const top = third[0] === undefined ? y : bottomOf(third[0].box) + CARD_GAP;
   return [
     ...clients,
-    ...(above === undefined ? [] : [above]),
-    ...tileCards(tiles, { ...area, y, height: bottomOf(box) - y }),
+    ...third,
+    ...first,
+    ...tileCards(rest, { ...box, y: top, height: bottomOf(box) - top }),
   ];
 }
 

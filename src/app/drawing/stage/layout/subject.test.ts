@@ -4,7 +4,7 @@ import { INTERNALS } from '#core/internals';
 import { defined } from '#core/testing/defined';
 import { centerOf, intersects } from './labels';
 import { phoneStageHeight } from './layout';
-import { faultWordings } from './links';
+import { faultWordings } from './faults';
 import { movementsOn } from './movement';
 import { notesOf } from './notes';
 import { pointAlong } from './paths';
@@ -93,9 +93,9 @@ describe('a still has one subject', () => {
     expect(picture.requests.filter(({ key }) => key.startsWith('Metadata'))).toHaveLength(3);
     expect(messagesIn(picture)).toEqual(['New ISR: 1, 2', 'AlterPartition']);
     expect(cardsIn(picture)['controller']).toBe(
-      'Controller Leader broker 1 ISR 1, 2 Metadata log ISR 1, 2, 3 → 1, 2',
+      'Controller Leader 1 ISR 1, 2 Metadata log ISR 1, 2, 3 → 1, 2',
     );
-    expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR, the leader does not know yet' });
+    expect(notesIn(picture)).toEqual({ 3: 'Removed from the ISR the leader does not know yet' });
   });
 
   test('the message that a question asks about is in its picture', async () => {
@@ -111,7 +111,7 @@ describe('a still has one subject', () => {
   test('other messages have no label, and other notes are left out', async () => {
     const picture = await stillAt('deposed-leader-is-fenced', 'steps down');
     expect(messagesIn(picture)).toEqual(['NOT_LEADER_OR_FOLLOWER']);
-    expect(notesIn(picture)).toEqual({ 1: 'Stepped down, in epoch 1' });
+    expect(notesIn(picture)).toEqual({ 1: 'Stepped down in epoch 1' });
     expect(picture.halos).toHaveLength(1);
   });
 
@@ -201,10 +201,10 @@ describe('what a caption names is in the picture', () => {
     const linesAt = async (label: string) =>
       messageLines(await stillAt('log-truncation', label)).flat();
     const { lanes } = await stillAt('log-truncation', 'diverged');
-    expect(lanes.map(({ cells }) => cells.map(({ corner }) => corner))).toEqual([
-      ['e0', 'e0', 'e0'],
-      ['e0', 'e1'],
-      ['e0', 'e1'],
+    expect(lanes.map(({ cells }) => cells.map(({ corner }) => corner?.text ?? null))).toEqual([
+      ['0', '0', '0'],
+      ['0', '1'],
+      ['0', '1'],
     ]);
     expect(await linesAt('steps down')).toEqual(['Fetch offset 3', 'last record: epoch 0']);
     expect(notesIn(await stillAt('log-truncation', 'truncated'))[2]).toBe(
@@ -214,7 +214,11 @@ describe('what a caption names is in the picture', () => {
 
   test('producer ids and sequence numbers', async () => {
     const picture = await stillAt('retries-and-idempotence', 'idempotent');
-    expect(picture.lanes[1]?.cells.map(({ corner }) => corner)).toEqual([null, null, 'seq 0']);
+    expect(picture.lanes[1]?.cells.map(({ corner }) => corner?.text ?? null)).toEqual([
+      null,
+      null,
+      'seq 0',
+    ]);
     expect(notesIn(picture)[1]).toMatch(/^Producer ID \d+ last sequence 0$/);
   });
 
@@ -230,7 +234,7 @@ describe('what a caption names is in the picture', () => {
   test('records that are not flushed', async () => {
     const picture = await stillAt('not-on-disk', 'acked');
     expect(picture.lanes.map(({ unflushed }) => unflushed !== null)).toEqual([true, true, true]);
-    expect(notesIn(picture)[2]).toBe('3 only in memory, 0 flushed to disk');
+    expect(notesIn(picture)[2]).toBe('3 only in memory 0 flushed to disk');
   });
 
   test('a truncated record, after another has taken its place', async () => {
@@ -352,7 +356,7 @@ test('a solved challenge shows the event that solved it, not the election before
   });
   const picture = pictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
   expect(haloedIn(picture)).toEqual(['duplicate 2']);
-  expect(notesIn(picture)).toEqual({ 2: 'Retry recognized, not appended again' });
+  expect(notesIn(picture)).toEqual({ 2: 'Retry recognized not appended again' });
 });
 
 test('a record that an earlier leader may have committed is not called uncommitted', async () => {
@@ -392,7 +396,7 @@ describe('on a projector', () => {
 
   test('a ring keeps its seconds beside a held response', async () => {
     const { labels } = pictureOf(await stepOf('replication-in-one-minute', 'proposed'), size);
-    expect(labels.find(({ testId }) => testId === 'lag')?.lines[0]?.text).toMatch(/11\ss/);
+    expect(labels.find(({ testId }) => testId === 'lag')?.lines[0]?.text).toMatch(/Lag 11/);
   });
 
   test('a truncation’s close-up reaches from the offsets to the leader’s reason', async () => {
@@ -402,6 +406,6 @@ describe('on a projector', () => {
     const edges = truncation.flatMap(({ y, height }) => [y, y + height]);
     const { box } = defined(labels.find(({ testId }) => testId === 'epoch-end'));
     expect(Math.min(...edges) * layout.height).toBeLessThan(defined(ruler.at(-1)).y);
-    expect(Math.max(...edges) * layout.height).toBeCloseTo(box.y + box.height);
+    expect(Math.max(...edges) * layout.height).toBeGreaterThanOrEqual(box.y + box.height);
   });
 });

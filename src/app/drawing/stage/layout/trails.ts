@@ -3,7 +3,7 @@ import type { Moment } from '../../../run/moment';
 import type { Point } from '../../../ui/layout/geometry';
 import { keyframeAt } from './keyframe';
 import type { StageLayout } from './layout';
-import type { Path } from './paths';
+import { lengthOf, partOf, pointAlong, type Path } from './paths';
 import { sceneOf } from './scene';
 
 /** A fetch's own line is its trail while it lasts. */
@@ -15,18 +15,21 @@ export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
     (phase) => sceneOf(keyframeAt(moment, phase, false), layout).picture,
   );
   const ways = new Map<string, Path>();
-  const pass = (key: string, { x, y }: Point, origin?: Partial<Point>): void =>
-    void ways.set(key, [ways.get(key)?.[0] ?? { x: origin?.x ?? x, y: origin?.y ?? y }, { x, y }]);
+  const pass = (key: string, { x, y }: Point): void =>
+    void ways.set(key, [ways.get(key)?.[0] ?? { x, y }, { x, y }]);
   for (const { requests, fetches, watermarks, crown } of pictures) {
-    for (const request of requests)
-      if (request.state !== 'failed')
-        pass(`${request.key} ${request.tone}`, request, request.enters);
-    for (const { key, line, state } of fetches)
-      if (state === 'delivered') ways.set(key, line.toReversed());
+    for (const { key, tone, state, line, reach = 0, enters } of requests)
+      if (state !== 'failed' && line)
+        ways.set(`${key} ${tone}`, onWire(partOf(line, enters?.reach ?? 0, reach), line));
+    for (const { key, line, state } of fetches) if (state === 'delivered') ways.set(key, line);
     for (const { key, x, bottom } of watermarks) pass(key, { x, y: bottom });
     if (crown !== null) pass('crown', { x: crown.x - 26, y: crown.y });
   }
-  return [...ways.values()].filter((way) =>
-    way.some(({ x, y }) => Math.hypot(x - (way[0]?.x ?? x), y - (way[0]?.y ?? y)) > 30),
-  );
+  return [...ways.values()].filter((way) => lengthOf(way) > 30);
+}
+
+/** A request's way begins and ends inside a row or a card, where a trail would cross words. */
+function onWire(part: Path, way: Path): Path {
+  const [first, last] = [0, 1].map((end) => pointAlong(way, end));
+  return part.filter(({ x, y }) => ![first, last].some((end) => end?.x === x && end.y === y));
 }

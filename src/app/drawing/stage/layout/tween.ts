@@ -7,14 +7,16 @@
  *
  * - Lengths and shares are interpolated. Any other value, such as a text or an offset, changes half-way.
  * - The members of a list are paired by their `key`, or else by their place.
+ * - A mark with a `line` follows that from one `reach` to the other.
  * - A mark that only one keyframe has fades in or out.
  * - Whatever is equal in both stays the same object, so its nodes are not touched.
  *
  * The result is made once for a phase. Each value that differs is a getter that asks for the time, so a paint updates only
  * the attributes that read one.
  */
-import { phase, type Point } from '../../../ui/layout/geometry';
+import { clamp, phase, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from './between';
+import { pointAlong, type Path } from './paths';
 
 /** What any mark can say about its motion. */
 export interface Tweened<Mark = object> {
@@ -25,11 +27,13 @@ export interface Tweened<Mark = object> {
   readonly leaves?: Partial<Mark>;
   /** How far its way bends from a straight line, as a share of the distance. */
   readonly bend?: Point;
+  /** Its size grows before its words change, and shrinks after that, so that they never leave it. */
+  readonly holdsWords?: boolean;
 }
 
 const CONTINUOUS = new Set([
   ...['x', 'y', 'width', 'height', 'top', 'bottom', 'size', 'fontSize', 'scale', 'angle'],
-  ...['reach', 'open', 'ring', 'bar', 'load', 'lit', 'highWatermarkX'],
+  ...['reach', 'open', 'ring', 'bar', 'load', 'lit', 'counted', 'highWatermarkX'],
 ]);
 /** Where records turn solid, they do so after everything else has moved, in the rest of the time. */
 const SOLID_FROM = 0.62;
@@ -95,19 +99,82 @@ function fieldsBetween(from: Fields, to: Fields, clock: Clock): Fields {
     if (typeof value === 'function') withGetter(made, name, value as () => unknown);
     else made[name] = value;
   }
-  const { bend } = to as Tweened;
-  if (bend === undefined || made === to) return made;
-  const [start, end] = [from, to] as [Fields & Point, Fields & Point];
-  const distance = Math.hypot(end.x - start.x, end.y - start.y);
-  for (const axis of ['x', 'y'] as const)
-    withGetter(made, axis, () => {
-      const moved = clock.moved();
-      return (
-        between({ from: start[axis], to: end[axis] }, moved) +
-        bend[axis] * distance * 4 * moved * (1 - moved)
-      );
-    });
+  if (made === to) return to;
+  if (to['holdsWords'] === true) {
+    const parts = isFields(to['box'])
+      ? [from, to, made].map((each) => each['box'])
+      : [from, to, made];
+    const [start, end, box] = parts as [Box, Box, Box];
+    if (box !== end)
+      holdWords(box, { from: start, to: end, isCentred: box === (made as object) }, clock);
+  }
+  const [start, end] = [from, to] as [Fields & Travelling, Fields & Travelling];
+  const detour = detourOf(start, end, made as Fields & Travelling);
+  if (detour !== null)
+    for (const axis of ['x', 'y'] as const)
+      withGetter(made, axis, () => {
+        const moved = clock.moved();
+        return between({ from: start[axis], to: end[axis] }, moved) + detour(moved)[axis];
+      });
   return made;
+}
+
+type Travelling = Point & Tweened & { readonly line?: Path; readonly reach?: number };
+
+/** How far a mark is from the straight line between its two places. It is 0 at both ends. */
+function detourOf(
+  from: Travelling,
+  to: Travelling,
+  now: Travelling,
+): ((moved: number) => Point) | null {
+  const { bend, line } = to;
+  if (bend !== undefined) {
+    const distance = Math.hypot(to.x - from.x, to.y - from.y);
+    return (moved) => {
+      const bulge = distance * 4 * moved * (1 - moved);
+      return { x: bend.x * bulge, y: bend.y * bulge };
+    };
+  }
+  if (
+    line === undefined ||
+    from.reach === undefined ||
+    to.reach === undefined ||
+    from.reach === to.reach
+  )
+    return null;
+  const reach = { from: from.reach, to: to.reach };
+  return (moved) => {
+    const own = now.line?.slice(0, line.length) ?? line;
+    const [start, end, point] = [reach.from, reach.to, between(reach, moved)].map((each) =>
+      pointAlong(own, each),
+    ) as [Point, Point, Point];
+    return {
+      x: point.x - between({ from: start.x, to: end.x }, moved),
+      y: point.y - between({ from: start.y, to: end.y }, moved),
+    };
+  };
+}
+
+/** Makes a box as large as the larger of two while its words change. The edge or the middle that stays in place still does. */
+function holdWords(box: Box, ends: { from: Box; to: Box; isCentred: boolean }, clock: Clock): void {
+  for (const [place, side] of [
+    ['x', 'width'],
+    ['y', 'height'],
+  ] as const) {
+    const size = { from: ends.from[side], to: ends.to[side] };
+    if (size.from === size.to) continue;
+    const time = size.to > size.from ? { from: 0, to: clock.switchesAt } : { from: 0.5, to: 1 };
+    const now = (): number => between(size, phase(clock.moved(), time));
+    withGetter(box, side, now);
+    if (ends.isCentred) continue;
+    const start = { from: ends.from[place], to: ends.to[place] };
+    const anchor = clamp((start.from - start.to) / (size.to - size.from), { min: 0, max: 1 });
+    withGetter(
+      box,
+      place,
+      () => between(start, clock.moved()) - anchor * (now() - between(size, clock.moved())),
+    );
+  }
 }
 
 /** A value, or a function that gives it for now. */

@@ -8,15 +8,15 @@
  *     broker 3 ====|
  */
 import { leaderMinIsrOf } from '#core/view';
-import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '#core/ids';
 import { paragraph } from '#i18n/words';
 import { descriptions as d } from '../messages/descriptions';
 import { stage as t } from '../messages/stage';
-import { boundaryX } from './columns';
+import { boundaryX, hasBoundary } from './columns';
 import type { Backdrop } from './backdrop';
-import { labelPadding, labelSize, widthOf, type Label, type Text } from './labels';
-import { laneOf, type Lane } from './layout';
+import { labelSize, LINE_HEIGHT, widthOf, type Label, type Text } from './labels';
+import { laneOf } from './layout';
 import {
   followersOf,
   isUnusable,
@@ -25,6 +25,8 @@ import {
   type Broker,
   type View,
 } from './replicas';
+import { gapLabel, type Lane } from './rows';
+import { SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 
 /** A replica's high watermark: a line with a flag on a leader, and a thin tick elsewhere. */
@@ -54,6 +56,8 @@ type Given = Pick<Backdrop, 'view' | 'layout' | 'columns' | 'emphasis'>;
 /** A bar at offset 0 is this long, so that it can be seen. */
 const STUB = 14;
 const LABELLED_PITCH = 18;
+/** How far a flag reaches to the left of the first offset. */
+export const FLAG_OVERHANG = 8;
 
 function replicasOf({
   view,
@@ -90,15 +94,16 @@ function holdingMinIsr(view: View, leader: Broker): number | null {
 
 export function watermarksOf(given: Given): readonly Watermark[] {
   const { view, layout, columns } = given;
-  return replicasOf(given).map(({ broker, lane, room }): Watermark => {
+  return replicasOf(given).flatMap(({ broker, lane, room }): Watermark | [] => {
     const { brokerId, highWatermark } = broker;
     // MiniKafka's replicas share one high watermark, which can be beyond a follower's log.
-    const x = boundaryX(
-      columns,
-      room === null ? Math.min(highWatermark, broker.log.endOffset) : highWatermark,
-    );
+    const offset = room === null ? Math.min(highWatermark, broker.log.endOffset) : highWatermark;
+    const x = boundaryX(columns, offset);
+    // The row names one that lies outside the window at its edge.
+    const isShown = hasBoundary(columns, offset);
     const local = d().replicaWatermark(brokerId, highWatermark);
     if (room === null) {
+      if (!isShown) return [];
       const bottom = lane.cellY + columns.cellHeight + 2;
       return {
         key: `tick ${brokerId}`,
@@ -112,25 +117,27 @@ export function watermarksOf(given: Given): readonly Watermark[] {
     }
     const minimum = holdingMinIsr(view, broker);
     const isHeld = minimum !== null;
-    const words = isHeld
-      ? t().highWatermarkHeld(highWatermark, broker.internals?.isr.length ?? 0, minimum)
-      : t().highWatermark(highWatermark);
-    const text =
-      highWatermark < columns.first
-        ? `← ${words}`
-        : highWatermark > columns.end
-          ? `${words} →`
-          : words;
-    const lines = [{ text, bold: true }];
-    const size = labelSize(lines, { padding: Math.min(7, labelPadding(layout)) });
-    // The flag leaves the space above the broker's name to the ISR's label.
-    const max = rightOf(lane.box) + 2 - size.width;
-    const y = Math.min(
-      lane.box.y - size.height + (layout.head === 'badge' ? 6 : 0),
-      lane.cellY - size.height - 3,
-    );
+    const arrowed = (words: string): string =>
+      isShown ? words : highWatermark < columns.first ? `← ${words}` : `${words} →`;
+    const plain = t().highWatermark(highWatermark);
+    const wordings = isHeld
+      ? [
+          t().highWatermarkHeld(highWatermark, minimum),
+          t().highWatermarkStuck(highWatermark),
+          plain,
+        ]
+      : [plain];
+    // The flag leaves the gap above the broker's name to the ISR's label, and that above its epoch to a link's sign.
+    const limits = { min: layout.log.x - FLAG_OVERHANG, max: layout.epochX - SIGN_RADIUS };
+    const { y, height } = gapLabel(layout, lane.box.y);
+    const padding = height - LINE_HEIGHT;
+    const forms = wordings.map((words) => [{ text: arrowed(words), bold: true }]);
+    const lines = forms.find(
+      (each) => labelSize(each, padding).width <= limits.max - limits.min,
+    ) ?? [{ text: arrowed(t().highWatermarkShort(highWatermark)), bold: true }];
+    const size = labelSize(lines, padding);
     const box = {
-      x: clamp(x - size.width / 2, { min: Math.min(columns.x - 12, max), max }),
+      x: clamp(x - size.width / 2, { min: limits.min, max: limits.max - size.width }),
       y,
       ...size,
     };
@@ -143,10 +150,11 @@ export function watermarksOf(given: Given): readonly Watermark[] {
       brokerId,
       x,
       top: bottomOf(box) - 1,
-      bottom: bottomOf(room),
+      bottom: isShown ? bottomOf(room) - 3 : bottomOf(box) - 1,
       flag: {
         key: 'flag',
         testId: 'flag',
+        holdsWords: true,
         box,
         lines,
         tooltip,
@@ -160,7 +168,7 @@ export function watermarksOf(given: Given): readonly Watermark[] {
 
 export function followerProgressOf(given: Given): readonly FollowerProgress[] {
   const { view, layout, columns } = given;
-  const x = boundaryX(columns, 0) - STUB;
+  const x = layout.log.x - STUB;
   return replicasOf(given).flatMap(({ broker, room }) => {
     if (room === null) return [];
     const followers = followersOf(view, broker);
@@ -173,6 +181,14 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     );
     const isStaggered = layout.width > 500 && pitch < LABELLED_PITCH && pitch >= 12;
     const matters = slowest[0];
+    // The words end where the high watermark's line, or the first fetch, stands.
+    const ends = [broker.highWatermark, ...view.brokers.map(({ log }) => log.endOffset)];
+    const free = boundaryX(columns, Math.min(...ends)) - x - 4;
+    const unfetched = (y: number): Text[] =>
+      [t().notFetchedYet, t().notFetchedYetShort]
+        .map((text): Text => ({ key: text, text, tone: 'ink2', x: x + 2, y }))
+        .filter((text) => widthOf(text) <= free)
+        .slice(0, 1);
     return followers.map(({ brokerId, offset, counts }, index): FollowerProgress => {
       const state = slowest.includes(brokerId) ? 'slowest' : counts ? 'in-sync' : 'outside';
       const y = top + (index + 0.5) * pitch;
@@ -189,7 +205,8 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
       };
       const name: Text = {
         ...place,
-        text: t().brokerWord,
+        text:
+          offset === null && unfetched(y).length === 0 ? t().notFetchedYetShort : t().brokerWord,
         tone: state === 'slowest' ? 'warn' : 'ink2',
         x: x - 8 - widthOf(number),
       };
@@ -210,13 +227,7 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
         texts: isStaggered
           ? [staggered]
           : pitch >= LABELLED_PITCH || brokerId === matters
-            ? [
-                number,
-                name,
-                ...(offset === null && pitch >= LABELLED_PITCH
-                  ? [{ text: '?', bold: true, x: x + 1, y }]
-                  : []),
-              ]
+            ? [number, name, ...(offset === null && pitch >= LABELLED_PITCH ? unfetched(y) : [])]
             : [],
         description: paragraph([
           offset === null

@@ -14,8 +14,6 @@ import { shortenValue } from './shorten-value';
 
 const GAP = 9;
 const STATUS_LINE = 1;
-/** Enough for a name of one letter. */
-const LEAST_ROOM = 10;
 
 /**
  * The lines of a lane's head with the broker's zone, which takes a line of its own or follows the status. Zones are named in each
@@ -31,7 +29,7 @@ export function withZone(
   const shared = lines.length < maxLines ? undefined : lines[STATUS_LINE];
   const indent = shared === undefined ? 0 : widthOf(shared) + GAP;
   const room = given.room - indent;
-  if (zone === undefined || room < LEAST_ROOM) return plain;
+  if (zone === undefined) return plain;
   const look = { tone: zone.partitioned ? 'bad' : 'ink2', bold: zone.partitioned } as const;
   const full = stage().zone(zone.name);
   const others = () => zones.map(({ name }) => name);
@@ -40,6 +38,7 @@ export function withZone(
       ? full
       : shortenValue(zoneName(zone.name), { room, font: fontOf(look) }, others);
   const name = { ...look, text, indent };
+  if (widthOf(name) > room) return plain;
   return shared === undefined ? [...plain, [name]] : plain.with(STATUS_LINE, [shared, name]);
 }
 
@@ -55,9 +54,9 @@ export function zoneBands(
   layout: StageLayout,
   consumer: Box | undefined,
 ): readonly Box[] {
-  const { lanes, cluster, stacked, gap } = layout;
+  const { lanes, cluster, rows, isrPadding } = layout;
   const zones = lanes.map(({ brokerId }) => zoneOfBroker(view, brokerId));
-  const [above, beside] = [Math.min(9, gap / 2 - 1), stacked ? 14 : 36];
+  const [above, beside] = [Math.min(9, rows.gap / 2 - 1), 2 * isrPadding + 2];
   return lanes.flatMap(({ box, index }) => {
     const zone = zones[index];
     if (zone === undefined || zone === zones[index - 1]) return [];
@@ -71,17 +70,6 @@ export function zoneBands(
     const height = Math.max(bottom, card ? bottomOf(card) + 4 : 0) - y;
     return { x, y, width: rightOf(cluster) + beside - x, height };
   });
-}
-
-/** In a run with zones, the consumer's card is level with the last lane if it fits there. */
-export function consumerPlace(
-  { zones }: View,
-  { consumer, lanes, stacked, height }: StageLayout,
-): Box {
-  const y = (lanes.at(-1)?.box.y ?? 0) - 5;
-  const room = height - 6 - y;
-  if (zones === undefined || stacked || y < consumer.y || room < 94) return consumer;
-  return { ...consumer, y, height: Math.min(room, consumer.height) };
 }
 
 /** How many voters the controller has, and where they run. */

@@ -5,6 +5,7 @@
   import type { Cell } from '../layout/lanes';
   import type { Tweened } from '../layout/tween';
   import { getStage } from './context';
+  import Numbers from './Numbers.svelte';
 
   interface Props {
     readonly cell: Cell & Tweened;
@@ -17,7 +18,7 @@
   }
   const { cell, solid, down = false, truncated = false, deleted = false }: Props = $props();
 
-  const CORNER_HEIGHT = 14;
+  const CORNER_HEIGHT = 17;
 
   const { id } = getStage();
   const hue = $derived(
@@ -36,11 +37,14 @@
               ? 'solid'
               : 'hatched',
   );
+  const isLarge = $derived(Math.min(cell.box.width, cell.box.height) >= 46);
   const isTurning = $derived(look === 'hatched' && solid > 0);
   const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? `on-${hue}` : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
-    return (box.height + (corner === null ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
+    // In a large cell, the value clears a hexagon without moving.
+    const isClear = corner === null || (corner.shape !== undefined && isLarge);
+    return (box.height + (isClear ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
   }
 
   /** A diagonal that spares the value in the middle. */
@@ -73,7 +77,11 @@
       opacity={solid}
     />
   {/if}
-  {#if cell.corner !== null}<text x="4" y="13.5" font-size="14">{cell.corner}</text>{/if}
+  {#if cell.corner?.shape}
+    <Numbers text={{ ...cell.corner, x: isLarge ? -2 : 1, y: isLarge ? 6 : 10.5 }} />
+  {:else if cell.corner}
+    <text x="4" y="13.5" font-size="14" class="sequence">{cell.corner.text}</text>
+  {/if}
   <text x={cell.box.width / 2} y={baselineOf(cell)} font-size={cell.fontSize} class="value mono">
     {cell.text}
   </text>
@@ -81,7 +89,7 @@
 </g>
 
 <style>
-  rect {
+  g > rect {
     stroke-width: 2;
   }
   .value {

@@ -16,10 +16,10 @@
   <title>{comparison.description}</title>
   <rect
     {...comparison.box}
-    rx="16"
+    rx={Math.min(14, comparison.box.height / 4)}
     fill="var(--surface)"
     stroke="var(--{comparison.tone})"
-    stroke-width="2"
+    stroke-width={comparison.isQuiet ? 1 : 2}
   />
   <Texts texts={comparison.texts} />
 </g>

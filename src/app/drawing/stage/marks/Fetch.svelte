@@ -1,12 +1,12 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { boxAt } from '../../../ui/layout/geometry';
   import type { FetchMark } from '../layout/fetches';
-  import { boxAt } from '../layout/free-space';
-  import { pointAlong } from '../layout/paths';
   import Batch from './Batch.svelte';
   import Selectable from './Selectable.svelte';
   import Texts from './Texts.svelte';
+  import Verdict from './Verdict.svelte';
 
   const { fetch, tabindex = -1 }: { fetch: FetchMark; tabindex?: 0 | -1 } = $props();
 
@@ -21,11 +21,15 @@
     description,
     highWatermark,
   } = $derived(fetch);
-  const place = $derived(pointAlong(fetch.line, fetch.reach));
   const box = $derived(boxAt({ x: 0, y: 0 }, { width, height }));
 </script>
 
-<g transform="translate({place.x} {place.y})" opacity={fetch.opacity} data-state={status}>
+<g
+  transform="translate({fetch.x} {fetch.y})"
+  opacity={fetch.opacity}
+  visibility={fetch.counted === 1 ? 'hidden' : undefined}
+  data-state={status}
+>
   <Selectable {selection} {description} testId="fetch" {box} {tabindex}>
     <path
       d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 1}H{width / 2 - 1.5}V{box.y + 3}"
@@ -36,8 +40,16 @@
       stroke-dasharray={status === 'lost' ? '5 3' : undefined}
     />
     <Texts {texts} />
+    {#if fetch.isRejected}<Verdict
+        tone="bad"
+        transform="translate({box.x} {box.y}) scale(0.7)"
+      />{/if}
     {#if highWatermark !== null}
-      <path d="M-10 {box.y}h20v16h-8.5V{height / 2 - 4}h-3V{box.y + 16}h-8.5z" fill="var(--ink)" />
+      <path
+        d="M-10 {box.y}h20v16h-8.5V{height / 2 - 4}h-3V{box.y + 16}h-8.5z"
+        fill="var(--ink)"
+        data-testid="carried-watermark"
+      />
       <text
         y={box.y + 13}
         font-size="14"

@@ -8,6 +8,7 @@
   const { fetch }: { fetch: FetchMark } = $props();
 
   const { line, opacity } = $derived(fetch);
+  const tone = $derived(fetch.isConsumers ? 'ink3' : 'ink');
   const d = $derived(linePath(line));
   const length = $derived(lengthOf(line));
   // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.
@@ -20,8 +21,10 @@
   stroke-dasharray="{drawn} {length + STEP}"
   {opacity}
   fill="none"
-  stroke="var(--ink)"
+  stroke="var(--{tone})"
   stroke-width="2"
   stroke-linejoin="round"
 />
-<circle cx={line[0]?.x} cy={line[0]?.y} r="4.5" {opacity} fill="var(--ink)" />
+{#if !fetch.isConsumers}
+  <circle cx={line[0]?.x} cy={line[0]?.y} r="4.5" {opacity} fill="var(--{tone})" />
+{/if}

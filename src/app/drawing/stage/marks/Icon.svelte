@@ -9,9 +9,8 @@
     readonly x: number;
     readonly y: number;
     readonly size?: number;
-    readonly hasBadge?: boolean;
   }
-  const { name, x, y, size = 1, hasBadge = false }: Props = $props();
+  const { name, x, y, size = 1 }: Props = $props();
 
   const CROWN = crownPath();
   const LOOKS = {
@@ -33,19 +32,10 @@
   };
 </script>
 
-{#if hasBadge}
-  <circle
-    cx={x}
-    cy={y}
-    r={11 * size}
-    fill="var(--surface)"
-    stroke="var(--{name === 'crown' ? 'accent' : 'ink3'})"
-  />
-{/if}
 <path
   {...LOOKS[name]}
-  transform="translate({x} {y}) scale({hasBadge ? size * 0.8 : size})"
+  data-icon={name}
+  transform="translate({x} {y}) scale({size})"
   stroke-linecap="round"
   stroke-linejoin="round"
-  {...size > 2 ? { 'stroke-width': 3 / size } : {}}
 />

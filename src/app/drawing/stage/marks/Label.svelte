@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { LINE_HEIGHT, ringWidth, SMALLEST_TYPE, type Label } from '../layout/labels';
+  import { LINE_HEIGHT, SMALLEST_TYPE, type Label } from '../layout/labels';
   import { ringPath } from '../layout/paths';
 
   interface Props {
@@ -24,34 +24,32 @@
   // A step is about a pixel, and each change paints the stage again.
   const ring = $derived(label.ring === undefined ? undefined : Math.round(label.ring * 100) / 100);
   const { width, height } = $derived(box);
-  const rx = $derived(ring === undefined ? 6 : Math.min(26, height / 2));
-  const fill = $derived(
-    look === 'flag' ? tone : look === 'tag' || ring !== undefined ? 'surface' : TINTS[tone],
-  );
-  const middle = $derived((width + (ring === undefined ? 0 : ringWidth(height) - 4)) / 2);
-  const baseline = $derived((height - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
+  const { ringSize = 0, isRingAbove = false } = $derived(label);
+  const [left, top] = $derived(isRingAbove ? [0, ringSize] : [ringSize, 0]);
+  const fill = $derived(look === 'flag' ? tone : look === 'tag' ? 'surface' : TINTS[tone]);
+  const middle = $derived((width + left) / 2);
+  const baseline = $derived((height + top - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
 </script>
 
 <g transform="translate({box.x} {box.y})" opacity={label.opacity} data-testid={label.testId}>
   {#if titled}<title>{label.tooltip}</title>{/if}
-  {#if look !== 'plain'}
+  {#if look !== 'plain' && ring === undefined}
     <rect
       {width}
       {height}
-      {rx}
+      rx="7"
       fill="var(--{fill})"
-      stroke="var(--{look === 'tag' && tone === 'ink2' ? 'line2' : tone})"
-      stroke-width={ring !== undefined || (look === 'note' && tone === 'ink')
-        ? 0
-        : look === 'note'
-          ? 1
-          : 1.5}
+      stroke="var(--{tone === 'ink2' || (look === 'note' && tone === 'ink') ? 'line2' : tone})"
+      stroke-width={look === 'note' ? 1 : 1.5}
     />
-  {/if}
-  {#if ring !== undefined}
-    {@const radius = height * 0.36}
-    {@const size = { radius, thickness: radius * 0.45 }}
-    <g transform="translate({ringWidth(height) / 2} {height / 2})">
+  {:else if ring !== undefined}
+    {@const size = { radius: ringSize * 0.36, thickness: ringSize * 0.17 }}
+    <g
+      data-testid="ring"
+      transform="translate({(isRingAbove ? width : ringSize) / 2} {(isRingAbove
+        ? ringSize
+        : height) / 2})"
+    >
       <path d={ringPath({ ...size, share: 1 })} fill="var(--ring, var(--line))" />
       <path
         d={ringPath({ ...size, share: ring })}

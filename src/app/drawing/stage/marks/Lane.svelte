@@ -5,15 +5,16 @@
   import type { LaneMark } from '../layout/lanes';
   import { rowRadius } from '../layout/rows';
   import Cell from './Cell.svelte';
+  import Edge from './Edge.svelte';
   import { markHasFocus } from './focus';
+  import Head from './Head.svelte';
   import Icon from './Icon.svelte';
   import Selectable from './Selectable.svelte';
   import Texts from './Texts.svelte';
 
   const { lane }: { lane: LaneMark } = $props();
 
-  const { brokerId, box, badge, icon, slot, cells, head, details, elsewhere, down } =
-    $derived(lane);
+  const { brokerId, box, crown, slot, cells, head, details, elsewhere, down } = $derived(lane);
   const keysOf = reusedKeys(markHasFocus);
   const kept = $derived(cells.filter(({ truncated }) => !truncated));
   const keys = $derived(keysOf(kept.map(({ key }) => key)));
@@ -36,37 +37,15 @@
       rx={rowRadius(box)}
       fill={down ? 'var(--down)' : 'transparent'}
       fill-opacity="0.85"
-      stroke="var(--{lane.role === 'crashed' ? 'bad' : 'line2'})"
+      stroke="var(--{lane.role === 'crashed' ? 'bad' : isEmpty ? 'ink3' : 'line'})"
       stroke-dasharray={isEmpty ? '2 5' : undefined}
     />
-    {#if badge !== null}
-      <circle
-        cx={badge.x}
-        cy={badge.y}
-        r="19"
-        fill="var(--{leads ? 'accent' : 'surface'})"
-        stroke="var(--{leads ? 'accent' : down ? 'ink3' : 'ink'})"
-        stroke-width="2"
-      />
-      <text
-        x={badge.x}
-        y={badge.y + 6}
-        font-size={brokerId > 999 ? 13 : brokerId > 99 ? 15 : 18}
-        font-weight="700"
-        text-anchor="middle"
-        fill="var(--{leads ? 'on-accent' : 'ink'})"
-      >
-        {brokerId > 9999 || icon?.name === 'cross' ? '' : brokerId}
-      </text>
-    {/if}
-    {#if icon !== null}
-      <g opacity={icon.opacity}>
-        <Icon {...icon} {...badge !== null && icon.name === 'cross' ? { size: 2.2 } : {}} />
-      </g>
-    {/if}
-    <Texts texts={[...head, ...details, ...(elsewhere === null ? [] : [elsewhere])]} />
+    <Head {head} {brokerId} {leads} {down} />
+    {#if crown !== null}<g opacity={crown.opacity}><Icon {...crown} /></g>{/if}
+    <Texts texts={[...lane.epoch, ...details, ...(elsewhere === null ? [] : [elsewhere])]} />
   </Selectable>
 
+  {#each lane.edges as edge (edge.key)}<Edge {edge} />{/each}
   {#if slot !== null}<rect
       class="slot"
       data-testid="log-end"

@@ -1,19 +1,22 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { boxAt, square } from '../layout/free-space';
-  import { SIGN_RADIUS, type LinkMark } from '../layout/links';
+  import { boxAt, square } from '../../../ui/layout/geometry';
+  import type { LinkMark } from '../layout/links';
   import { linePath } from '../layout/paths';
+  import { SIGN_RADIUS } from '../layout/sizes';
   import Selectable from './Selectable.svelte';
 
   const { link }: { link: LinkMark } = $props();
 
   const SIGNS = {
-    cut: { tone: 'bad', d: 'M-4-4l8 8m0-8l-8 8' },
+    cut: { tone: 'bad', d: 'M-3.5-3.5l7 7m0-7l-7 7' },
     held: { tone: 'warn', d: 'M-2.5-4v8m5-8v8' },
     slow: { tone: 'warn', d: 'M0-5v5l4 3' },
-    heartbeat: { tone: 'accent', d: 'M-7 0h3l2-5 4 10 2-5h3' },
+    heartbeat: { tone: 'accent', d: 'M-6 0h2l2-4.5 4 9 2-4.5h2' },
   };
+  /** An arrow in the direction that works. */
+  const ONE_WAY = 'M-4.5 0h9m-4-4l4 4-4 4';
   const { from, to, state: status } = $derived(link);
 </script>
 
@@ -32,14 +35,15 @@
       stroke="var(--{SIGNS[status].tone})"
       stroke-width="2"
     >
-      {#if link.direction}<path
-          d="M8-6l7 6-7 6z"
-          transform="scale({link.direction} 1)"
-          fill="var(--{SIGNS[status].tone})"
-          stroke="none"
-        />{/if}
       <circle r={SIGN_RADIUS} fill="var(--surface)" />
-      <path d={SIGNS[status].d} fill="none" stroke-linecap="round" stroke-linejoin="round" />
+      <path
+        d={link.direction === undefined ? SIGNS[status].d : ONE_WAY}
+        transform="rotate({link.direction ?? 0})"
+        data-one-way={link.direction}
+        fill="none"
+        stroke-linecap="round"
+        stroke-linejoin="round"
+      />
     </g>
   {/if}
 </Selectable>

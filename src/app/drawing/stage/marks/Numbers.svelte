@@ -32,6 +32,7 @@
         d="M{left} {text.y - side}l{x} {-side} {x} {side}v{2 * side}l{-x} {side} {-x} {-side}z"
         fill={look.fill}
         stroke="var(--surface)"
+        stroke-width="1.5"
       />
     {/if}
     <text

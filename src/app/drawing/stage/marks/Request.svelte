@@ -1,11 +1,12 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { boxAt } from '../layout/free-space';
+  import { boxAt } from '../../../ui/layout/geometry';
   import type { RequestMark } from '../layout/requests';
   import Batch from './Batch.svelte';
   import Selectable from './Selectable.svelte';
   import Texts from './Texts.svelte';
+  import Verdict from './Verdict.svelte';
 
   const { request, tabindex = -1 }: { request: RequestMark; tabindex?: 0 | -1 } = $props();
 
@@ -24,10 +25,15 @@
   } = $derived(request);
   const box = $derived(boxAt({ x: 0, y: 0 }, { width, height }));
   const color = $derived(`var(--${tone})`);
-  const SIGNS = { ok: 'M-4.5 0l3 3.5 6-7', bad: 'M-3.5-3.5l7 7m0-7l-7 7', warn: 'M-2.5-4v8m5-8v8' };
 </script>
 
-<g transform="translate({request.x} {request.y})" opacity={request.opacity} data-state={status}>
+<g
+  transform="translate({request.x} {request.y})"
+  opacity={request.opacity}
+  visibility={request.counted === 1 ? 'hidden' : undefined}
+  data-state={status}
+  data-form={form}
+>
   <g transform={angle === 0 && scale === 1 ? undefined : `rotate(${angle}) scale(${scale})`}>
     <Selectable {selection} {description} testId="flight" {box} {tabindex}>
       {#if form === 'card' || form === 'records'}<rect
@@ -38,7 +44,13 @@
           opacity="0.16"
         />{/if}
       {#if form === 'card'}
-        <rect {...box} rx="9" fill="var(--surface)" stroke={color} stroke-width="2.5" />
+        <rect
+          {...box}
+          rx={Math.min(9, height / 4)}
+          fill="var(--surface)"
+          stroke={color}
+          stroke-width="2"
+        />
       {:else if form === 'envelope'}
         <path
           d="M-10-7h20v14h-20zl10 8 10-8"
@@ -51,21 +63,12 @@
       {#if batch !== null}<Batch {batch} />{/if}
       <Texts {texts} />
       {#if (tone === 'ok' || tone === 'bad' || tone === 'warn') && (form !== 'envelope' || tone === 'bad')}
-        <g
+        <Verdict
+          {tone}
           transform={form === 'sign'
             ? `scale(${height / 18})`
-            : `translate(${box.x + 2} ${box.y + 1}) scale(0.9)`}
-        >
-          <circle r="9" fill={color} />
-          <path
-            d={SIGNS[tone]}
-            fill="none"
-            stroke="var(--surface)"
-            stroke-width="2"
-            stroke-linecap="round"
-            stroke-linejoin="round"
-          />
-        </g>
+            : `translate(${box.x + 2} ${box.y + 1}) scale(0.8)`}
+        />
       {/if}
     </Selectable>
   </g>

@@ -33,10 +33,6 @@
     children,
   }: Props = $props();
 
-  const FINGER = 44;
-  /** Keeps a side as long as a finger where the page scales the stage down. */
-  const fingerScale = (side: number) => `max(1, ${FINGER / side} / var(--stage-scale, 1))`;
-
   const stage = getStage();
   const selected = $derived(
     selection !== null &&
@@ -51,8 +47,13 @@
   function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (selection !== null && (event.key === 'Enter' || event.key === ' ')) {
-      const { x, y, width, height } = event.currentTarget.getBoundingClientRect();
-      stage.select?.(selection, { x: x + Math.min(width / 2, 120), y: y + height / 2 });
+      const { x, width, top, bottom } = event.currentTarget.getBoundingClientRect();
+      stage.select?.(selection, {
+        x: x + Math.min(width / 2, 120),
+        y: (top + bottom) / 2,
+        top,
+        bottom,
+      });
     } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -71,27 +72,24 @@
     aria-pressed={selected}
     data-testid={testId}
     {opacity}
-    onclick={({ clientX, clientY }) => {
-      stage.select?.(selection, { x: clientX, y: clientY });
+    onclick={({ clientX, clientY, currentTarget }) => {
+      const { top, bottom } = currentTarget.getBoundingClientRect();
+      stage.select?.(selection, { x: clientX, y: clientY, top, bottom });
     }}
     {onkeydown}
     onpointerover={() => (visited = true)}
     onfocusin={() => (visited = true)}
   >
     <title>{description}</title>
-    {#if stage.touch && Math.min(box.width, box.height) < FINGER}
-      {@const width = Math.max(FINGER, box.width)}
-      {@const height = Math.max(FINGER, box.height)}
+    {#if Math.min(box.width, box.height) < stage.leastTarget}
+      {@const width = Math.max(stage.leastTarget, box.width)}
+      {@const height = Math.max(stage.leastTarget, box.height)}
       <rect
         x={box.x - (width - box.width) / 2}
         y={box.y - (height - box.height) / (spare === 'above' ? 1 : 2)}
         {width}
         {height}
         fill="transparent"
-        style:transform-box="fill-box"
-        style:transform-origin={spare === 'above' ? 'bottom' : 'center'}
-        style:scale="{fingerScale(width)}
-        {fingerScale(height)}"
       />
     {/if}
     {@render children()}

@@ -7,6 +7,7 @@ export const annotations = messages('annotations', {
   brokerCount: (count: number) => `${count} brokers`,
   notSaved: 'not saved',
   minIsr: (minimum: number) => `Min ISR: ${minimum}`,
+  minIsrShort: (minimum: number) => `min ${minimum}`,
   minIsrTooltip: (minimum: number) =>
     `min.insync.replicas: a write with acks=all is rejected while the ISR has fewer members than ${minimum}.`,
   lagging: (seconds: string) => `Lagging for ${seconds} s`,

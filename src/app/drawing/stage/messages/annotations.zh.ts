@@ -8,6 +8,7 @@ export const annotations: Translation<typeof english> = {
   brokerCount: (count) => `${count} 个 broker`,
   notSaved: '未保存',
   minIsr: (minimum) => `最小 ISR：${minimum}`,
+  minIsrShort: (minimum) => `至少 ${minimum}`,
   minIsrTooltip: (minimum) =>
     `min.insync.replicas：ISR 成员少于 ${minimum} 个时，acks=all 的写入会被拒绝。`,
   lagging: (seconds) => `已落后 ${seconds} s`,

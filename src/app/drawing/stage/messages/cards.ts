@@ -43,6 +43,7 @@ export const cards = messages('cards', {
   broker: (id: number) => `broker ${id}`,
   leaderTooltip: 'The leader that the controller has elected.',
   leaderEpoch: 'Leader epoch',
+  epoch: 'Epoch',
   leaderEpochTooltip:
     'The leader epoch increases with every election. Requests with an older epoch are rejected.',
   isrTooltip: 'The in-sync replicas, as the controller has committed them.',

@@ -5,14 +5,16 @@ export const legend = messages('legend', {
   ok: 'Green means acknowledged.',
   warn: 'Amber means waiting or at risk.',
   bad: 'Red means failed or lost.',
-  epochs: 'Records are blue. Where leader epochs matter, they take blue, violet and teal in turn.',
-  committed:
-    'A solid record is committed. “e0” is its leader epoch, and “seq 0” its sequence number.',
+  epochs: 'A record’s colour and its small hexagon are the leader epoch in which it was written.',
+  committed: 'A solid record is committed.',
+  sequence: 'The producer’s sequence number of a record',
   uncommitted: 'A hatched record is not below this replica’s high watermark yet',
   stored:
     'Grey means down. A grey record is on a broker that is not running, or on an offline disk.',
   unflushed: 'Records that are not flushed to disk yet',
   slot: 'The log end offset, where the next record goes',
+  goesOn:
+    'The log goes on. A number under the arrow is its high watermark, which lies out of view.',
   truncated: 'A record that has just been truncated',
   leader: 'The leader',
   deposed:
@@ -21,12 +23,13 @@ export const legend = messages('legend', {
   pending: 'An ISR change that waits for the controller',
   leaderEpoch:
     'A hexagon is the leader epoch that a broker knows or a request carries. A circle is a broker’s number.',
+  wire: 'A network link. Requests travel on it.',
   fetch:
     'A fetch. A follower or a consumer sends it. It waits at the leader, and carries the records back. A dashed one was lost.',
   watermarkResponse: 'A fetch response that brings only the high watermark',
   flag: 'The leader’s high watermark, at the end of the shortest bar that counts. A follower’s is a thin line.',
   progress:
-    'How much of its log the leader knows this follower to have. The bar grows when the next fetch arrives, and is “?” before the first.',
+    'How much of its log the leader knows this follower to have. The bar grows when the next fetch arrives.',
   slowest: 'This follower holds the high watermark back',
   outside: 'The high watermark does not wait for this follower',
   conditions:
@@ -36,7 +39,8 @@ export const legend = messages('legend', {
   rejection:
     'The receiver compares two values. It lets the request in, or rejects it with an error.',
   disconnected: 'A disconnected link. Its messages stop here.',
-  held: 'A link that holds its messages. A clock means that it delays them, and an arrowhead that only one direction is affected.',
+  held: 'A link that holds its messages. A clock means that it delays them.',
+  oneWay: 'A link that works only in the direction of the arrow',
   aside: 'A metadata update, or another small message',
   heartbeat: 'A broker’s heartbeats reach the controller',
   halo: 'What this step is about',

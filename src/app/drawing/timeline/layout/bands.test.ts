@@ -13,7 +13,7 @@ function band(
   until = overview.frames,
 ): readonly Segment[] {
   const scale = frameScale({ left: 0, width, frames: overview.frames });
-  return bandOf(hideFuture(overview, until), broker, scale, until);
+  return bandOf(hideFuture(overview, until), broker, scale, { until: until });
 }
 const labels = (segments: readonly Segment[]): unknown[] => segments.map(({ label }) => label);
 const paused: Overview = {

@@ -1,5 +1,6 @@
 import { bisector } from 'd3';
 import type { BrokerId, FrameIndex, LeaderEpoch } from '#core/ids';
+import type { Topic } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
@@ -36,12 +37,12 @@ const DENSE_WIDTH = 8;
 
 const byStart = bisector(({ from }: Overview['isrBands'][number]) => from);
 
-/** One broker's band, without gaps from frame 0 to `until` (exclusive). */
+/** One broker's band, without gaps from frame 0 to `until` (exclusive). It uses no term of a topic in `withheld`. */
 export function bandOf(
   overview: Overview,
   broker: BrokerId,
   scale: FrameScale,
-  until: number,
+  { until, withheld = [] }: { until: number; withheld?: readonly Topic[] },
 ): readonly Segment[] {
   const edges = new Set([0]);
   const lookup = <Range extends Overview['isrBands'][number]>(all: readonly Range[]) => {
@@ -86,16 +87,21 @@ export function bandOf(
     const leaderEpoch = leading(from)?.leaderEpoch ?? null;
     const role = roleAt(from);
     const state = stateAt(from, role);
+    // Before the ISR is introduced, a follower is only that.
+    const isPlain = withheld.includes('isr') && role !== 'leader' && role !== 'no-replica';
+    const named = isPlain ? 'out-of-sync' : role;
     const x = scale.start(from);
     const width = scale.start(to) - x;
     const crash = crashed(from);
     const wordings =
       crash !== null && isHalt(overview, crash.from)
-        ? ([withRole(t().halted, role), t().halted] as const)
-        : wordingsOf(state, role, leaderEpoch);
+        ? ([withRole(t().halted, named), t().halted] as const)
+        : isPlain && state === role
+          ? ([t().follower] as const)
+          : wordingsOf(state, named, withheld.includes('leaderEpoch') ? null : leaderEpoch);
     const pauseMs = paused(from)?.ms ?? null;
     const full =
-      pauseMs === null ? wordings[0] : withRole(t().pausedFor(durationText(pauseMs)), role);
+      pauseMs === null ? wordings[0] : withRole(t().pausedFor(durationText(pauseMs)), named);
     const fitting = firstThatFits(wordings, width - PADDING);
     const label = fitting === previousLabel && state !== 'leader' ? null : fitting;
     previousLabel = fitting;
@@ -137,7 +143,7 @@ function wordingsOf(
 ): readonly [string, ...string[]] {
   switch (state) {
     case 'leader':
-      return [t().leaderInEpoch(leaderEpoch ?? 0), t().leader];
+      return leaderEpoch === null ? [t().leader] : [t().leaderInEpoch(leaderEpoch), t().leader];
     case 'in-sync':
       return [t().inSync];
     case 'out-of-sync':

@@ -1,3 +1,4 @@
+import type { Topic } from '#core/subject';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Overview, QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
@@ -6,7 +7,7 @@ import { fastForwardMarks } from './fast-forwards';
 import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './hide-answers';
 import { hideFuture } from './hide-future';
 import { idleMarks } from './idle-time';
-import { keyMarksOf } from './key-marks';
+import { isIntroduced, keyMarksOf, withWords } from './key-marks';
 import { layoutOf } from './layout';
 import { notableGaps, roomFor } from './live';
 import { placeMarks } from './marks';
@@ -31,15 +32,18 @@ interface Given {
   readonly unrevealed: readonly QuestionInfo[];
   /** Those that concern what is shown. */
   readonly steps: RunInfo['beats'];
-  readonly hasWatermark: boolean;
+  /** The topics that the lesson has not introduced. */
+  readonly withheld: readonly Topic[];
   readonly width: number;
   readonly detailed: boolean;
   readonly touch: boolean;
+  /** The play button takes most of the room for the brokers' names. */
+  readonly isCompact?: boolean;
 }
 
 /** Everything on a run's tracks that does not move with the playhead. */
 export function drawnRun(given: Given) {
-  const { run, whole, known, range, unrevealed, width, detailed, touch } = given;
+  const { run, whole, known, range, unrevealed, width, detailed, touch, withheld } = given;
   const sampled = (range && given.details?.overview) ?? whole;
   const upTo = (frame: number): Overview =>
     frame >= sampled.frames ? sampled : hideFuture(sampled, frame);
@@ -52,7 +56,9 @@ export function drawnRun(given: Given) {
 
   const isWholeCluster = whole.underReplicated !== undefined;
   const brokers = isWholeCluster ? [] : whole.brokers;
-  const names = brokers.map((broker) => t().brokerRow(broker));
+  const names = brokers.map((broker) =>
+    given.isCompact === true ? `${broker}` : t().brokerRow(broker),
+  );
   const layout = layoutOf({
     width,
     names: isWholeCluster ? underReplicatedName() : names,
@@ -71,9 +77,8 @@ export function drawnRun(given: Given) {
   const hasFaultBars = (run.faults?.bars.length ?? 0) > 0;
   const markers = markersOf({ ...run, beats, hasFaultBars }, overview, scale, known);
   // In a user's run, the dots of the steps take the row of the key events.
-  const keyMarks = run.isOwn
-    ? []
-    : marks.filter(({ mark }) => given.hasWatermark || mark !== 'highWatermark');
+  const keyMarks = run.isOwn ? [] : marks.filter((each) => isIntroduced(each, withheld));
+  const fastForwards = playing ? fastForwardMarks(playing, scale) : [];
   return {
     overview,
     upTo,
@@ -84,13 +89,13 @@ export function drawnRun(given: Given) {
     until,
     // Offsets and violations bear on any question.
     offsetsUntil: Math.min(known, (unrevealed[0]?.askedAt ?? Infinity) + 1),
-    bands: brokers.map((broker) => bandOf(overview, broker, scale, until)),
+    bands: brokers.map((broker) => bandOf(overview, broker, scale, { until, withheld })),
     idle: byTime || playing ? [] : idleMarks(notableGaps(overview.gaps, run.live.from), scale),
-    fastForwards: playing ? fastForwardMarks(playing, scale) : [],
+    fastForwards,
     marks:
       detailed || (range !== null && range.toMs - range.fromMs <= EVENT_SPAN_MS)
         ? placeMarks(marks, scale)
-        : keyMarksOf(keyMarks, scale),
+        : withWords(keyMarksOf(keyMarks, scale), fastForwards, { scale, until }),
     markers: run.isOwn ? withDotsApart(markers, scale) : markers,
   };
 }

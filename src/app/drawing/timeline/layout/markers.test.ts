@@ -31,7 +31,7 @@ async function timelineAfter(...commands: readonly Command[]) {
   );
   return {
     overview,
-    band: bandOf(overview, 1, scale, frames),
+    band: bandOf(overview, 1, scale, { until: frames }),
     names: markers.map(({ name }) => name),
   };
 }

@@ -10,7 +10,11 @@ export const MARK_SPACING = 16;
 const VIOLATION_SPACING = 24;
 
 /** An event's mark at its place. */
-export type PlacedMark = Overview['marks'][number] & { readonly x: number };
+export type PlacedMark = Overview['marks'][number] & {
+  readonly x: number;
+  /** Its name, which begins or ends at `x`. */
+  readonly words?: { readonly text: string; readonly x: number; readonly isBefore: boolean };
+};
 
 /** A frame at which invariants first break. In a dense run it includes the violations next to it. */
 export interface ViolationMark {

@@ -20,7 +20,7 @@ function at(x: number, y: number, until = 11): Target {
     scale,
     until,
   );
-  const bands = [1, 2].map((broker) => bandOf(overview, broker, scale, until));
+  const bands = [1, 2].map((broker) => bandOf(overview, broker, scale, { until }));
   const idle = idleMarks(overview.gaps, scale);
   const marks = placeMarks(overview.marks, scale);
   const labels = chooseLabels(markers, scale);

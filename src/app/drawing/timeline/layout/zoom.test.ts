@@ -28,7 +28,7 @@ test('a short range without an event gives way to the nearest one', () => {
 
 test('a zoomed band has only the state of its range', () => {
   const scale = timeScale({ left: 50, width: 100, frames: 11, times, fromMs: 4_200, spanMs: 100 });
-  expect(bandOf(chapterOverview, 2, scale, 11)).toMatchObject([
+  expect(bandOf(chapterOverview, 2, scale, { until: 11 })).toMatchObject([
     { state: 'out-of-sync', x: 50, width: 100 },
   ]);
   expect(scale.positionAt(100)).toBe(4.25);

@@ -1,7 +1,7 @@
 /** Logs print offsets but no records, so a replica's log is a plain bar. Bars keep the order of offsets, not their scale. */
 import { scalePoint } from 'd3';
 import type { ExplainedEvent } from '../../explain/explanation';
-import { clamp, middleOf, type Box } from '#app/ui/layout/geometry';
+import { clamp, type Box } from '#app/ui/layout/geometry';
 import { laneOf, type StageLayout } from '#app/drawing/layout';
 import {
   labelSize,
@@ -36,7 +36,7 @@ export function offsetMarks(
       ...offsets.flatMap(({ endOffset, highWatermark }) => [endOffset ?? 0, highWatermark ?? 0]),
     ]),
   ].sort((one, other) => one - other);
-  const { log } = layout;
+  const log = { ...layout.log, width: layout.epochX - layout.log.x };
   const step = Math.min(70, (log.width * 0.36) / Math.max(1, values.length - 1));
   const lengths = scalePoint(values, [0, step * (values.length - 1)]);
   const lengthOf = (offset: number): number => lengths(offset) ?? 0;
@@ -46,7 +46,7 @@ export function offsetMarks(
   for (const { broker, endOffset, highWatermark } of offsets) {
     const lane = laneOf(layout, broker);
     if (lane === undefined || bars.some((bar) => bar.broker === broker)) continue;
-    const y = middleOf(lane.box);
+    const y = lane.middleY;
     const box = {
       x: log.x,
       y: y - height / 2,
@@ -77,7 +77,7 @@ export function offsetMarks(
     }
     const tooltip = descriptions().leaderWatermark(highWatermark);
     const lines = [{ text: stage().highWatermark(highWatermark), bold: true }];
-    const size = labelSize(lines, { padding: 4 });
+    const size = labelSize(lines, 4);
     const left = clamp(x - size.width / 2, { min: log.x - 7, max: log.x + log.width - size.width });
     const flagBox = { x: left, y: box.y - size.height - 5, ...size };
     const flag = {

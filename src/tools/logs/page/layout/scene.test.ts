@@ -88,7 +88,7 @@ test.each(sampled(SAMPLE_NAMES, 4))('no words cover each other in %s', (name) =>
         ...still.labels.map(({ box }) => box),
         ...watermarks.flatMap(({ flag }) => flag?.box ?? []),
         ...[
-          ...still.lanes.flatMap(({ head, elsewhere }) => [...head, elsewhere ?? []].flat()),
+          ...still.lanes.flatMap(({ head, elsewhere }) => [...head.texts, elsewhere ?? []].flat()),
           ...bars.flatMap(({ texts }) => texts),
         ].map(textBox),
       ];

@@ -2,7 +2,7 @@
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { lacksReplica, type ExplainedEvent, type Situation } from '../../explain/explanation';
 import { ended, paragraph, series } from '#i18n/words';
-import { grow, middleOf, phase, rightOf, bottomOf } from '#app/ui/layout/geometry';
+import { phase, rightOf } from '#app/ui/layout/geometry';
 import { stageLayout, type StageLayout } from '#app/drawing/layout';
 import {
   listCard,
@@ -10,20 +10,21 @@ import {
   plainRow,
   EMPTY_PICTURE,
   enclosurePath,
-  enclosurePadding,
-  placeLabels,
-  textBox,
-  laneHead,
-  labelPadding,
+  crownOn,
+  headBox,
+  headIn,
+  isrRoom,
+  Room,
+  rulerRoom,
+  widthOf,
   annotationMessages as annotations,
   cardMessages as cards,
   stageMessages as stage,
   type Card,
   type Row,
-  type LabelRequest,
+  type Label,
   type Line,
   type Tone,
-  type Icon,
   type LaneMark,
   type Lane,
   type Picture,
@@ -55,26 +56,19 @@ export function sceneOf(event: ExplainedEvent, layout: StageLayout): Scene {
   const offsets = offsetMarks(event, layout);
   const lanes = layout.lanes.map((lane) => laneMark(event, lane, layout));
   const card = partitionCard(event, layout);
-  const obstacles = [
-    ...lanes
-      .flatMap(({ head, elsewhere }) => (elsewhere === null ? head : [...head, elsewhere]))
-      .map(textBox),
-    ...lanes.flatMap(({ badge }) =>
-      badge === null ? [] : grow({ ...badge, width: 0, height: 0 }, 20),
-    ),
-    ...offsets.bars.flatMap(({ box, texts }) => [box, ...texts.map(textBox)]),
-    ...offsets.watermarks.flatMap(({ flag }) => flag?.box ?? []),
-    ...card.map(({ box }) => box),
+  const labels = [
+    ...(event.situation.isDeleted ? [] : isrLabels(event.situation, layout, offsets)),
+    ...layout.lanes.flatMap((lane) => {
+      const texts = [
+        ...offsets.bars.flatMap((bar) => (bar.broker === lane.brokerId ? bar.texts : [])),
+        ...[lanes[lane.index]?.elsewhere ?? []].flat(),
+      ];
+      const x = Math.max(layout.log.x, ...texts.map((text) => text.x + widthOf(text))) + 6;
+      const beside = { ...lane.notes, x, width: rightOf(lane.box) - 6 - x };
+      const room = layout.rows.notesBelow > 0 ? lane.notes : beside;
+      return noteOn(lane, event, new Room(room, 'right'));
+    }),
   ];
-  const labels = placeLabels(
-    [
-      ...(event.situation.isDeleted
-        ? []
-        : [isrLabel(event.situation, layout), minIsrLabel(event.situation, layout)]),
-      ...layout.lanes.flatMap((lane) => noteOn(lane, event, layout)),
-    ],
-    { ...layout, obstacles, padding: labelPadding(layout) },
-  );
   const pending = layout.lanes.filter(
     ({ brokerId }) => event.kind === 'proposal' && event.proposed.includes(brokerId),
   );
@@ -125,7 +119,12 @@ function laneMark(
     tone: 'ink2',
   };
   const isAway = statuses.has(brokerId);
-  const icon: Icon = believed || isAway ? 'hollow-crown' : 'crown';
+  const statusLines = [status, ...(leads ? [epoch] : [])];
+  const head = headIn(headBox(lane, layout), {
+    brokerId,
+    size: layout.head,
+    statuses: statusLines,
+  });
   const own = offsets.find(({ broker }) => broker === brokerId);
   const isEmpty = lacksReplica(situation, brokerId) && own === undefined;
   const ofReplica = [
@@ -144,16 +143,17 @@ function laneMark(
     inIsr,
     down: isAway,
     unflushed: null,
-    ...laneHead(lane, layout, {
-      status,
-      epoch: leads && layout.head !== 'two-lines' ? epoch : null,
-      icon: leads ? icon : undefined,
-    }),
+    head,
+    crown: leads
+      ? { name: believed || isAway ? 'hollow-crown' : 'crown', ...crownOn(head.badge) }
+      : null,
+    epoch: [],
+    edges: [],
     cells: [],
     slot: null,
     elsewhere:
       own === undefined && !isEmpty
-        ? { text: t().offsetsUnknown, tone: 'ink2', x: layout.log.x + 4, y: middleOf(box) }
+        ? { text: t().offsetsUnknown, tone: 'ink2', x: layout.log.x + 4, y: lane.middleY }
         : null,
     details: [],
     description: ended(
@@ -240,29 +240,35 @@ function partitionCard(
   ];
 }
 
-function isrLabel({ isr, belowMinIsr, leader }: Situation, layout: StageLayout): LabelRequest {
+function isrLabels(
+  situation: Situation,
+  layout: StageLayout,
+  { watermarks }: OffsetMarks,
+): Label[] {
+  const { isr, belowMinIsr, leader } = situation;
   const first = layout.lanes.find(({ brokerId }) => isr?.includes(brokerId)) ?? layout.lanes[0];
+  const flag = watermarks.find(({ brokerId }) => brokerId === first?.brokerId)?.flag;
   const tone =
     belowMinIsr === true || leader === NO_LEADER ? 'bad' : isr === null ? 'ink2' : 'accent';
   const { inSyncReplicas, isr: short, brokerCount } = annotations();
-  const texts = [inSyncReplicas(brokerList(isr)), short(brokerList(isr))];
-  return {
-    key: 'isr',
-    testId: 'isr-label',
-    tone,
-    look: 'tag',
-    tooltip: inSyncReplicas(brokerList(isr)),
-    wordings: [
-      ...texts,
-      ...(isr !== null && isr.length > 3 ? [short(brokerCount(isr.length))] : []),
-    ].map((text) => [{ text, tone, bold: true }]),
-    x: layout.cluster.x - (layout.head === 'badge' ? 2 : 6),
-    rows: [(first?.box.y ?? 0) - Math.max(9, enclosurePadding(layout))],
-    within: { min: layout.cluster.x - 12, max: rightOf(layout.cluster) },
-  };
+  const wordings = [
+    inSyncReplicas(brokerList(isr)),
+    short(brokerList(isr)),
+    ...(isr !== null && isr.length > 3 ? [short(brokerCount(isr.length))] : []),
+    'ISR',
+  ];
+  const room = isrRoom(layout, first, flag ? flag.box.x - 4 : rightOf(layout.cluster));
+  const placed = room.label({ tone, wordings: wordings.map((text) => [text]) });
+  const tooltip = inSyncReplicas(brokerList(isr));
+  return [
+    ...(placed
+      ? [{ ...placed, key: 'isr', testId: 'isr-label', look: 'tag', tooltip } as const]
+      : []),
+    ...minIsrLabel(situation, layout),
+  ];
 }
 
-function minIsrLabel({ minIsr, belowMinIsr }: Situation, layout: StageLayout): LabelRequest {
+function minIsrLabel({ minIsr, belowMinIsr }: Situation, layout: StageLayout): Label[] {
   const isShort = belowMinIsr === true;
   const tone = isShort ? 'bad' : 'ink2';
   const text =
@@ -273,41 +279,24 @@ function minIsrLabel({ minIsr, belowMinIsr }: Situation, layout: StageLayout): L
       : minIsr.certain
         ? `min.insync.replicas = ${minIsr.value}`
         : t().minIsrAssumed(minIsr.value);
-  return {
-    key: 'min-isr',
-    testId: 'min-isr',
-    tone,
-    look: 'plain',
-    tooltip: minIsr === null ? text : annotations().minIsrTooltip(minIsr.value),
-    wordings: [[{ text: isShort ? `✗ ${text}` : text, tone, bold: isShort }]],
-    x: layout.cluster.x - 12,
-    rows: [layout.rulerY - 4],
-  };
+  const wordings = [[isShort ? `✗ ${text}` : text]];
+  const placed = rulerRoom(layout, rightOf(layout.cluster)).label({ tone, wordings }, 'left');
+  if (placed === null) return [];
+  const tooltip = minIsr === null ? text : annotations().minIsrTooltip(minIsr.value);
+  const lines = placed.lines.map((line) => ({ ...line, bold: isShort }));
+  return [{ ...placed, lines, key: 'min-isr', testId: 'min-isr', look: 'plain', tooltip }];
 }
 
 /** What this event did to a broker. */
-function noteOn(
-  { brokerId, box }: Lane,
-  event: ExplainedEvent,
-  layout: StageLayout,
-): readonly LabelRequest[] {
+function noteOn({ brokerId }: Lane, event: ExplainedEvent, room: Room): readonly Label[] {
   const note = noteText(brokerId, event);
   if (note === null) return [];
   const [tone, ...texts] = note;
-  return [
-    {
-      key: `note ${brokerId}`,
-      testId: 'note',
-      tone,
-      look: 'note',
-      tooltip: event.headline,
-      wordings: texts.map((text) => [{ text, tone, bold: true }]),
-      x: rightOf(box) - 12,
-      align: 1,
-      rows: [middleOf(box), bottomOf(box), box.y],
-      within: { min: layout.log.x - 20, max: rightOf(box) - 4 },
-    },
-  ];
+  const placed = room.label({ tone, wordings: texts.map((text) => [text]) });
+  const { headline: tooltip } = event;
+  return placed
+    ? [{ ...placed, key: `note ${brokerId}`, testId: 'note', look: 'note', tooltip }]
+    : [];
 }
 
 function noteText(

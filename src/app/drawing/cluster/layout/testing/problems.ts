@@ -1,6 +1,6 @@
 /** What makes a still of the cluster view hard to read. It looks only at the shapes. */
 import { grow } from '../../../../ui/layout/geometry';
-import { SIGN_RADIUS } from '../../../stage/layout/links';
+import { SIGN_RADIUS } from '../../../stage/layout/sizes';
 import {
   collisionsOf,
   labelPart,
@@ -22,7 +22,7 @@ function wordParts({
   isrKey,
 }: ClusterPicture): readonly Part[] {
   return [
-    ...rows.flatMap(({ texts, box }) => textParts(texts, box)),
+    ...rows.flatMap(({ head, texts, box }) => textParts([...head.texts, ...texts], box)),
     ...columns.flatMap(({ heading, box }) => textParts(heading.slice(1), box)),
     ...cards.flatMap(({ heading, rows: own, box }) =>
       textParts([...heading, ...own.flatMap(({ texts }) => texts)], box),

@@ -1,5 +1,4 @@
 /** Finds what jumps between two pictures. It knows no kind of mark: whatever has a position in the data is followed. */
-import { pointAlong, type Path } from '../paths';
 import { keyOf } from '../tween';
 import type { Drawn } from './pictures';
 
@@ -10,7 +9,7 @@ interface Seen {
 export type Objects = ReadonlyMap<string, Seen>;
 
 /** These say how marks are placed and how they move. */
-const NOT_DRAWN = new Set(['layout', 'columns', 'enters', 'leaves', 'bend']);
+const NOT_DRAWN = new Set(['layout', 'columns', 'enters', 'leaves', 'bend', 'request']);
 const GEOMETRY = ['x', 'y', 'width', 'height', 'top', 'bottom'];
 
 export function objectsIn(picture: Drawn): Objects {
@@ -25,8 +24,6 @@ export function objectsIn(picture: Drawn): Objects {
     if (typeof value !== 'object' || value === null) return;
     const fields: Record<string, unknown> = { ...value };
     const opacity = inherited * Number(fields['opacity'] ?? 1);
-    if ('reach' in fields)
-      Object.assign(fields, pointAlong(fields['line'] as Path, Number(fields['reach'])));
     if ('x' in fields && opacity > 0.001) {
       if (objects.has(name)) throw new Error(`${name} is drawn twice`);
       objects.set(name, { numbers: GEOMETRY.map((field) => Number(fields[field] ?? 0)), opacity });

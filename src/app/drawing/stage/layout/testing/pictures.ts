@@ -1,6 +1,11 @@
+import { range } from 'd3';
+import fc from 'fast-check';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
 import type { BrokerId } from '#core/ids';
+import { defined } from '#core/testing/defined';
+import { modelOf } from '#models/index';
+import { anyWalk, walk } from '#models/kafka/testing/walk';
 import { scenarios } from '#content/catalogue';
 import { kafkaDefaults, settingsOf } from '#models/kafka/defaults';
 import type { Placement } from '#models/kafka/zones/placement';
@@ -148,4 +153,25 @@ export function pictureOf(
   return picturesIn({ ...moment, phase: phaseOf(moment) }, size, { selected })(
     motionOf(moment).share,
   );
+}
+
+/** The frames of a sandbox of `count` brokers, in which a seeded user causes random faults. */
+export async function sandboxFrames(count: number, seed: number): Promise<readonly FrameData[]> {
+  const brokers = range(1, count + 1);
+  const config = {
+    ...modelOf('kafka').defaultConfig,
+    brokers,
+    minInsyncReplicas: Math.min(2, count),
+    replicaLagTimeMaxMs: 6_000,
+    kafka: kafkaDefaults(brokers),
+    clients: {
+      producers: [{ client: 'producer', intervalMs: 2_000 }],
+      consumers: [{ client: 'consumer', polling: true }],
+    },
+  };
+  const { wishes } = defined(fc.sample(anyWalk(14, fc.constant(config)), { seed, numRuns: 1 })[0]);
+  const track = await openTrack('kafka', config);
+  for (const command of walk(config, wishes).commands) track.perform(command);
+  const frames = track.frames({ from: 0, to: Math.min(track.frameCount, 1_500) });
+  return framesWithPassages(track, frames, { columns: 16, script: scriptOf(null, track, 0) });
 }

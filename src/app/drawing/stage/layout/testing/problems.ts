@@ -1,12 +1,18 @@
-/** What makes a still hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
+/** What makes a picture hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
 import { endsOf, isFetch } from '#core/flight';
 import type { FrameData } from '#worker/protocol/index';
-import { grow, type Box } from '../../../../ui/layout/geometry';
-import { boxAt, square } from '../free-space';
-import { intersects, overlapArea, textBox, type Label, type Text } from '../labels';
-import { SIGN_RADIUS } from '../links';
-import { pointAlong } from '../paths';
+import { boxAt, grow, square, type Box } from '../../../../ui/layout/geometry';
+import {
+  intersects,
+  LINE_HEIGHT,
+  overlapArea,
+  textBox,
+  widthOf,
+  type Label,
+  type Text,
+} from '../labels';
 import type { RequestMark } from '../requests';
+import { SIGN_RADIUS } from '../sizes';
 import type { Drawn } from './pictures';
 
 export interface Part {
@@ -14,8 +20,6 @@ export interface Part {
   readonly box: Box;
   /** The box that it must stay in, if that is not just the stage. */
   readonly inside?: Box | undefined;
-  /** The broker that a note is about. */
-  readonly row?: number;
 }
 
 export function textParts(texts: readonly Text[], inside?: Box): readonly Part[] {
@@ -27,52 +31,46 @@ function wordsIn(texts: readonly Text[]): string {
 }
 
 export function requestPart(request: RequestMark): Part {
-  return { name: wordsIn(request.texts) || 'envelope', box: boxAt(request, request) };
+  return { name: wordsIn(request.texts) || request.form, box: boxAt(request, request) };
 }
 
 export function labelPart({ lines, box }: Label): Part {
   return { name: lines.map(({ text }) => text).join(' '), box };
 }
 
-/** The notes, each with the row that it belongs to. */
-function notesIn({ labels, lanes }: Drawn): readonly Part[] {
-  return labels.flatMap((label) => {
-    const lane = lanes.find(({ brokerId }) => label.key === `${label.testId} ${brokerId}`);
-    return lane === undefined ? [] : { ...labelPart(label), row: lane.brokerId };
-  });
+function shown<Mark extends { readonly counted: number }>(marks: readonly Mark[]): readonly Mark[] {
+  return marks.filter(({ counted }) => counted === 0);
 }
 
-/** Everything with words. */
+function labelsIn({ labels, watermarks }: Drawn): readonly Label[] {
+  return [...labels, ...watermarks.flatMap(({ flag }) => flag ?? [])];
+}
+
+/** Everything with words, but the cards. */
 function wordParts(picture: Drawn): readonly Part[] {
-  const notes = notesIn(picture);
+  const { bar, lanes, comparisons, requests } = picture;
   return [
     ...textParts(picture.ruler),
-    ...(picture.bar === null
-      ? []
-      : [
-          { name: picture.bar.label.text, box: picture.bar.button },
-          ...textParts([picture.bar.name]),
-        ]),
-    ...picture.cards.flatMap(({ heading, rows, box }) =>
-      textParts([...heading, ...rows.flatMap(({ texts }) => texts)], box),
+    ...(bar === null ? [] : [{ name: bar.label.text, box: bar.button }, ...textParts([bar.name])]),
+    ...lanes.flatMap(({ head, epoch, details, elsewhere, box }) =>
+      textParts([...head.texts, ...epoch, ...details, ...(elsewhere ? [elsewhere] : [])], box),
     ),
-    ...picture.lanes.flatMap(({ head, details, elsewhere, box }) =>
-      textParts([...head, ...details, ...(elsewhere === null ? [] : [elsewhere])], box),
-    ),
-    ...picture.watermarks.flatMap(({ flag }) => (flag === null ? [] : labelPart(flag))),
-    ...picture.labels.map(labelPart).filter(({ box }) => !notes.some((note) => note.box === box)),
-    ...notes,
+    ...labelsIn(picture).map(labelPart),
     ...[...picture.progress, ...picture.conditions].flatMap(({ texts }) => textParts(texts)),
-    ...picture.comparisons.map(({ box, texts }) => ({ name: wordsIn(texts), box })),
-    ...picture.requests.map(requestPart),
+    ...comparisons.map(({ box, texts }) => ({ name: wordsIn(texts), box })),
+    ...shown(requests).map(requestPart),
   ];
+}
+
+function cardTexts({ heading, rows, box }: Drawn['cards'][number]): readonly Part[] {
+  return textParts([...heading, ...rows.flatMap(({ texts }) => texts)], box);
 }
 
 function isInside(box: Box, outer: Box): boolean {
   return overlapArea(box, grow(outer, 1)) >= box.width * box.height - 0.01;
 }
 
-/** Parts have text, which nothing may cover. Marks may cross each other. */
+/** No part may cover another, or a mark. Marks may cross each other. */
 export function collisionsOf(parts: readonly Part[], marks: readonly Part[], stage: Box): string[] {
   const problems = [...parts, ...marks]
     .filter(({ box, inside = stage }) => !isInside(box, inside) || !isInside(box, stage))
@@ -87,60 +85,117 @@ export function collisionsOf(parts: readonly Part[], marks: readonly Part[], sta
   return problems;
 }
 
-/** `notesMax` is the most notes that a row may have: a ring, and one other. */
-export function problemsOf(picture: Drawn, notesMax = 2): readonly string[] {
-  const { layout, lanes, fetches, gates, links } = picture;
-  const stage = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const parts: readonly Part[] = [
-    ...wordParts(picture),
-    ...lanes.flatMap(({ cells, box: inside }) =>
-      cells.map(({ text, box, truncated }) => ({
-        name: `record ${text}`,
-        box,
-        inside: truncated ? stage : inside,
-      })),
+/** The texts that leave their label, card, request or comparison. This holds between two frames too. */
+export function overflowsOf(picture: Drawn): readonly string[] {
+  const isSeen = ({ opacity = 1 }: { opacity?: number }): boolean => opacity > 0.05;
+  const partsOf = (texts: readonly Text[], box: Box) => textParts(texts.filter(isSeen), box);
+  return [
+    ...labelsIn(picture).map(({ lines, box, ringSize = 0, isRingAbove = false }) => {
+      const [width, height] = isRingAbove ? [0, ringSize] : [ringSize, 0];
+      const needed = {
+        width: width + Math.max(...lines.map(widthOf)),
+        height: height + lines.length * LINE_HEIGHT,
+      };
+      return { name: lines[0]?.text, box: { ...box, ...needed }, inside: box };
+    }),
+    ...picture.cards.flatMap(({ heading, rows, box }) =>
+      partsOf([...heading, ...rows.filter(isSeen).flatMap(({ texts }) => texts)], box),
     ),
-    ...fetches.map((fetch) => ({
-      name: fetch.key,
-      box: boxAt(pointAlong(fetch.line, fetch.reach), fetch),
+    ...picture.requests.flatMap((each) => partsOf(each.texts, boxAt({ x: 0, y: 0 }, each))),
+    // The two epochs come from their owners, in hexagons of their own.
+    ...picture.comparisons.flatMap(({ texts, box }) =>
+      partsOf(
+        texts.filter(({ shape }) => shape === undefined),
+        box,
+      ),
+    ),
+  ].flatMap(({ name, box, inside = box }) =>
+    isInside(box, inside) ? [] : `${name} leaves its box`,
+  );
+}
+
+/** What overlaps on a whole frame. By design, a fetch stands in its own empty slot or card, or on the bars, and a gate on its receiver's edge. */
+export function problemsOf(picture: Drawn): readonly string[] {
+  const { layout, lanes, cards, fetches, gates, links, labels, crown } = picture;
+  const stage = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const trays = shown(fetches).map((fetch) => ({ name: fetch.key, box: boxAt(fetch, fetch) }));
+  const consumer = cards.find(({ name }) => name === 'consumer');
+  const atHome = trays.filter(
+    ({ name, box }) => name.startsWith('Fetch client') && consumer && isInside(box, consumer.box),
+  );
+  const crowns = [crown ?? [], ...lanes.map((lane) => lane.crown ?? [])].flat();
+  const things: readonly Part[] = [
+    ...wordParts(picture),
+    ...lanes.flatMap(({ brokerId, head, cells, slot, edges, box: inside }) => [
+      { name: `badge ${brokerId}`, box: boxAt(head.badge, square(2 * head.badge.size)), inside },
+      ...cells.map(({ text, box }) => ({ name: `record ${text}`, box, inside })),
+      ...edges.map((edge) => ({
+        name: `edge ${brokerId}`,
+        box: boxAt(edge, edge.highWatermark === null ? { width: 6, height: 12 } : square(28)),
+        inside,
+      })),
+      ...(slot === null ||
+      trays.some(({ name, box }) => name.startsWith(`Fetch ${brokerId} `) && intersects(box, slot))
+        ? []
+        : [{ name: `slot ${brokerId}`, box: slot, inside }]),
+    ]),
+    ...crowns.map((each) => ({
+      name: 'a crown',
+      box: boxAt(each, { width: 16 * each.size, height: 10 * each.size }),
     })),
-  ];
-  const marks: readonly Part[] = [
+    ...trays.filter((tray) => !atHome.includes(tray)),
     ...links.flatMap((link) =>
       link.state === 'open'
         ? []
         : { name: link.description, box: boxAt(link, square(2 * SIGN_RADIUS)) },
     ),
-    ...gates.map((gate) => ({
-      name: 'a gate',
-      box: boxAt(
-        gate,
-        gate.isUpright ? { width: 2, height: gate.size } : { width: gate.size, height: 0 },
-      ),
-    })),
   ];
-  const problems = collisionsOf(parts, marks, stage);
-  const notes = notesIn(picture);
-  for (const { brokerId, box } of lanes) {
-    const own = notes.filter(({ row }) => row === brokerId);
-    if (own.length > notesMax) problems.push(`broker ${brokerId} has too many notes`);
-    for (const note of own)
-      if (!intersects(note.box, grow(box, 3))) problems.push(`${note.name} is not at its row`);
-  }
-  return problems;
+  const bars = gates.map(({ x, y, size, isUpright }) => ({
+    name: 'a gate',
+    box: boxAt({ x, y }, isUpright ? { width: 4, height: size } : { width: size, height: 4 }),
+  }));
+  const notes = lanes.flatMap(({ brokerId, box }) => {
+    const own = labels.filter(({ key, testId }) => key === `${testId} ${brokerId}`);
+    return [
+      ...(own.length > 1 ? [`broker ${brokerId} has too many notes`] : []),
+      ...own.flatMap((note) => (isInside(note.box, box) ? [] : `${note.key} is not in its row`)),
+    ];
+  });
+  return [
+    ...collisionsOf(
+      [
+        ...things,
+        ...cards,
+        ...(picture.miniMap ? [{ name: 'the mini-map', box: picture.miniMap.bar }] : []),
+      ],
+      [],
+      stage,
+    ),
+    ...collisionsOf([...things, ...bars], [], stage).filter((problem) =>
+      problem.includes('a gate'),
+    ),
+    ...collisionsOf(
+      [...cards, ...lanes.map(({ brokerId, box }) => ({ name: `row ${brokerId}`, box }))],
+      [],
+      stage,
+    ),
+    ...cards.flatMap((card) => collisionsOf(cardTexts(card), atHome, stage)),
+    ...overflowsOf(picture),
+    ...notes,
+  ];
 }
 
 /** The words on the stage, without numbers and records. */
 export function wordsOn(picture: Drawn): readonly string[] {
   const values = new Set(picture.lanes.flatMap(({ cells }) => cells.map(({ text }) => text)));
-  return wordParts(picture)
+  return [...wordParts(picture), ...picture.cards.flatMap(cardTexts)]
     .flatMap(({ name }) => name.replace(/“[^”]*”/g, '').split(' '))
     .filter((word) => /\p{L}/u.test(word) && !values.has(word));
 }
 
-/** The fetches, proposals and parts of a rejection that a frame has, and that found no room. */
+/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. */
 export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
-  const drawn = [...picture.fetches, ...picture.requests.filter(({ form }) => form !== 'envelope')];
+  const drawn = [...picture.fetches, ...picture.requests];
   const errors = errorsIn(picture);
   return transition.flights.flatMap(({ key, message, check }) => {
     const isDown = view.brokers.some(

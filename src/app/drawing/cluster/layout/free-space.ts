@@ -1,19 +1,14 @@
-import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { intersects } from './labels';
-
-export type Size = Pick<Box, 'width' | 'height'>;
+import { bottomOf, clamp, grow, rightOf, type Box, type Size } from '../../../ui/layout/geometry';
+import { intersects } from '../../stage/layout/labels';
 
 const CLEARANCE = 3;
 
-export function boxAt({ x, y }: Point, { width, height }: Size): Box {
-  return { x: x - width / 2, y: y - height / 2, width, height };
+interface Limits {
+  readonly reach: number;
+  readonly avoids?: readonly Box[];
 }
 
-export function square(size: number): Size {
-  return { width: size, height: size };
-}
-
-/** The room that is left in a keyframe. Each mark takes its place in turn, which is why nothing covers text. */
+/** The room that the grid leaves. The cluster view has no wires, so each message takes the nearest free place. */
 export class FreeSpace {
   private readonly taken: Box[] = [];
   readonly area: Box;
@@ -22,33 +17,20 @@ export class FreeSpace {
     this.area = { x: 1, y: 1, width: width - 2, height: height - 2 };
   }
 
-  get obstacles(): readonly Box[] {
-    return this.taken;
-  }
-
   take(...boxes: readonly Box[]): void {
     this.taken.push(...boxes);
   }
 
-  isFree(box: Box): boolean {
-    const { area } = this;
-    const isInside =
-      box.x >= 0 && box.y >= 0 && rightOf(box) <= rightOf(area) && bottomOf(box) <= bottomOf(area);
-    return isInside && !this.taken.some((other) => intersects(box, other));
-  }
-
   /** The free place nearest to `wanted`, at most `reach` away; null if there is none. */
-  nearest(
-    wanted: Box,
-    limits: { reach?: number; within?: Box; avoids?: readonly Box[] } = {},
-  ): Box | null {
-    const { within = this.area, avoids = [] } = limits;
+  private nearest(wanted: Box, limits: Limits): Box | null {
+    const { area: within } = this;
+    const { avoids = [] } = limits;
     const { width, height } = wanted;
     const xs = { min: within.x, max: rightOf(within) - width };
     const ys = { min: within.y, max: bottomOf(within) - height };
     if (xs.max < xs.min || ys.max < ys.min) return null;
-    let distance = limits.reach ?? Infinity;
-    const reached = distance === Infinity ? within : grow(wanted, distance + CLEARANCE);
+    let distance = limits.reach;
+    const reached = grow(wanted, distance + CLEARANCE);
     const boxes = [...this.taken, ...avoids].filter(
       (box) => intersects(box, within) && intersects(box, reached),
     );
@@ -74,10 +56,7 @@ export class FreeSpace {
   }
 
   /** Takes a place for the first of some ever smaller forms that finds one. */
-  place<Form extends { readonly box: Box }>(
-    forms: readonly Form[],
-    limits?: Parameters<FreeSpace['nearest']>[1],
-  ): Form | null {
+  place<Form extends { readonly box: Box }>(forms: readonly Form[], limits: Limits): Form | null {
     for (const form of forms) {
       const box = this.nearest(form.box, limits);
       if (box === null) continue;

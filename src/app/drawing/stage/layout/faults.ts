@@ -1,0 +1,81 @@
+/** The faults of the network, and what is said about them. No geometry. */
+import { groups } from 'd3';
+import type { BrokerId, EndPoint } from '#core/ids';
+import type { LinkView } from '#core/view';
+import { listed, nodeNamed } from '#i18n/words';
+import { traffic as t } from '../messages/traffic';
+import { seconds, type View } from './replicas';
+
+export interface Fault {
+  readonly from: EndPoint;
+  readonly to: EndPoint;
+  readonly state: 'cut' | 'held' | 'slow';
+  readonly oneWay: boolean;
+  /** The end that is cut off, and the other one. */
+  readonly owner: EndPoint;
+  readonly peer: EndPoint;
+  readonly words: string;
+}
+
+export function faultsOf({ links }: View): readonly Fault[] {
+  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
+  const blame = (end: EndPoint): number =>
+    typeof end === 'number'
+      ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
+      : -1;
+  return links.flatMap((link, index): Fault[] => {
+    const { from, to, delayMs } = link;
+    const backAt = links.findIndex((other) => other.from === to && other.to === from);
+    const back = links[backAt];
+    const oneWay = back?.state !== link.state || back.delayMs !== delayMs;
+    if (!oneWay && backAt < index) return [];
+    const [owner, peer] = blame(from) > blame(to) ? [from, to] : [to, from];
+    const state = link.state === 'open' ? 'slow' : link.state;
+    return [{ from, to, owner, peer, oneWay, state, words: wordsOf(link, oneWay) }];
+  });
+}
+
+function wordsOf({ state, delayMs }: LinkView, oneWay: boolean): string {
+  if (state === 'open') return t().delayed(seconds(delayMs ?? 0));
+  if (state !== 'cut') return t().messagesHeld;
+  return oneWay ? t().messagesLost : t().disconnected;
+}
+
+/** What a broker's row says about the faults that cut it off, in ever shorter words; none if there are none. */
+export function faultWordings(view: View, brokerId: BrokerId): readonly (readonly string[])[] {
+  const own = faultsOf(view).filter(({ owner }) => owner === brokerId);
+  const kinds = groups(own, ({ words }) => words).slice(0, 2);
+  if (kinds.length === 0) return [];
+  const full = kinds.map(([words, faults]) => {
+    const [first] = faults;
+    if (faults.length === 1 && first?.oneWay === true)
+      return t().faultOnTheWay(words, nodeNamed(first.from), nodeNamed(first.to));
+    const peers = faults.map(({ peer }) => peer);
+    if (first?.state !== 'cut' || first.oneWay)
+      return t().faultWith(words, listed(peers.map(nodeNamed)));
+    const isIsolated = view.brokers.every(
+      ({ brokerId: id }) => id === brokerId || peers.includes(id),
+    );
+    return isIsolated && peers.includes('controller')
+      ? t().isolated
+      : t().disconnectedFrom(listed(peers.map(nodeNamed)));
+  });
+  const peers = listed([...new Set(own.map(({ peer }) => nodeNamed(peer)))]);
+  const isUnreachable =
+    kinds.length > 1 &&
+    own.every(({ state, oneWay, from }) => state !== 'slow' && (!oneWay || from === brokerId));
+  return [
+    isUnreachable ? [t().cannotReach(peers)] : full,
+    kinds.map(([words]) => words),
+    kinds.slice(0, 1).map(([words]) => words),
+    ...(own.some(({ state, oneWay }) => state === 'cut' && !oneWay) ? [[t().cutOff]] : []),
+  ];
+}
+
+export function describeFault({ from, to, oneWay, words }: Fault): string {
+  return (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words);
+}
+
+export function hasFault({ links }: View, ends: readonly EndPoint[]): boolean {
+  return links.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+}

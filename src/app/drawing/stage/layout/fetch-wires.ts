@@ -1,0 +1,235 @@
+/**
+ * A follower's wire leads from its empty slot to the same offset under the leader's log. It is straight, and turns corners where
+ * records are in its way.
+ *
+ *     leader        a   _
+ *                      |?| |?|       Fetches for one offset wait side by side, and share a place when the row ends.
+ *     follower      a   o   |
+ *     follower      a   o---'
+ *     cut off       o--|?|(x)'       A faulty link has its sign in the follower's own row.
+ */
+import { groups, sort } from 'd3';
+import { faultyLinkOf, stateOf } from '#engine/playback/route';
+import { endsOf, type Flight } from '#core/flight';
+import type { BrokerId, Offset } from '#core/ids';
+import { holdsMessages } from '#core/link';
+import { brokerOf } from '#core/view';
+import { bottomOf, middleOf, rightOf, type Point, type Size } from '../../../ui/layout/geometry';
+import type { Backdrop } from './backdrop';
+import { cellBox, columnX } from './columns';
+import { faultsOf, hasFault } from './faults';
+import { centerOf, textBox } from './labels';
+import { laneOf } from './layout';
+import { rounded, type Path } from './paths';
+import { roleOf } from './replicas';
+import type { Lane } from './rows';
+import { ROW, SIGN_RADIUS } from './sizes';
+
+export interface FetchWire {
+  readonly follower: BrokerId;
+  readonly broker: BrokerId;
+  readonly flights: readonly Flight[];
+  readonly offset: Offset;
+  readonly line: Path;
+  /** Where a fetch rests in the follower's row, beyond the sign of a fault, and at the broker; null where there is no room for one. */
+  readonly stop: Point | null;
+  readonly beyond: Point | null;
+  readonly end: Point | null;
+  /** The place for the sign of a fault. */
+  readonly sign: Point | null;
+}
+
+/** How much of a row the fetches leave to its labels: where its log's level and its progress are free from, and its notes end. */
+export interface RowUse {
+  log: number;
+  progress: number;
+  notesEnd: number;
+}
+
+/** Between a wire and what it passes. */
+const CLEARANCE = 9;
+/** The part of a fetch's leader epoch that stands out to its right. */
+const EPOCH_WIDTH = 15;
+
+/** The size of a fetch, and the room beside it for its leader epoch. A small one has that inside. */
+export function fetchSize({ layout, emphasis }: Backdrop): Size & { readonly beside: number } {
+  const lane = layout.fetchesEnd - layout.log.x - layout.log.width;
+  const height = Math.min(32, layout.rows.progress - 7, lane - 6);
+  const isLarge = layout.rows.progress > ROW.progress.low && lane >= 58;
+  const beside = isLarge && emphasis.coloursEpochs ? EPOCH_WIDTH : 0;
+  return { width: Math.max(26, height + (isLarge ? 6 : 2)), height, beside };
+}
+
+export function fetchOffset({ message }: Flight, { view }: Backdrop): Offset {
+  const asked = message.handling?.request ?? message.summary;
+  if (asked.says === 'fetchFrom' || asked.says === 'readFrom') return asked.offset;
+  const follower = view.brokers.find(({ brokerId }) => brokerId === message.to);
+  return message.records[0]?.offset ?? follower?.log.endOffset ?? 0;
+}
+
+/** Who fetches from whom, whether or not a fetch is under way. The nearest follower below a broker comes first. */
+function pairsOf(flights: readonly Flight[], backdrop: Backdrop) {
+  const { view, layout } = backdrop;
+  const sent = groups(flights, ({ message }) => Object.values(endsOf(message)).join());
+  const pairs = view.brokers.flatMap((follower) =>
+    view.brokers.flatMap((broker) => {
+      const { brokerId, internals, believes, log } = follower;
+      const ends = [brokerId, broker.brokerId];
+      const [, own = []] = sent.find(([key]) => key === ends.join()) ?? [];
+      const follows =
+        internals === null
+          ? view.partition.leader === broker.brokerId
+          : internals.role === 'follower' && believes?.leader === broker.brokerId;
+      // A deposed leader still expects the fetches that a fault keeps from it.
+      const isExpected = roleOf(view, broker) === 'deposed' && hasFault(view, ends);
+      const [from, to] = ends.map((id) => laneOf(layout, id));
+      if (!from || !to || from === to || !(follows || isExpected || own.length > 0)) return [];
+      const rows = from.index - to.index;
+      const offset = own[0] ? fetchOffset(own[0], backdrop) : log.endOffset;
+      return { from, to, flights: own, offset, rank: rows > 0 ? rows : layout.lanes.length - rows };
+    }),
+  );
+  return sort(pairs, ({ rank }) => rank);
+}
+
+export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
+  const { view, layout, columns, lanes } = backdrop;
+  const { width, beside } = fetchSize(backdrop);
+  const slotOf = (lane: Lane) =>
+    cellBox(columns, lane, brokerOf(view, lane.brokerId)?.log.endOffset ?? 0);
+  const uses = layout.lanes.map((lane): RowUse => {
+    const { cells = [], elsewhere = null } = lanes[lane.index] ?? {};
+    const boxes = [slotOf(lane), ...cells.map(({ box }) => box)];
+    const log = Math.max(...[...boxes, ...(elsewhere ? [textBox(elsewhere)] : [])].map(rightOf));
+    return { log, progress: log, notesEnd: rightOf(lane.box) };
+  });
+  const useOf = ({ index }: Lane): RowUse => uses[index] ?? { log: 0, progress: 0, notesEnd: 0 };
+  /** The next place after a row's log; null if the row has no room for it. */
+  const next = (lane: Lane, size: number, kept = 0): Point | null => {
+    const use = useOf(lane);
+    if (use.log + size + kept + 3 > layout.fetchesEnd) return null;
+    use.log += size + Math.min(CLEARANCE, layout.fetchesEnd - use.log - size - kept - 1);
+    return { x: use.log - size / 2, y: lane.middleY };
+  };
+
+  // A broker that is cut off from all others has one sign, in its own row, where their wires have joined.
+  const faults = faultsOf(view).filter(({ oneWay, state }) => !oneWay && state === 'cut');
+  const cutOff = layout.lanes.filter(({ brokerId, progress }) => {
+    const peers = faults.filter(
+      ({ owner, peer }) => owner === brokerId && typeof peer === 'number',
+    );
+    return progress !== null && peers.length > 1 && peers.length === view.brokers.length - 1;
+  });
+  const signed = new Set<string>();
+  const pairs = pairsOf(flights, backdrop).map((pair) => {
+    const { from, to } = pair;
+    const ends = [from.brokerId, to.brokerId];
+    // Two brokers that each think they lead have one link, and so one sign.
+    const isCutOff = cutOff.includes(to);
+    const isFaulty =
+      !isCutOff && hasFault(view, ends) && signed.size < signed.add(sort(ends).join()).size;
+    const isInSlot = lanes[from.index]?.slot !== null;
+    const home = isInSlot ? centerOf(slotOf(from)) : { x: useOf(from).log + 6, y: from.middleY };
+    const needsStop = isFaulty || !isInSlot || stateOf(view, from.brokerId) === 'paused';
+    const stop = needsStop ? next(from, width + beside, isFaulty ? 2 * SIGN_RADIUS + 4 : 0) : null;
+    const sign = isFaulty ? next(from, 2 * SIGN_RADIUS) : null;
+    const back = faultyLinkOf({ from: to.brokerId, to: from.brokerId }, view);
+    const holdsResponses = back !== undefined && (back.state === 'open' || holdsMessages(back));
+    const beyond = sign !== null && holdsResponses ? next(from, width + beside) : null;
+    const isDirect = isInSlot && stop === null && sign === null && from.index > to.index;
+    const rest = stop === null ? (isInSlot ? home : null) : { ...stop, x: stop.x - beside / 2 };
+    const isBroken =
+      !isCutOff &&
+      view.links.some(
+        (link) =>
+          link.state !== 'open' && ends.every((end) => end === link.from || end === link.to),
+      );
+    return { ...pair, home, stop: rest, sign, beyond, isDirect, isBroken };
+  });
+
+  type Pair = (typeof pairs)[number];
+  const lastX = layout.fetchesEnd - 1;
+  /** The rows whose logs a wire has to pass. */
+  const passedBy = ({ from, to, isDirect }: Pair): readonly Lane[] =>
+    layout.lanes
+      .slice(Math.min(from.index, to.index), Math.max(from.index, to.index) + 1)
+      .filter((lane) =>
+        lane === from ? !isDirect : lane !== to || (from.index < to.index && to.progress !== null),
+      );
+  const clearOf = (pair: Pair): number =>
+    Math.min(
+      lastX,
+      Math.max(pair.home.x, ...passedBy(pair).map((lane) => useOf(lane).log + CLEARANCE)),
+    );
+
+  const ends = new Map<object, Point | null>();
+  for (const [to, own] of groups(pairs, (pair) => pair.to)) {
+    let last: Point | null = null;
+    const limit = lastX - (cutOff.includes(to) ? width / 2 + beside + SIGN_RADIUS + 2 : 0);
+    for (const pair of sort(
+      own,
+      ({ isBroken }) => isBroken,
+      ({ offset }) => offset,
+    )) {
+      // No fetch gets through a broken link, so its wire takes the shortest way.
+      const under = pair.isBroken
+        ? clearOf(pair)
+        : columnX(columns, pair.offset) + columns.cellWidth / 2;
+      const step = Math.max(width + beside + 5, (columns.cellWidth + width) / 2 + CLEARANCE + 3);
+      const x: number = Math.max(
+        under,
+        last === null ? 0 : last.x + (under > last.x ? width + beside + 2 : step),
+      );
+      if (to.progress === null) last = next(to, width + 2 * beside) ?? last;
+      else if (last === null || x <= limit) last = { x, y: middleOf(to.progress) + 1 };
+      ends.set(pair, last);
+      useOf(to).progress = Math.max(useOf(to).progress, (last?.x ?? 0) + width / 2 + beside);
+    }
+  }
+
+  const joints = new Map(
+    cutOff.map((lane) => {
+      const clear = pairs.flatMap((pair) => (pair.to === lane ? clearOf(pair) : []));
+      return [lane, Math.min(lastX, Math.max(useOf(lane).progress + SIGN_RADIUS + 4, ...clear))];
+    }),
+  );
+  // Lines of internals under a log leave a wire only the row's end.
+  const keepsRight =
+    layout.rows.notesBelow > ROW.note.twoLines ||
+    (layout.hasConditions && layout.rows.notesBelow > 0);
+  const wires = pairs.map((pair): FetchWire => {
+    const { from, to, home } = pair;
+    const end = ends.get(pair) ?? null;
+    const target = end ?? { x: useOf(to).log, y: to.middleY };
+    const isBelow = from.index > to.index;
+    const passed = passedBy(pair);
+    const joint = joints.get(to);
+    const x = keepsRight ? lastX : (joint ?? Math.min(lastX, Math.max(target.x, clearOf(pair))));
+    const isFromGap = isBelow && !keepsRight && joint === undefined && to.progress !== null;
+    const y = isFromGap && x !== target.x ? bottomOf(to.box) + 3 : target.y;
+    for (const lane of passed) useOf(lane).log = Math.max(useOf(lane).log, x);
+    if (!isFromGap)
+      useOf(to).progress = Math.max(
+        useOf(to).progress,
+        x + (joint === undefined ? 0 : SIGN_RADIUS),
+      );
+    for (const lane of layout.lanes.slice(
+      Math.min(from.index, to.index),
+      Math.max(from.index, to.index),
+    ))
+      useOf(lane).notesEnd = Math.min(
+        useOf(lane).notesEnd,
+        lane === to && isFromGap ? target.x : x,
+      );
+    const line = rounded([home, { ...home, x }, { x, y }, { ...target, y }, target]);
+    return {
+      ...pair,
+      follower: from.brokerId,
+      broker: to.brokerId,
+      line,
+      end,
+      sign: joint === undefined ? pair.sign : { x, y },
+    };
+  });
+  return { wires, uses };
+}

@@ -1,0 +1,151 @@
+/**
+ * The head of a broker's row, in one design at every size and in both views.
+ *
+ *     crown
+ *     ( 1 )  Broker 1
+ *            Leader
+ */
+import type { BrokerId } from '#core/ids';
+import { hasHalted } from '#core/log-dir-view';
+import type { FrameData } from '#worker/protocol/index';
+import { clamp, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { logDirs } from '../messages/log-dirs';
+import { stage as t } from '../messages/stage';
+import { fitted, widthOf, wrapped, type Line, type Text, type Tone } from './labels';
+import { isDown, roleOf, seconds, type Broker, type Role, type View } from './replicas';
+import { withZone } from './zones';
+
+const SIZES = {
+  large: {
+    radius: 19,
+    padding: 14,
+    nameSize: 17,
+    lineHeight: 20,
+    least: { width: 160, height: 66 },
+  },
+  medium: { radius: 13, padding: 5, nameSize: 15, lineHeight: 16, least: { width: 0, height: 44 } },
+  small: { radius: 10.5, padding: 6, nameSize: 14, lineHeight: 16, least: { width: 0, height: 0 } },
+};
+
+const NARROW_RADIUS = 8;
+
+export type HeadSize = (typeof SIZES)['large'];
+
+export function headSizeFor({ width, height }: Pick<Box, 'width' | 'height'>): HeadSize {
+  const fitting = Object.values(SIZES).find(
+    ({ least }) => width >= least.width && height >= least.height,
+  );
+  return fitting ?? SIZES.small;
+}
+
+export interface Head {
+  readonly key: 'head';
+  /** The circle with the broker's number, or with the sign of a process that does not run. */
+  readonly badge: Point & { readonly size: number };
+  readonly sign: 'cross' | 'pause' | null;
+  readonly texts: readonly Text[];
+}
+
+/** Something that a head says under the name. */
+export interface Status extends Line {
+  /** Ever shorter ways to say it. */
+  readonly shorter?: readonly string[];
+}
+
+export function badgeIn(box: Box, { radius, padding }: HeadSize): Head['badge'] {
+  return { x: box.x + padding + radius, y: middleOf(box) + radius * 0.3, size: radius };
+}
+
+/** Where a crown stands on a badge. */
+export function crownOn({ x, y, size }: Head['badge']): Point & { readonly size: number } {
+  const scale = Math.min(1.3, size / 13);
+  return { x, y: y - size - 5 * scale - 1, size: scale };
+}
+
+/** `box` is the head's room. What does not fit is left out, beginning with the last status. */
+export function headIn(
+  box: Box,
+  given: {
+    brokerId: BrokerId;
+    size: HeadSize;
+    statuses: readonly Status[];
+    state?: Broker['state'];
+    zones?: View['zones'];
+  },
+): Head {
+  const { brokerId, size, statuses, state, zones = [] } = given;
+  const usual = badgeIn(box, size);
+  const beside = usual.x + size.radius + Math.max(4, size.padding * 0.7);
+  const name = { text: t().broker(brokerId), bold: true, size: size.nameSize };
+  const title = [name, { ...name, size: 14 }].find(
+    (line) => beside + widthOf(line) <= rightOf(box),
+  );
+  // In a head too narrow for the name, the badge takes its line.
+  const x = title ? beside : box.x + size.padding;
+  const room = rightOf(box) - x;
+  const maxLines = clamp(Math.floor(box.height / size.lineHeight), { min: 2, max: 4 });
+  const lines: Line[] = [title ?? { ...name, size: 14, text: `${brokerId}` }];
+  // The zone keeps its line where there are three.
+  const most = zones.length > 0 && maxLines > 2 ? maxLines - 1 : maxLines;
+  for (const { shorter = [], ...status } of statuses) {
+    const wordings = [status.text, ...shorter].map((text) => wrapped({ ...status, text }, room));
+    const own = wordings.find(
+      (each) => lines.length + each.length <= most && each.every((line) => widthOf(line) <= room),
+    );
+    const last = fitted({ ...status, text: shorter.at(-1) ?? status.text }, room);
+    lines.push(...(own ?? (lines.length < most ? [last] : [])));
+  }
+  const all = withZone(lines, { zones, brokerId, room, maxLines });
+  const yOf = (line: number): number =>
+    middleOf(box) + (line - (all.length - 1) / 2) * size.lineHeight;
+  const texts = all.flatMap((phrases, line) =>
+    phrases.map(({ indent = 0, ...phrase }): Text => ({ ...phrase, x: x + indent, y: yOf(line) })),
+  );
+  const sign = state === 'crashed' ? 'cross' : state === 'paused' ? 'pause' : null;
+  if (title) return { key: 'head', badge: usual, sign, texts };
+  const badge = { x: x + NARROW_RADIUS, y: yOf(0) - 1, size: NARROW_RADIUS };
+  const [number, ...others] = texts;
+  const isNumbered = sign === null && brokerId < 10;
+  return {
+    key: 'head',
+    badge,
+    sign,
+    texts:
+      number && !isNumbered ? [{ ...number, x: x + 2 * NARROW_RADIUS + 4 }, ...others] : others,
+  };
+}
+
+const ROLE_TONES: Partial<Record<Role, Tone>> = {
+  leader: 'accent',
+  elected: 'accent',
+  deposed: 'warn',
+  offline: 'bad',
+  crashed: 'bad',
+};
+
+export function roleStatus(role: Role): Status {
+  const tone = ROLE_TONES[role];
+  const shorter =
+    role === 'deposed' || role === 'elected' || role === 'offline' ? [t()[`${role}Short`]] : [];
+  return { text: t()[role], shorter, tone: tone ?? 'ink2', bold: tone !== undefined };
+}
+
+/** What is wrong with a broker as a whole, whatever its role; null if nothing is. */
+export function processStatus(
+  { view, pausedAtMs }: FrameData,
+  broker: Broker,
+  namesFencing = true,
+): Status | null {
+  if (broker.state === 'paused') {
+    const pausedMs = view.nowMs - (pausedAtMs[broker.brokerId] ?? view.nowMs);
+    const text = pausedMs < 100 ? t().paused : t().pausedFor(seconds(pausedMs));
+    return { text, shorter: [t().paused], tone: 'warn', bold: true };
+  }
+  if (hasHalted(broker)) return { text: logDirs().halted, tone: 'bad', bold: true };
+  const role = roleOf(view, broker);
+  if (isDown(broker) || role === 'starting') return roleStatus(role);
+  const registered = view.controller?.brokers.find(({ brokerId }) => brokerId === broker.brokerId);
+  if (registered?.shuttingDown === true)
+    return { text: t().shuttingDown, shorter: [t().shuttingDownShort], tone: 'warn' };
+  return registered?.fenced === true && namesFencing ? { text: t().fenced, tone: 'warn' } : null;
+}

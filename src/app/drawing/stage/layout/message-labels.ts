@@ -1,0 +1,110 @@
+/** An error that no comparison names gets a label. Any other request without words of its own is named while it is the subject. */
+import { sort } from 'd3';
+import { endsOf, errorIn, isFetch } from '#core/flight';
+import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { traffic as t } from '../messages/traffic';
+import type { Backdrop } from './backdrop';
+import { errorLines, type Placed } from './checks';
+import { centerOf, type Label } from './labels';
+import { faultWords, isOnSubject, toneOf, wordsOf } from './message-words';
+import type { Room, Words } from './room';
+import type { Rooms } from './rooms';
+
+type Named = Omit<Placed, 'gate'>;
+
+export interface MessageWords extends Words, Pick<Label, 'key' | 'testId' | 'tooltip' | 'look'> {
+  readonly request: Named;
+}
+
+/** A label further than this from its request has no line to it. */
+const LINE_MAX = 110;
+
+export function messageWords(
+  requests: readonly Named[],
+  { view, emphasis }: Pick<Backdrop, 'view' | 'emphasis'>,
+): readonly MessageWords[] {
+  const { isFocused, isLeadIn, isComplete, selected } = emphasis;
+  const said = new Set<string>();
+  // Of messages that say the same, the one furthest right has the label.
+  return sort(
+    requests,
+    ({ flight }) => flight.check === null,
+    ({ flight }) => flight.state === 'waiting',
+    ({ mark }) => mark.counted,
+    ({ box }) => -box.x,
+  ).flatMap((request): MessageWords | [] => {
+    const { flight, mark } = request;
+    const { key, message, state, check } = flight;
+    const error =
+      check === null && isFetch(message) ? null : (errorIn(message) ?? check?.error ?? null);
+    const tells = message.summary.says === 'diverging' || message.summary.says === 'readReplica';
+    const isNamed =
+      isLeadIn ||
+      tells ||
+      message.id === selected ||
+      (isFocused &&
+        ((isOnSubject(flight, emphasis) && (state !== 'held' || emphasis.isNamed)) ||
+          (isComplete && state !== 'waiting')));
+    if (state === 'delivered' || state === 'checking' || check?.comparison) return [];
+    if (error === null && (!isNamed || mark.form === 'card')) return [];
+    const words =
+      state === 'waiting'
+        ? [t().fetchWaits]
+        : [...wordsOf(message, emphasis, view), ...faultWords(flight, view)];
+    const wordings =
+      error === null
+        ? [words, words.slice(0, 1)]
+        : [Infinity, 170, 125, 80].map((room) => errorLines(error, room));
+    if (said.size === said.add(String(wordings[0])).size && message.id !== selected) return [];
+    return {
+      request,
+      key: `${key} ${wordings[0]?.[0]}`,
+      testId: error === null ? 'message-label' : 'rejection-error',
+      look: 'note',
+      tone: toneOf(flight),
+      wordings,
+      tooltip: mark.description,
+    };
+  });
+}
+
+/** The rooms for a request's label, the nearest first. */
+function roomsFor({ flight, box }: Named, rooms: Rooms): readonly Room[] {
+  const ends = Object.values(endsOf(flight.message));
+  const inRows = ends.flatMap((end) => {
+    const row = rooms.row(end);
+    return row === undefined ? [] : [...(row.progress ? [row.progress] : []), row.note];
+  });
+  const beside = ends.includes('controller')
+    ? [rooms.comparison, rooms.sessions]
+    : ends.includes('client')
+      ? [rooms.clients]
+      : [];
+  return [...sort([...inRows, ...beside], (room) => gapBetween(room.box, box)), rooms.comparison];
+}
+
+function gapBetween(one: Box, other: Box): number {
+  return Math.hypot(
+    Math.max(0, one.x - rightOf(other), other.x - rightOf(one)),
+    Math.max(0, one.y - bottomOf(other), other.y - bottomOf(one)),
+  );
+}
+
+/** A caption may speak of any of its subject's words, so a label takes a further room before it is shortened. */
+export function messageLabels(all: readonly MessageWords[], rooms: Rooms): readonly Label[] {
+  return all.flatMap(({ request, wordings, ...label }): Label | [] => {
+    const places = roomsFor(request, rooms);
+    const tries = label.testId === 'rejection-error' ? [wordings] : wordings.map((each) => [each]);
+    for (const each of tries)
+      for (const room of places) {
+        const side = room.isColumn ? undefined : request.box.x < room.box.x ? 'left' : 'right';
+        const placed = room.label({ tone: label.tone, wordings: each }, side);
+        if (placed === null) continue;
+        const isNear = gapBetween(placed.box, request.box) <= LINE_MAX;
+        // One that changes its room fades out, so that it does not cross the stage.
+        const key = `${label.key} ${room.name}`;
+        return { ...label, ...placed, key, ...(isNear && { owner: centerOf(request.box) }) };
+      }
+    return [];
+  });
+}

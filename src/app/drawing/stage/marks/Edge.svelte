@@ -1,0 +1,30 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { LaneMark } from '../layout/lanes';
+
+  /** The sign that a log goes on. A high watermark that lies beyond it stands under it, as a tick with its number. */
+  const { edge }: { edge: LaneMark['edges'][number] } = $props();
+
+  const { x, highWatermark } = $derived(edge);
+  const side = $derived(edge.key === 'before' ? -1 : 1);
+  const y = $derived(edge.y - (highWatermark === null ? 0 : 9));
+  const half = $derived(`${highWatermark}`.length * 4.3 + 2);
+</script>
+
+<g opacity={edge.opacity} data-testid="log-goes-on" pointer-events="none">
+  <path
+    d="M{x - 2.5 * side} {y - 6}l{5 * side} 6l{-5 * side} 6"
+    fill="none"
+    stroke="var(--ink3)"
+    stroke-width="2"
+    stroke-linecap="round"
+    stroke-linejoin="round"
+  />
+  {#if highWatermark !== null}
+    <rect x={x - half} y={y + 9} width={2 * half} height="16" rx="4" fill="var(--ink2)" />
+    <text {x} y={y + 22} font-size="14" text-anchor="middle" fill="var(--surface)" class="mono">
+      {highWatermark}
+    </text>
+  {/if}
+</g>

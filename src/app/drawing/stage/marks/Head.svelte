@@ -1,0 +1,45 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { Head } from '../layout/head';
+  import Icon from './Icon.svelte';
+  import Texts from './Texts.svelte';
+
+  interface Props {
+    readonly head: Head;
+    readonly brokerId: number;
+    readonly leads?: boolean;
+    readonly down: boolean;
+  }
+  const { head, brokerId, leads = false, down }: Props = $props();
+
+  const { badge, sign } = $derived(head);
+  const isFilled = $derived(leads && sign === null);
+  const size = $derived(Math.max(14, badge.size));
+  /** A number that does not fit is still in the name. */
+  const hasNumber = $derived(`${brokerId}`.length * size * 0.6 < 2 * badge.size);
+</script>
+
+<circle
+  cx={badge.x}
+  cy={badge.y}
+  r={badge.size}
+  fill="var(--{isFilled ? 'accent' : 'surface'})"
+  stroke="var(--{isFilled ? 'accent' : sign === 'pause' ? 'warn' : down ? 'ink3' : 'ink'})"
+  stroke-width={badge.size > 15 ? 2 : 1.5}
+/>
+{#if sign !== null}
+  <Icon name={sign} x={badge.x} y={badge.y} size={badge.size / 11.5} />
+{:else if hasNumber}
+  <text
+    x={badge.x}
+    y={badge.y + size * 0.36}
+    font-size={size}
+    font-weight="700"
+    text-anchor="middle"
+    fill="var(--{isFilled ? 'on-accent' : 'ink'})"
+  >
+    {brokerId}
+  </text>
+{/if}
+<Texts texts={head.texts} />

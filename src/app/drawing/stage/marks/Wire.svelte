@@ -1,0 +1,27 @@
+<svelte:options namespace="svg" />
+
+<script lang="ts">
+  import type { Wire } from '../layout/links';
+  import { linePath } from '../layout/paths';
+
+  /** A link. It runs under everything else, and is dotted while it has a fault. */
+  const { wire }: { wire: Wire } = $props();
+
+  const TONES = { open: 'line2', cut: 'bad', held: 'amber', slow: 'amber' };
+  const hasVerdict = $derived(wire.tone === 'ok' || wire.tone === 'bad');
+  const tone = $derived(hasVerdict ? wire.tone : TONES[wire.state]);
+</script>
+
+<g opacity={wire.opacity} stroke="var(--{tone})" data-testid="wire" data-state={wire.state}>
+  <path
+    d={linePath(wire.line)}
+    fill="none"
+    stroke-width={hasVerdict ? 3 : 2.2}
+    stroke-dasharray={wire.state === 'open' ? undefined : '1 6'}
+    stroke-linecap="round"
+    stroke-linejoin="round"
+  />
+  {#each wire.ports ?? [] as port, index (index)}
+    <circle cx={port.x} cy={port.y} r="3.5" fill="var(--surface)" stroke-width="1.8" />
+  {/each}
+</g>
