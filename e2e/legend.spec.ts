@@ -24,7 +24,7 @@ for (const width of [1366, 320]) {
       const button = page.getByRole('button', { name: 'Legend' });
       await button.click();
       const legend = page.getByRole('dialog', { name: 'Legend' });
-      await expect(legend).toContainText('Green means acknowledged.');
+      await expect(legend).toContainText('The leader');
       if (url === LESSON) expect(await violations(page)).toEqual([]);
       await page.keyboard.press('Escape');
       await expect(legend).toBeHidden();
@@ -35,6 +35,28 @@ for (const width of [1366, 320]) {
     });
   }
 }
+
+test('the legend lists only what is on the stage @rest', async ({ simulator, page }) => {
+  const legend = page.getByRole('dialog', { name: 'Legend' });
+  const marks = [
+    'The receiver compares',
+    'A hexagon is',
+    'only in the direction',
+    'in-sync replicas',
+  ];
+  for (const [frame, listed] of [
+    ['leader-and-followers/5', []],
+    ['deposed-leader-is-fenced/37', marks],
+  ] as const) {
+    await simulator.open(`#/kafka/${frame}`);
+    await page.getByRole('button', { name: 'Legend' }).click();
+    await expect(legend).toContainText('A fetch.');
+    const text = await legend.innerText();
+    expect(marks.filter((words) => text.includes(words))).toEqual(listed);
+    expect(text).not.toContain('A disk');
+    await page.keyboard.press('Escape');
+  }
+});
 
 test('the buttons stay in the corner that the stage keeps free', async ({ simulator, page }) => {
   await simulator.open(LESSON);
@@ -50,7 +72,7 @@ test('the legend is one click from the presenter window', async ({ simulator }) 
   await present(simulator, LESSON);
   const { page } = await openPresenterWindow(simulator);
   await page.getByRole('button', { name: 'Legend' }).click();
-  await expect(page.getByRole('dialog', { name: 'Legend' })).toContainText('Green means');
+  await expect(page.getByRole('dialog', { name: 'Legend' })).toContainText('The leader');
 });
 
 test('a search for a look marks its entry in view', async ({ simulator, page }) => {

@@ -44,9 +44,10 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
 
-  await test.step('the whole timeline and the way to the sandbox are in view', async () => {
+  await test.step('the timeline’s bands and the way to the sandbox are in view', async () => {
     await simulator.open('#/kafka/follower-leaves-the-isr/14');
-    await expect(page.getByTestId('timeline-area')).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Play (Space)' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('slider')).toBeInViewport({ ratio: 0.5 });
     await expect(page.getByRole('button', { name: 'Sections of the site' })).toBeInViewport({
       ratio: 1,
     });
@@ -107,14 +108,46 @@ test('a tablet and a narrow panel show everything whole', async ({ simulator, pa
 });
 
 for (const route of [...COURSE.map((id) => `kafka/${id}`), 'sandbox', 'sandbox/cluster']) {
-  test(`a phone shows the whole stage and timeline of ${route}`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.goto(`./#/${route}`);
-    await expect(page.getByRole('slider')).toBeVisible();
-    for (const part of ['stage', 'timeline-area'])
-      await expect(page.getByTestId(part)).toBeInViewport({ ratio: 0.995 });
+  test(`a phone shows the whole stage of ${route}, and its brokers get half of the screen`, async ({
+    page,
+  }) => {
+    for (const height of [844, 664]) {
+      await page.setViewportSize({ width: 390, height });
+      await page.goto(`./#/${route}`);
+      await expect(page.getByRole('slider')).toBeVisible();
+      await expect(page.getByTestId('stage')).toBeInViewport({ ratio: 0.995 });
+      await expect(page.locator('#next-button')).toBeInViewport({ ratio: 1 });
+      const rows = page.getByTestId('stage').getByTestId(/^broker-\d+$/);
+      await expect
+        .poll(async () => {
+          const [first, last] = [await boxOf(rows.first()), await boxOf(rows.last())];
+          return (last.y + last.height - first.y) / height;
+        })
+        .toBeGreaterThanOrEqual(0.5);
+    }
   });
 }
+
+test('on a phone a menu and its submenu cover no part of their broker @rest', async ({
+  simulator,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#/sandbox');
+  for (const id of [1, 2, 3]) {
+    const broker = simulator.stage.getByTestId(`broker-${id}`);
+    await broker.click({ position: { x: 60, y: 20 } });
+    await page.getByRole('menuitem', { name: 'Disconnect from' }).click();
+    const row = await boxOf(broker);
+    for (const testId of ['menu', 'submenu']) {
+      const { y, height } = await boxOf(page.getByTestId(testId));
+      expect(y >= row.y + row.height || y + height <= row.y, `${testId} of broker ${id}`).toBe(
+        true,
+      );
+    }
+    await page.keyboard.press('Tab');
+  }
+});
 
 for (const width of [1366, 390]) {
   test(`at ${width} px a sandbox’s first branch leaves the stage in place`, async ({

@@ -87,13 +87,25 @@
   const parts = $derived(investigate.module);
   const hasFrame = $derived(moment !== null);
 
+  /** The editor shares its place with the inspector, which covers it while it is open. */
+  const editedLesson = $derived(editing.lessonOf(run));
+  const hasSidePanel = $derived(inspector.isOpen || editedLesson !== null);
+
   let mainHeight = $state(0);
   let topHeight = $state(0);
   let timelineHeight = $state(0);
   const brokers = $derived(run?.config.brokers.length ?? 3);
   const hasPhoneStage = $derived(phone.current && !inSpaceTime);
+  /** A chart, a prompt, a panel or code needs more of a phone than the brokers would leave. */
+  const needsRoom = $derived(
+    tryIt !== null ||
+      hasPrompt ||
+      debriefing.shown !== null ||
+      hasSidePanel ||
+      run?.beats[0]?.code !== undefined,
+  );
   const rows = $derived(
-    hasPhoneStage && tryIt === null ? phoneRowsHeight(brokers, screenHeight.current ?? 0) : 0,
+    hasPhoneStage && !needsRoom ? phoneRowsHeight(brokers, screenHeight.current ?? 0) : 0,
   );
   const { scale, stageHeight, pinned } = $derived(
     stackedLayout({
@@ -119,10 +131,6 @@
   function timelineResized(size: { readonly height: number }): void {
     if (size.height > 0) timelineHeight = size.height;
   }
-
-  /** The editor shares its place with the inspector, which covers it while it is open. */
-  const editedLesson = $derived(editing.lessonOf(run));
-  const hasSidePanel = $derived(inspector.isOpen || editedLesson !== null);
 
   /** Beside a chart and a panel, the stage has no free corner. */
   const isNarrowed = $derived(tryIt !== null && hasSidePanel && !inSpaceTime);

@@ -12,7 +12,7 @@ const UNDER_TEXT = 96;
 /** Three lines and the buttons. */
 const MIN_CAPTION = 136;
 /** The question, the chart, its controls, the headline and the buttons. */
-const TRY_IT = 470;
+const TRY_IT = 510;
 /** The top of the timeline, with the play button and the brokers' bands. */
 const BANDS = 76;
 /** A smaller stage would be hard to read. */
@@ -37,7 +37,11 @@ interface Parts {
 export function stackedLayout(parts: Parts): Record<'scale' | 'stageHeight' | 'pinned', number> {
   const { height, stage, rows = 0, timeline, isLive, hasSlider = false } = parts;
   const caption = isLive ? CAPTION.live : CAPTION.lesson + (parts.hasLongCaption ? UNDER_TEXT : 0);
-  const wanted = hasSlider ? TRY_IT : rows > 0 ? MIN_CAPTION + BANDS : caption + timeline;
+  const wanted = hasSlider
+    ? TRY_IT
+    : rows > 0
+      ? Math.max(caption, MIN_CAPTION + BANDS)
+      : caption + timeline;
   const scale = Math.max(MIN_SCALE, Math.min(1, (height - wanted - rows) / (stage - rows)));
   const stageHeight = Math.round(rows + (stage - rows) * scale);
   const rest = height - stageHeight;

@@ -383,6 +383,12 @@
     #why-button {
       flex-basis: 62px;
     }
+    .alert {
+      display: flex;
+      justify-content: space-between;
+      gap: var(--space-2);
+      white-space: nowrap;
+    }
     .buttons button {
       padding-inline: var(--space-1);
       font-size: var(--text-s);

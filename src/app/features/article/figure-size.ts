@@ -14,7 +14,7 @@ export function figureSize(run: FigureRun, form: FigureForm) {
   const { length } = run.config.brokers;
   return form === 'wide'
     ? { width: 880, height: 120 + 88 * Math.max(3, length), scale: 1, phone: false }
-    : { width: 378, height: phoneStageHeight(length, run.internals, run) + 30, phone: true };
+    : { width: 378, height: phoneStageHeight(length, run.internals, run) + 70, phone: true };
 }
 
 /** How many offsets a frame needs, so that it serves both forms. */

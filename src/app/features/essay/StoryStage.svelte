@@ -15,7 +15,7 @@
   const size = $derived(
     form === 'wide'
       ? { width: 880, height: 350, scale: 1 }
-      : { width: 378, height: hasController ? 440 : 366, phone: true },
+      : { width: 378, height: hasController ? 480 : 390, phone: true },
   );
   const isOver = $derived(moment.frame === last && moment.progress === 1);
   const leader = $derived(

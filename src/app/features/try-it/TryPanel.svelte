@@ -307,6 +307,9 @@
     }
   }
   .compact {
+    .chart {
+      flex-basis: 184px;
+    }
     h2 {
       font-size: var(--text-l);
     }

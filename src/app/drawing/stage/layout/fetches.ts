@@ -229,7 +229,11 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
             }
           : null,
       highWatermark:
-        summary.says === 'reply' && summary.highWatermark >= 0 && isEmpty && showsWatermark
+        summary.says === 'reply' &&
+        summary.highWatermark >= 0 &&
+        isEmpty &&
+        showsWatermark &&
+        height > 24
           ? summary.highWatermark
           : null,
       description: describeFlight(flight, view, offset),

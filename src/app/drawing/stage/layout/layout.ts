@@ -115,6 +115,8 @@ const BAR_HEIGHT = 28;
 /** The width that the other places gain without the clients and the wires. */
 const WITHOUT_CLIENTS = 440;
 const HIGHEST_PHONE_ROW = 230;
+/** A phone whose rows get more than this has the height for a second line on the clients' cards. */
+const HIGH_ROWS = 400;
 /** What a lesson would like to have for each offset, for its notes, and added to the clients' wires. */
 const LESSON = { pitch: 86, notes: 240, clientWires: 90 };
 const CARD_HEIGHT = {
@@ -176,11 +178,24 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
   };
 }
 
+/** A lesson without a controller, epochs or metrics has nothing to show under its rows. */
+function comparisonHeight({
+  hasClients,
+  hasController,
+  hasEpochs,
+  hasTiles,
+  longestLog,
+}: Contents): number {
+  const isNeeded = hasController || hasEpochs || hasTiles || longestLog === null;
+  return hasClients && isNeeded ? STACK.comparison : 0;
+}
+
 /** The least height that the stacked layout needs above and below its rows. */
 function stackedRest(contents: Contents): number {
   return (
     (contents.hasPartitionBar ? BAR_HEIGHT : 0) +
-    (contents.hasClients ? STACK.clients.min + STACK.comparison : 0) +
+    (contents.hasClients ? STACK.clients.min : 0) +
+    comparisonHeight(contents) +
     STACK.ruler +
     EDGE.bottom +
     (hasThirdCard(contents) ? STACK.controller.min : 0) +
@@ -211,8 +226,7 @@ export function phoneStageHeight(
     Math.max(1, brokers) * (76 + details) +
     card;
   const more =
-    STACK.clients.max -
-    STACK.clients.min +
+    (rowsHeight > HIGH_ROWS ? STACK.clients.max - STACK.clients.min : 0) +
     (length > 0 && card > 0 ? CARD_LINE * (1 + Math.min(length, 5)) : 0);
   return Math.max(
     published,
@@ -442,7 +456,9 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
   const hasCard = hasCards && hasThirdCard(contents);
   // The cards get more lines once the rows have what they need.
   const below = ROW.note.oneLine + (detailsOf(contents)?.height ?? 0);
-  const needed = leastRowsHeight(brokers.length, width < LEAST_WIDTH.stacked ? below : 0);
+  const needed =
+    leastRowsHeight(brokers.length, width < LEAST_WIDTH.stacked ? below : 0) +
+    (contents.phone || internals.length > 0 ? 0 : brokers.length * ROW.growth);
   const spare = Math.max(0, height - stackedRest(contents) - needed);
   const lines = Math.min(Math.floor(spare / CARD_LINE), 1 + Math.min(internals.length, 5));
   const moreLines = hasCard && (internals.length > 0 || !contents.phone) ? lines : 0;
@@ -450,7 +466,7 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
   const isHigh = spare >= (moreLines + 1) * CARD_LINE;
   const clients = hasClients ? STACK.clients[isHigh ? 'max' : 'min'] : 0;
   const tiles = hasCards ? pinnedTiles * TILE_ROW : 0;
-  const comparison = hasClients ? STACK.comparison : 0;
+  const comparison = hasCards ? comparisonHeight(contents) : 0;
 
   const top = bar + clients + STACK.ruler;
   const cluster = {
@@ -459,18 +475,17 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
     width: width - clientWires - controllerWires,
     height: height - top - EDGE.bottom - comparison - card - tiles,
   };
-  const producer = { x: margin, y: bar + 3, width: whole.width * 0.58, height: clients };
-  const consumerX = rightOf(producer) + 2 * margin;
-  const controller = { ...whole, y: height - 3 - tiles - card, height: card };
+  const producer = { x: margin, y: bar + margin, width: whole.width * 0.58, height: clients };
+  const consumerX = rightOf(producer) + margin;
+  const controller = { ...whole, y: height - margin - tiles - card, height: card };
   return {
     cluster: contents.isPlain ? grow({ x: 0, y: 0, ...area }, -14) : cluster,
     rulerY: top - 30,
     producer,
     consumer: { ...producer, x: consumerX, width: rightOf({ ...producer, ...whole }) - consumerX },
     controller: hasCard ? controller : null,
-    comparison: hasClients
-      ? { ...whole, y: controller.y - comparison, height: comparison - 4 }
-      : null,
+    comparison:
+      comparison > 0 ? { ...whole, y: controller.y - comparison, height: comparison - 2 } : null,
     tiles: tiles === 0 ? null : { ...whole, y: bottomOf(controller) + 2, height: tiles },
   };
 }

@@ -8,9 +8,18 @@ import { laneMark } from './lanes';
 import { laneOf, stageLayout, type StageSize } from './layout';
 import { EMPTY_PICTURE } from './picture';
 
+/** The logs have room for this many records and an empty slot. */
+const RECORDS = 4;
+
 export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'height'>) {
   const brokers = frame.view.brokers.map(({ brokerId }) => brokerId);
-  const layout = stageLayout({ ...size, brokers, isPlain: true, hasClients: false });
+  const layout = stageLayout({
+    ...size,
+    brokers,
+    isPlain: true,
+    hasClients: false,
+    longestLog: RECORDS,
+  });
   const columns = columnsOf(frame, layout);
   const emphasis = {
     ...emphasisOf({ frame, flights: [], isStop: false, isLeadIn: false }, []),

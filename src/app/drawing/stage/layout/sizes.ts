@@ -42,7 +42,7 @@ const ROOMY: Widths = {
 /** The same where the cards are above and below the rows, and the wires run in the margins. */
 export const STACKED: Widths = {
   ...NARROW,
-  margin: 4,
+  margin: 6,
   clientWires: 25,
   isrPadding: 3,
   head: 110,
@@ -76,8 +76,8 @@ export const CELL = { min: 28, max: 66, unscripted: 54, pitch: 37, phonePitch: 5
 export const STACK = {
   clients: { min: 42, max: 58 },
   /** The offsets, and the first row's flag. */
-  ruler: 50,
-  comparison: 52,
+  ruler: 52,
+  comparison: 50,
   controller: { min: 26, max: 44 },
   /** Beside the comparison, the width for a request at the controller's gate. */
   request: 112,

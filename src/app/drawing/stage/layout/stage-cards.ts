@@ -51,9 +51,8 @@ export function cardsOf(
     ({ message, state }) => state === 'failed' && message.kind.startsWith('Produce'),
   );
   const event = emphasis.isStop ? frame.event : null;
-  const isAlone = stacked && emphasis.unusedCards.includes('consumer');
   const clients = [
-    ...draw('producer', isAlone ? wholeRow : layout.producer, () =>
+    ...draw('producer', layout.producer, () =>
       withProducers(producerContent(frame, internals, namesError), view, { namesError, event }),
     ),
     ...draw('consumer', layout.consumer, () => withConsumers(consumerContent(frame), frame)),
