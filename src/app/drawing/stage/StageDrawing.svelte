@@ -114,10 +114,9 @@
         height={box.height}
         rx={rowRadius(box)}
         fill="var(--surface)"
+        stroke="var(--line)"
       />
     {/each}
-
-    <path d={enclosure} fill="var(--accent)" fill-opacity="0.025" />
     {#each halos as { box, opacity }, index (index)}<rect
         class="halo"
         data-testid="halo"
@@ -136,7 +135,7 @@
         {opacity}
       />
     {/each}
-    {#each picture.wires as wire, index (index)}<Wire {wire} />{/each}
+    {#each picture.wires as wire (wire.key)}<Wire {wire} />{/each}
     {#each fetches as fetch, index (index)}<FetchLine {fetch} />{/each}
   </g>
   <Texts texts={ruler} />

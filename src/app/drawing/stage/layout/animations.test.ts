@@ -404,6 +404,6 @@ test('with reduced motion, a trail leads from the producer to the broker that ha
   );
   const still = pictureOf(moment);
   expect(trailsTo(moment, still.layout).map((trail) => [trail[0], trail.at(-1)])).toMatchObject([
-    [{ x: rightOf(still.layout.producer) }, { x: laneOf(still, 1).box.x }],
+    [{ x: rightOf(still.layout.producer) }, { x: expect.closeTo(laneOf(still, 1).box.x) }],
   ]);
 });

@@ -132,7 +132,10 @@ function formOf({ values, sign, size, owners, words, isBeside = false }: Parts):
     height: valuesHeight + (owners.length > 0 ? LINE_HEIGHT : 0),
   };
   const text = { width: Math.max(0, ...words.map(widthOf)), height: words.length * LINE_HEIGHT };
-  const padding = { x: size > 20 ? PADDING : 5, y: size > 20 ? PADDING : isBeside ? 2 : 4 };
+  const padding = {
+    x: size > 20 ? PADDING + (isBeside ? 5 : 0) : 5,
+    y: isBeside ? (size > 20 ? 5 : 2) : size > 20 ? PADDING : 4,
+  };
   const width = isBeside ? own.width + PADDING + text.width : Math.max(own.width, text.width);
   const height = isBeside ? Math.max(own.height, text.height) : own.height + text.height;
   const first = {
@@ -243,12 +246,14 @@ export function comparisonsOf(
       error,
     };
     const row = rooms.row(receiver);
+    const besideGate = requester === 'client' && row?.verdict ? [row.verdict] : [];
     const places = [
+      ...besideGate,
       ...(row?.forComparison ?? []),
       rooms.comparison,
       ...(error === null ? [] : [rooms.clients]),
     ];
-    const inRow = row?.forComparison.slice(0, 2) ?? [];
+    const inRow = [...besideGate, ...(row?.forComparison.slice(0, 2) ?? [])];
     const tries = (isQuiet ? (['bare'] as const) : (['large', 'small', 'bare'] as const)).flatMap(
       (kind) =>
         (kind === 'large' && row && !layout.stacked ? inRow : places).flatMap((room) =>

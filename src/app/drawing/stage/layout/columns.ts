@@ -77,7 +77,9 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   const from = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
   const to = Math.min(from + count, held === null || held.to >= total ? Infinity : held.to);
   const lowest = Math.min(
-    ...view.brokers.map((broker) => (isUnusable(broker) ? Infinity : broker.highWatermark)),
+    ...view.brokers.map((broker) =>
+      isUnusable(broker) || broker.log.endOffset <= from + 1 ? Infinity : broker.highWatermark,
+    ),
   );
   const hasEdge = { before: lowest < from && to - from > 2, after: to < total };
   const pitch = cellWidth + gap;

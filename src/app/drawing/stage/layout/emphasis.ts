@@ -32,6 +32,8 @@ export interface Attention {
   readonly selected?: number | null;
 }
 
+const ASIDE: readonly Topic[] = ['metadata', 'heartbeats'];
+
 export function isComplete(internals: readonly Internal[]): boolean {
   return internals.length === INTERNALS.length;
 }
@@ -42,7 +44,11 @@ export function emphasisOf(
   { isOverview = false, selected = null }: Attention = {},
 ): Emphasis {
   const { named, use, withheld, unusedCards, lessonTopics } = staging;
-  const { topics, brokers, isNamed } = subject;
+  const { brokers, isNamed } = subject;
+  // A story's step keeps the controller's traffic within reach, but says nothing about it.
+  const topics = subject.topics.filter(
+    (topic, place) => place === 0 || use !== 'free play' || !isNamed || !ASIDE.includes(topic),
+  );
   const complete = isComplete(available);
   const internals = available.filter(
     (each) => complete || (staging.internals?.includes(each) ?? true),
@@ -62,7 +68,7 @@ export function emphasisOf(
     isOutcome: staging.isTryIt === true && isStop && isNamed && !complete,
     isFocused: isStop && !isOverview,
     added: [
-      ...named,
+      ...named.filter((topic) => topics.includes(topic) || !subject.topics.includes(topic)),
       ...(isStop ? topics : []),
       ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
     ],

@@ -1,9 +1,9 @@
 /**
- * A follower's wire leads from its empty slot to the same offset under the leader's log. It is straight, and turns corners where
- * records are in its way.
+ * A follower's wire leads from its empty slot to the same offset under the leader's log. Where records or another wire are in
+ * its way, it turns one corner and arrives further right. The nearest follower comes first, so no two wires cross.
  *
  *     leader        a   _
- *                      |?| |?|       Fetches for one offset wait side by side, and share a place when the row ends.
+ *                      |?| |?|       Fetches share a place when the row ends.
  *     follower      a   o   |
  *     follower      a   o---'
  *     cut off       o--|?|(x)'       A faulty link has its sign in the follower's own row.
@@ -30,7 +30,9 @@ export interface FetchWire {
   readonly broker: BrokerId;
   readonly flights: readonly Flight[];
   readonly offset: Offset;
+  /** The way of its fetches, and the part of that which is always drawn, up to the broker's row. */
   readonly line: Path;
+  readonly link: Path;
   /** Where a fetch rests in the follower's row, beyond the sign of a fault, and at the broker; null where there is no room for one. */
   readonly stop: Point | null;
   readonly beyond: Point | null;
@@ -138,13 +140,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
     const beyond = sign !== null && holdsResponses ? next(from, width + beside) : null;
     const isDirect = isInSlot && stop === null && sign === null && from.index > to.index;
     const rest = stop === null ? (isInSlot ? home : null) : { ...stop, x: stop.x - beside / 2 };
-    const isBroken =
-      !isCutOff &&
-      view.links.some(
-        (link) =>
-          link.state !== 'open' && ends.every((end) => end === link.from || end === link.to),
-      );
-    return { ...pair, home, stop: rest, sign, beyond, isDirect, isBroken };
+    return { ...pair, home, stop: rest, sign, beyond, isDirect };
   });
 
   type Pair = (typeof pairs)[number];
@@ -162,74 +158,56 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       Math.max(pair.home.x, ...passedBy(pair).map((lane) => useOf(lane).log + CLEARANCE)),
     );
 
-  const ends = new Map<object, Point | null>();
-  for (const [to, own] of groups(pairs, (pair) => pair.to)) {
-    let last: Point | null = null;
-    const limit = lastX - (cutOff.includes(to) ? width / 2 + beside + SIGN_RADIUS + 2 : 0);
-    for (const pair of sort(
-      own,
-      ({ isBroken }) => isBroken,
-      ({ offset }) => offset,
-    )) {
-      // No fetch gets through a broken link, so its wire takes the shortest way.
-      const under = pair.isBroken
-        ? clearOf(pair)
-        : columnX(columns, pair.offset) + columns.cellWidth / 2;
-      const step = Math.max(width + beside + 5, (columns.cellWidth + width) / 2 + CLEARANCE + 3);
-      const x: number = Math.max(
-        under,
-        last === null ? 0 : last.x + (under > last.x ? width + beside + 2 : step),
-      );
-      if (to.progress === null) last = next(to, width + 2 * beside) ?? last;
-      else if (last === null || x <= limit) last = { x, y: middleOf(to.progress) + 1 };
-      ends.set(pair, last);
-      useOf(to).progress = Math.max(useOf(to).progress, (last?.x ?? 0) + width / 2 + beside);
-    }
-  }
-
-  const joints = new Map(
-    cutOff.map((lane) => {
-      const clear = pairs.flatMap((pair) => (pair.to === lane ? clearOf(pair) : []));
-      return [lane, Math.min(lastX, Math.max(useOf(lane).progress + SIGN_RADIUS + 4, ...clear))];
-    }),
-  );
   // Lines of internals under a log leave a wire only the row's end.
-  const keepsRight =
-    layout.rows.notesBelow > ROW.note.twoLines ||
-    (layout.hasConditions && layout.rows.notesBelow > 0);
-  const wires = pairs.map((pair): FetchWire => {
-    const { from, to, home } = pair;
-    const end = ends.get(pair) ?? null;
-    const target = end ?? { x: useOf(to).log, y: to.middleY };
-    const isBelow = from.index > to.index;
-    const passed = passedBy(pair);
-    const joint = joints.get(to);
-    const x = keepsRight ? lastX : (joint ?? Math.min(lastX, Math.max(target.x, clearOf(pair))));
-    const isFromGap = isBelow && !keepsRight && joint === undefined && to.progress !== null;
-    const y = isFromGap && x !== target.x ? bottomOf(to.box) + 3 : target.y;
-    for (const lane of passed) useOf(lane).log = Math.max(useOf(lane).log, x);
-    if (!isFromGap)
-      useOf(to).progress = Math.max(
-        useOf(to).progress,
-        x + (joint === undefined ? 0 : SIGN_RADIUS),
-      );
-    for (const lane of layout.lanes.slice(
-      Math.min(from.index, to.index),
-      Math.max(from.index, to.index),
-    ))
-      useOf(lane).notesEnd = Math.min(
-        useOf(lane).notesEnd,
-        lane === to && isFromGap ? target.x : x,
-      );
-    const line = rounded([home, { ...home, x }, { x, y }, { ...target, y }, target]);
-    return {
-      ...pair,
-      follower: from.brokerId,
-      broker: to.brokerId,
-      line,
-      end,
-      sign: joint === undefined ? pair.sign : { x, y },
-    };
+  const { notesBelow } = layout.rows;
+  const keepsRight = notesBelow > ROW.note.twoLines || (layout.hasConditions && notesBelow > 0);
+  const step = Math.max(width + beside + 6, (columns.cellWidth + width) / 2 + 4);
+
+  const wires = groups(pairs, ({ to }) => to).flatMap(([to, own]) => {
+    const isCutOff = cutOff.includes(to);
+    const limit = lastX - (isCutOff ? width / 2 + beside + SIGN_RADIUS + 2 : 0);
+    let last: Point | null = null;
+    const placed = own.map((pair, place) => {
+      const under = columnX(columns, pair.offset) + columns.cellWidth / 2;
+      const straight = isCutOff || keepsRight ? under : clearOf(pair);
+      // It stays further left if the fetches after it need the room.
+      const wanted = Math.max(under, Math.min(straight, limit - step * (own.length - 1 - place)));
+      const x: number = Math.max(wanted, last === null ? 0 : last.x + step);
+      if (to.progress === null) last = next(to, width + 2 * beside) ?? last;
+      else if (last === null || x <= limit)
+        last = { x: Math.min(x, limit), y: middleOf(to.progress) + 1 };
+      useOf(to).progress = Math.max(useOf(to).progress, (last?.x ?? 0) + width / 2 + beside);
+      return { ...pair, end: last };
+    });
+    const joint = Math.min(
+      lastX,
+      Math.max(useOf(to).progress + SIGN_RADIUS + 4, ...own.map(clearOf)),
+    );
+
+    return placed.map((pair): FetchWire => {
+      const { from, home, end } = pair;
+      const target = end ?? { x: useOf(to).log, y: to.middleY };
+      const isBelow = from.index > to.index;
+      const x = keepsRight
+        ? lastX
+        : isCutOff
+          ? joint
+          : Math.min(lastX, Math.max(target.x, clearOf(pair)));
+      for (const lane of passedBy(pair)) useOf(lane).log = Math.max(useOf(lane).log, x);
+      for (const lane of layout.lanes.slice(...sort([from.index, to.index])))
+        useOf(lane).notesEnd = Math.min(useOf(lane).notesEnd, x);
+      useOf(to).progress = Math.max(useOf(to).progress, x + (isCutOff ? SIGN_RADIUS : 0));
+      const corner = { ...home, x };
+      const edge = { x, y: isCutOff ? target.y : isBelow ? bottomOf(to.box) : to.box.y };
+      return {
+        ...pair,
+        follower: from.brokerId,
+        broker: to.brokerId,
+        line: rounded([home, corner, { ...target, x }, target]),
+        link: rounded([home, corner, edge]),
+        sign: isCutOff ? edge : pair.sign,
+      };
+    });
   });
   return { wires, uses };
 }

@@ -181,8 +181,9 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
     view.brokers.some(
       (each) => each.brokerId === receiver && each.believes?.leaderEpoch === carried,
     );
-  // With an epoch inside, a small one would look full, so it shows only one that can be rejected.
-  const epoch = beside === 0 && isAgreed ? null : (carried ?? null);
+  // Only a lesson shows an epoch that cannot be rejected, and only beside a large fetch. A small one would look full.
+  const epoch =
+    (beside === 0 || emphasis.use === 'free play') && isAgreed ? null : (carried ?? null);
   const tone = toneOf(flight);
   const own = error !== null ? '✗' : isRequest ? '?' : summary.says === 'diverging' ? '≠' : null;
   const sign = count > 1 && batch === null ? `×${count}` : own;

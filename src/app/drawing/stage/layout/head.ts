@@ -83,7 +83,7 @@ export function headIn(
   // In a head too narrow for the name, the badge takes its line.
   const x = title ? beside : box.x + size.padding;
   const room = rightOf(box) - x;
-  const maxLines = clamp(Math.floor(box.height / size.lineHeight), { min: 2, max: 4 });
+  const maxLines = clamp(Math.floor((box.height - 4) / size.lineHeight), { min: 2, max: 4 });
   const lines: Line[] = [title ?? { ...name, size: 14, text: `${brokerId}` }];
   // The zone keeps its line where there are three.
   const most = zones.length > 0 && maxLines > 2 ? maxLines - 1 : maxLines;

@@ -1,4 +1,5 @@
 /** The name of the ISR's enclosure, and the minimum that it is compared with. Both stay left of the high watermark's flag. */
+import { sum } from 'd3';
 import { effectiveMinIsrOf } from '#core/view';
 import { braces, series } from '#i18n/words';
 import { rightOf } from '../../../ui/layout/geometry';
@@ -6,7 +7,7 @@ import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { describeIsr } from './describe';
 import type { Emphasis } from './emphasis';
-import type { Label } from './labels';
+import { labelSize, type Label } from './labels';
 import type { StageLayout } from './layout';
 import type { View } from './replicas';
 import { Room } from './room';
@@ -57,6 +58,11 @@ export function isrLabels(
     first,
     isSpelledOut ? layout.epochX : layout.log.x - FLAG_OVERHANG - 4,
   );
+  // The minimum keeps one place in a run. A lesson about it gives its full name, in the line of the offsets.
+  const longest = [t().isr(series(view.partition.replicas)), t().minIsrShort(minimum)];
+  const hasTag =
+    !lessonTopics.includes('minIsr') &&
+    sum(longest, (text) => labelSize([{ text, bold: true }], 5).width) <= room.box.width;
   // A single number would read as a count.
   const listed = isr.length === 1 ? braces(isr) : series(isr);
   const members = view.open ? listed || stage().none : t().notSaved;
@@ -72,11 +78,8 @@ export function isrLabels(
 
   const tone = isShort ? 'bad' : added.includes('minIsr') ? 'accent' : 'ink2';
   const signed = (text: string) => [isShort ? `✗ ${text}` : text];
-  // A lesson about the minimum gives its full name.
   const tag =
-    name === null || lessonTopics.includes('minIsr')
-      ? null
-      : room.label({ tone, wordings: [[t().minIsrShort(minimum)]] });
+    name === null || !hasTag ? null : room.label({ tone, wordings: [[t().minIsrShort(minimum)]] });
   const wordings = [
     `min.insync.replicas = ${minimum}`,
     t().minIsr(minimum),

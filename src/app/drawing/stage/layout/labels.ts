@@ -77,7 +77,10 @@ export function fitted<Given extends Line>(line: Given, room: number): Given {
 /** The line, broken between words where it is wider than `room`. A number stays with the words around it. */
 export function wrapped<Given extends Line>(line: Given, room: number): readonly Given[] {
   if (widthOf(line) <= room) return [line];
-  const joined = line.text.replace(/(?<=[Bb]roker|epoch|offset) (?=\d)|(?<=\d) (?=s\b)/g, '\u00a0');
+  const joined = line.text.replace(
+    /(?<=[Bb]roker|epoch|offset) (?=\d)|(?<=\d) (?=s\b)|(?<=\d,) (?=\d)/g,
+    '\u00a0',
+  );
   return wrapText(joined, { room, font: fontOf(line), keepsWords: true }).map((text) => ({
     ...line,
     text: text.replaceAll('\u00a0', ' '),

@@ -154,7 +154,10 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
-  const showsEpochs = emphasis.coloursEpochs;
+  // Until the first election, a user's run has nothing to tell apart.
+  const showsEpochs =
+    emphasis.coloursEpochs &&
+    (emphasis.use !== 'free play' || frame.view.partition.leaderEpoch > 0);
   const comparesLogs = emphasis.lessonTopics.includes('truncation');
   return shown.map(({ record, box, truncated }, index): LogCell => {
     const { offset, value, leaderEpoch } = record;
@@ -196,7 +199,7 @@ function edgesOf({ broker, columns, lane, emphasis }: LaneContext): readonly Edg
     key,
     x: hasEdge[key] ? centerOf(cellBox(columns, lane, offset)).x : columns.x - EDGE_WIDTH + 3,
     y: lane.middleY,
-    highWatermark: isOutside && has && hasEdge[key] ? highWatermark : null,
+    highWatermark: isOutside && has && hasEdge[key] && log.endOffset > first ? highWatermark : null,
   });
   return [
     ...(first > 0 && log.endOffset > 0 ? [edge('before', first - 1, highWatermark < first)] : []),
@@ -275,7 +278,7 @@ function epochOf({ frame, broker, lane, layout, emphasis }: LaneContext): readon
   const epoch = epochKnownBy(frame.view, broker);
   if (epoch === null || !emphasis.coloursEpochs || isUnusable(broker)) return [];
   const width = rightOf(lane.box) - layout.epochX;
-  const place = { x: layout.epochX + width / 2 - 1, y: lane.middleY };
+  const place = { x: layout.epochX + (width - layout.isrPadding) / 2 + 1, y: lane.middleY };
   if (width < ROOMY_EPOCH.width || layout.rows.logHeight < ROOMY_EPOCH.height)
     return [epochText(epoch, place)];
   return [

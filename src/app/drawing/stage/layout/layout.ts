@@ -117,8 +117,8 @@ const WITHOUT_CLIENTS = 440;
 const HIGHEST_PHONE_ROW = 230;
 /** A phone whose rows get more than this has the height for a second line on the clients' cards. */
 const HIGH_ROWS = 400;
-/** What a lesson would like to have for each offset, for its notes, and added to the clients' wires. */
-const LESSON = { pitch: 86, notes: 240, clientWires: 90 };
+/** What a lesson would like for each offset, for its notes and added to the clients' wires, and how much wider than usual its records stay. */
+const LESSON = { pitch: 86, leastPitch: 1.1, notes: 240, clientWires: 90 };
 const CARD_HEIGHT = {
   producer: 216,
   crowdedProducer: 290,
@@ -350,7 +350,8 @@ function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
         ? CELL.phonePitch
         : CELL.pitch);
   const rows = hasNotesBelow ? below : rowMeasures(cluster.height, { ...given, notes: null });
-  const spare = longestLog === null ? 0 : shared - (longestLog + 1) * LESSON.pitch;
+  const spare =
+    longestLog === null ? 0 : shared - (longestLog + 1) * widths.pitch * LESSON.leastPitch;
   const wanted = Math.max(details?.width ?? leastNotes, Math.min(LESSON.notes, spare));
   const notes = clamp(
     shared - columns * (isComplete(contents.internals) ? CELL.pitch : widths.pitch),
@@ -407,9 +408,10 @@ function wideSurroundings(
   const end = width - (isBesideCorner ? CORNER.width : right);
 
   const isRoomy = height >= 2 * leastRowsHeight(brokers.length, 0) + EDGE.roomyTop;
-  const top = isRoomy && widths.isrPadding > 7 ? EDGE.roomyTop : EDGE.top;
+  const hasMargins = isRoomy && widths.isrPadding > 7;
+  const top = hasMargins ? EDGE.roomyTop : EDGE.top + widths.isrPadding - widthsAt(0).isrPadding;
   const bottom =
-    (top > EDGE.top ? EDGE.roomyBottom : EDGE.bottom) +
+    (hasMargins ? EDGE.roomyBottom : EDGE.bottom + (brokers.length < 6 ? widths.isrPadding : 0)) +
     (hasColumn || isBesideCorner ? 0 : Math.max(0, cornerHeight - EDGE.bottom));
   const cluster = { x, y: top, width: end - x, height: height - top - bottom };
 
@@ -430,7 +432,7 @@ function wideSurroundings(
   const cardY = isCrowded ? least : Math.max(least, Math.min(centred, bottomY - under));
   return {
     cluster,
-    rulerY: top > EDGE.top ? 22 : 16,
+    rulerY: hasMargins ? 22 : 14,
     producer: { ...clients, y: top, height: Math.min(producerHeight, consumer.y - top - margin) },
     consumer: { ...consumer, height: height - EDGE.bottom - consumer.y },
     controller: hasColumn ? { ...column, y: cardY, height: bottomY - cardY } : null,

@@ -118,7 +118,7 @@ export function linksOf(
   );
   const usual = [
     ...routesOf(flights, faults, backdrop),
-    ...fetchWires.map(({ follower, broker, line, sign }): Way => ({
+    ...fetchWires.map(({ follower, broker, link: line, sign }): Way => ({
       key: `fetch ${follower} ${broker}`,
       ends: [follower, broker],
       line,
@@ -169,7 +169,11 @@ export function linksOf(
     const state = faults.find((fault) => isBetween(fault, ends))?.state ?? 'open';
     return { key, line, state, ...(ports && { ports }), ...(verdict && { tone: toneOf(verdict) }) };
   });
-  return { wires, links: [...healthyLinks(ways, backdrop), ...shared] };
+  // A verdict's colour lies over the wires that share its way.
+  return {
+    wires: sort(wires, ({ tone }) => tone !== undefined),
+    links: [...healthyLinks(ways, backdrop), ...shared],
+  };
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */

@@ -24,6 +24,9 @@ export function messageWords(
   { view, emphasis }: Pick<Backdrop, 'view' | 'emphasis'>,
 ): readonly MessageWords[] {
   const { isFocused, isLeadIn, isComplete, selected } = emphasis;
+  // A step of a story has the topics of its whole chain, and names only the requests of the first.
+  const isStory = emphasis.use === 'free play' && emphasis.isNamed;
+  const main = isStory ? { ...emphasis, topics: emphasis.topics.slice(0, 1) } : emphasis;
   const said = new Set<string>();
   // Of messages that say the same, the one furthest right has the label.
   return sort(
@@ -43,7 +46,7 @@ export function messageWords(
       tells ||
       message.id === selected ||
       (isFocused &&
-        ((isOnSubject(flight, emphasis) && (state !== 'held' || emphasis.isNamed)) ||
+        ((isOnSubject(flight, main) && (state !== 'held' || emphasis.isNamed)) ||
           (isComplete && state !== 'waiting')));
     if (state === 'delivered' || state === 'checking' || check?.comparison) return [];
     if (error === null && (!isNamed || mark.form === 'card')) return [];
@@ -68,19 +71,24 @@ export function messageWords(
   });
 }
 
-/** The rooms for a request's label, the nearest first. */
+/** The rooms for a request's label, the nearest first. A rejection stands in the row of the broker that rejects it. */
 function roomsFor({ flight, box }: Named, rooms: Rooms): readonly Room[] {
   const ends = Object.values(endsOf(flight.message));
   const inRows = ends.flatMap((end) => {
     const row = rooms.row(end);
-    return row === undefined ? [] : [...(row.progress ? [row.progress] : []), row.note];
+    return row === undefined ? [] : [row.verdict ?? [], row.progress ?? [], row.note].flat();
   });
   const beside = ends.includes('controller')
     ? [rooms.comparison, rooms.sessions]
     : ends.includes('client')
       ? [rooms.clients]
       : [];
-  return [...sort([...inRows, ...beside], (room) => gapBetween(room.box, box)), rooms.comparison];
+  const verdict = flight.check?.error ? rooms.row(endsOf(flight.message).receiver) : undefined;
+  return [
+    ...(verdict ? [verdict.verdict ?? verdict.note] : []),
+    ...sort([...inRows, ...beside], (room) => gapBetween(room.box, box)),
+    rooms.comparison,
+  ];
 }
 
 function gapBetween(one: Box, other: Box): number {
@@ -100,7 +108,8 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
         const side = room.isColumn ? undefined : request.box.x < room.box.x ? 'left' : 'right';
         const placed = room.label({ tone: label.tone, wordings: each }, side);
         if (placed === null) continue;
-        const isNear = gapBetween(placed.box, request.box) <= LINE_MAX;
+        const isNear =
+          label.testId !== 'rejection-error' && gapBetween(placed.box, request.box) <= LINE_MAX;
         // One that changes its room fades out, so that it does not cross the stage.
         const key = `${label.key} ${room.name}`;
         return { ...label, ...placed, key, ...(isNear && { owner: centerOf(request.box) }) };

@@ -7,7 +7,7 @@ import type { StageLayout } from './layout';
 import type { View } from './replicas';
 import type { Tweened } from './tween';
 
-/** The whole log as a bar above the offsets, with the part that is shown. */
+/** The whole log as a bar beside the offsets, with the part that is shown. */
 export interface MiniMap extends Tweened {
   readonly key: string;
   readonly bar: Box;
@@ -22,13 +22,19 @@ export interface MiniMap extends Tweened {
 }
 
 const SMALLEST_THUMB = 14;
+const WIDEST = 180;
 
 /** Null while every record is in the window. */
 export function miniMapOf(view: View, columns: Columns, layout: StageLayout): MiniMap | null {
   const { end, total, hasEdge } = columns;
   const first = columns.first - Number(hasEdge.before);
   if (first === 0 && end >= total) return null;
-  const bar = { x: layout.log.x, y: layout.rulerY - 14, width: layout.log.width, height: 5 };
+  const { log, rulerY, cluster, stacked } = layout;
+  const left = log.x + log.width + 14;
+  // Its scale is not that of the offsets, so it stands aside where there is room.
+  const bar = stacked
+    ? { ...log, y: rulerY - 14, height: 5 }
+    : { x: left, y: rulerY - 3, width: Math.min(WIDEST, rightOf(cluster) - left), height: 6 };
   const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {

@@ -6,6 +6,7 @@ import { brokerOf } from '#core/view';
 import { quoted, series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
 import { annotations as t } from '../messages/annotations';
+import { cards } from '../messages/cards';
 import { stage } from '../messages/stage';
 import { traffic } from '../messages/traffic';
 import { refreshNotes, removalWordings } from './conditions';
@@ -54,6 +55,12 @@ function isrChange(
   return { before: event.before.isr, after: event.after.isr };
 }
 
+function isExpired(event: SimulationEvent, view: View, broker: BrokerId): boolean {
+  const isFenced =
+    event.type === 'PartitionChanged' && event.cause === 'fenced' && event.broker === broker;
+  return isFenced && brokerOf(view, broker)?.state !== 'stopped';
+}
+
 function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
   const notes: Note[] = [];
   const { leader, leaderEpoch, isr } = view.partition;
@@ -65,16 +72,10 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     const kind = { testId: 'election', topic: 'leaderEpoch', tone } as const;
     notes.push(note(leader, kind, [words, t().inEpoch(leaderEpoch)], words));
   }
-  if (
-    event.type === 'PartitionChanged' &&
-    event.cause === 'fenced' &&
-    event.broker !== null &&
-    !isr.includes(event.broker)
-  ) {
+  for (const { brokerId } of view.brokers) {
     const kind = { testId: 'session-expired', topic: 'heartbeats', tone: 'warn' } as const;
-    const isStopped = brokerOf(view, event.broker)?.state === 'stopped';
-    if (!isStopped)
-      notes.push(note(event.broker, kind, [t().sessionExpired, t().soRemoved], t().sessionExpired));
+    if (isExpired(event, view, brokerId) && !isr.includes(brokerId))
+      notes.push(note(brokerId, kind, [t().sessionExpired, t().soRemoved], t().sessionExpired));
   }
   const { before = [], after = [] } = isrChange(event) ?? {};
   const pending = pendingChanges(view);
@@ -87,6 +88,7 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
           id,
           { ...kind, tone: 'warn' },
           ...removalWordings(event, view, id),
+          ...(isExpired(event, view, id) ? [[t().removedShort, cards().silent]] : []),
           t().removedShort,
           t().removedWord,
         ),

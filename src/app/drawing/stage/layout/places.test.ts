@@ -1,12 +1,24 @@
-// Random sandbox runs with one to six brokers, at three sizes and in both languages.
+// Every thing has its place: in random sandbox runs with one to six brokers, at three sizes and in both languages.
 import { range } from 'd3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
 import { choose, ENGLISH } from '#i18n/messages';
 import { IS_FULL } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
+import type { Command } from '#core/command';
+import { defined } from '#core/testing/defined';
+import { bottomOf, rightOf } from '../../../ui/layout/geometry';
+import { boundaryX } from './columns';
 import { phoneStageHeight } from './layout';
-import { DESKTOP, sandboxFrames, stageOf, type Size } from './testing/pictures';
+import { pointAlong } from './paths';
+import {
+  DESKTOP,
+  framesOf,
+  pictureOf,
+  sandboxFrames,
+  stageOf,
+  type Size,
+} from './testing/pictures';
 import { missingFrom, overflowsOf, problemsOf } from './testing/problems';
 
 /** Besides the frames with a rejection or at the end of a step, every so many are checked. */
@@ -62,4 +74,92 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
       expect(found).toEqual([]);
     },
   );
+});
+
+const wait = (ms: number): Command => ({ type: 'advanceClock', ms });
+
+async function lastFrameOf(commands: readonly Command[], brokers = [1, 2, 3]): Promise<FrameData> {
+  return defined((await framesOf('slow-follower', { commands, brokers, isFreePlay: true })).at(-1));
+}
+
+const stillOf = (frame: FrameData, size = DESKTOP) =>
+  pictureOf({ before: null, frame, progress: 1 }, size);
+
+describe('wires', () => {
+  test('those in use are always drawn, and another while it is faulty', async () => {
+    const keysAfter = async (...commands: Command[]) =>
+      stillOf(await lastFrameOf([...commands, wait(10)]))
+        .wires.map(({ key }) => key)
+        .sort();
+    const usual = [
+      'consumer 1',
+      'controller 1',
+      'controller 2',
+      'controller 3',
+      'fetch 2 1',
+      'fetch 3 1',
+      'producer 1',
+    ];
+    expect(await keysAfter()).toEqual(usual);
+    expect(await keysAfter({ type: 'disconnect', node: 2, peer: 3 })).toEqual([
+      ...usual,
+      'side 3 2',
+    ]);
+  });
+
+  test('both clients share one sign, on the part of their way that they share', async () => {
+    const { links, wires } = stillOf(
+      await lastFrameOf([{ type: 'disconnect', node: 1, peer: 'client' }]),
+    );
+    expect(links).toMatchObject([{ state: 'cut' }]);
+    const ends = wires
+      .filter(({ state }) => state === 'cut')
+      .map(({ line }) => pointAlong(line, 1).y);
+    expect(ends).toEqual([links[0]?.y, links[0]?.y]);
+  });
+
+  test.each([
+    [1, 'controller', -1],
+    ['controller', 1, 1],
+  ] as const)(
+    'a link that fails from %s to %s has an arrow the other way',
+    async (from, to, side) => {
+      const { links } = stillOf(await lastFrameOf([{ type: 'setLink', from, to, state: 'cut' }]));
+      const { direction = NaN, description } = defined(links.find(({ state }) => state === 'cut'));
+      expect(Math.sign(Math.cos((direction * Math.PI) / 180))).toBe(side);
+      expect(description).not.toContain('Disconnected');
+    },
+  );
+});
+
+test.each([2, 3, 4, 5, 6])('%i brokers fill the height of the stage', async (count) => {
+  const frame = await lastFrameOf([wait(10)], range(1, count + 1));
+  for (const size of [DESKTOP, defined(sizesFor(count)['projector'])]) {
+    const { lanes, layout } = stillOf(frame, size);
+    const height = bottomOf(defined(lanes.at(-1)).box) - defined(lanes[0]).box.y;
+    expect(height / layout.height).toBeGreaterThan(0.72);
+  }
+});
+
+test('a long log is true wherever its window is', async () => {
+  const values = range(14).map(String);
+  const last = await lastFrameOf([{ type: 'produce', acks: '1', values }, wait(2_000)]);
+  for (const size of Object.values(sizesFor(3)))
+    for (const from of range(12)) {
+      const picture = stillOf({ ...last, held: { from, to: from + 16 } }, size);
+      const { lanes, watermarks, progress, columns } = picture;
+      expect(problemsOf(picture)).toEqual([]);
+      for (const { brokerId, edges } of lanes) {
+        const own = watermarks.find((each) => each.brokerId === brokerId && each.bottom > each.top);
+        const named = edges.find(({ key }) => key === 'after')?.highWatermark;
+        const isShown = columns.end >= values.length;
+        expect([own?.x, named]).toEqual(
+          isShown ? [boundaryX(columns, 14), undefined] : [undefined, 14],
+        );
+        expect(edges.some(({ key }) => key === 'before')).toBe(columns.first > 0);
+      }
+      if (columns.end < values.length)
+        for (const { box } of progress)
+          expect(rightOf(box)).toBeGreaterThan(boundaryX(columns, columns.end));
+    }
 });

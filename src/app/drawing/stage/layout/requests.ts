@@ -104,7 +104,7 @@ export function requestsOf(
       view,
       emphasis,
       widest,
-      size: Math.min(layout.cellSize - 4, layout.isrPadding > 7 ? 42 : 30),
+      size: Math.min(layout.cellSize - 4, layout.isrPadding > 7 ? 38 : 30),
     };
   };
   const all: Resting[] = [];

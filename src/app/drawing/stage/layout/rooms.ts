@@ -12,6 +12,8 @@ import { ROW, SIGN_RADIUS } from './sizes';
 
 export interface RowRooms {
   readonly note: Room;
+  /** Beside its gate, while it rejects a client's request. */
+  readonly verdict: Room | null;
   /** Beside the fetches under a leader's log; null in other rows. */
   readonly progress: Room | null;
   /** Both of those as one, then with the epoch's place, and then with the room that the wires beside the row leave. */
@@ -43,9 +45,9 @@ export function roomsOf(
 ): Rooms {
   const { layout, lanes } = backdrop;
   const hasSideLink = marks.wires.some(({ key }) => key.startsWith('side'));
-  const rows = layout.lanes.map(({ index, notes, progress, box }): RowRooms => {
+  const rows = layout.lanes.map(({ index, notes, progress, verdict, box }): RowRooms => {
     const use = marks.uses[index] ?? { log: notes.x, progress: notes.x, notesEnd: notes.x };
-    const end = layout.epochX - (hasSideLink ? SIGN_RADIUS / 2 + INSET : INSET);
+    const end = layout.epochX - (hasSideLink ? SIGN_RADIUS / 2 + INSET : layout.isrPadding - 2);
     const details = [
       ...(lanes[index]?.details.map(textBox) ?? []),
       ...marks.conditions.map((each) => each.box).filter((each) => intersects(each, box)),
@@ -76,9 +78,18 @@ export function roomsOf(
       ];
     };
     if (layout.rows.notesBelow > 0) {
-      const right = Math.min(use.notesEnd - SPACING, hasSideLink ? end : Infinity);
+      // Only a rejection may lie across a wire.
+      const right = Math.min(
+        (verdict ? rightOf(box) : use.notesEnd) - SPACING,
+        hasSideLink ? end : Infinity,
+      );
       const note = new Room(between(free, { right }), 'left', `note ${index}`);
-      return { note, progress: progressRoom, forComparison: [note, ...beyond(use.log)] };
+      return {
+        note,
+        verdict: null,
+        progress: progressRoom,
+        forComparison: [note, ...beyond(use.log)],
+      };
     }
     const left = Math.min(notes.x + INSET, use.log + SPACING);
     const bottom = Math.min(bottomOf(free), progress?.y ?? Infinity);
@@ -89,7 +100,15 @@ export function roomsOf(
       top: notes.y,
       bottom: bottomOf(box) - INSET,
     };
+    const besideGate =
+      verdict &&
+      between(verdict, {
+        left: box.x + 2 * SPACING,
+        right: Math.min(end, use.notesEnd - SPACING),
+        bottom: bottomOf(verdict) - INSET,
+      });
     return {
+      verdict: besideGate && new Room(besideGate, 'left', `verdict ${index}`),
       note: details.length > 0 && progressRoom !== null ? progressRoom : own,
       progress: progressRoom,
       forComparison: [

@@ -47,7 +47,7 @@ export interface Route {
 /** How far under the top of a card its wires meet it. */
 const PORT = { client: 24, controller: 48 };
 /** In the stacked layout: how far from the stage's edge the wires run, and the controller's gate stands. */
-const MARGIN = { wire: 4, gate: 44 };
+const MARGIN = { wire: 5, gate: 44 };
 const GATE_CLEARANCE = 7;
 /** How far from its gate the middle of a rejected request comes to rest. */
 const BOUNCE = { controller: 115, client: 80, stacked: 36 };
@@ -101,7 +101,9 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
     ends: ['client', lane.brokerId],
     line,
     sign,
-    rooms: [stacked ? span(0.5, edge + 2, backdrop) : span(start.x + 2, edge - 1, backdrop)],
+    rooms: [
+      stacked ? span(0.5, edge + 2, backdrop) : span(start.x + isrPadding, edge - 1, backdrop),
+    ],
     bounce: Math.max(0, 1 - (stacked ? BOUNCE.stacked : BOUNCE.client) / lengthOf(line)),
   };
 }

@@ -52,7 +52,11 @@ function candidates(notes: readonly Note[], emphasis: Emphasis): readonly Note[]
   const { topics, brokers, isFocused, isNamed, isComplete, withheld } = emphasis;
   const own = notes.filter(({ topic }) => !withheld.includes(topic));
   const main = own
-    .filter(({ topic, brokerId }) => isAbout(emphasis, topic) && brokers.includes(brokerId))
+    .filter(
+      ({ topic, brokerId, testId }) =>
+        isAbout(emphasis, topic) &&
+        (brokers.includes(brokerId) || (testId === 'held-back' && emphasis.use === 'free play')),
+    )
     .filter(({ lasts, testId }) => isFocused || lasts !== undefined || NEWS.includes(testId))
     .sort((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic));
   const lasting = own.filter(

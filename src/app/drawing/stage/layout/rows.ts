@@ -11,11 +11,13 @@
  *   [ 3    a  _    ]
  */
 import { sum } from 'd3';
+import { endsOf } from '#core/flight';
 import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
-import type { FrameData } from '#worker/protocol/index';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { isComplete } from './emphasis';
+import { LINE_HEIGHT } from './labels';
+import type { Keyframe } from './keyframe';
 import type { StageLayout } from './layout';
 import { roleOf } from './replicas';
 import { GAP, ROW } from './sizes';
@@ -34,6 +36,8 @@ export interface Lane {
   /** The room for the records that it has just truncated, and that for a consumer's fetch. */
   readonly dropped: Box | null;
   readonly reader: Box | null;
+  /** Beside its gate, the room for the error with which it rejects a client's request. */
+  readonly verdict: Box | null;
   /** The room for its note and its internals. */
   readonly notes: Box;
 }
@@ -64,13 +68,17 @@ export function rowMeasures(
   const count = Math.max(1, given.count);
   const leaders = Math.min(count, given.leaders);
   const share = height / count - (notes === null ? 0 : ROW.note.oneLine + notes);
-  const progress = ROW.progress[share >= 120 ? 'high' : share >= 75 ? 'medium' : 'low'];
-  const isLow = progress === ROW.progress.low;
+  const usual = ROW.progress[share >= 120 ? 'high' : share >= 75 ? 'medium' : 'low'];
+  const isLow = usual === ROW.progress.low;
+  // Each bar has its broker's number where there is room for that.
+  const labelled = (count - 1) * ROW.bar + 4;
+  const progress = labelled <= share * 0.5 ? Math.max(usual, labelled) : usual;
   const labelledGap = isLow ? GAP.labelled : GAP.labelled + isrPadding - 3;
   const gap = clamp(share / 6, { min: leaders === 0 ? labelledGap : GAP.least, max: GAP.most });
   const apart = isLow ? isrPadding : 1.8 * isrPadding;
   const gaps = Math.max(leastGaps(count, labelledGap), (count - 1) * gap) + 2 * apart;
-  const row = (height - leaders * progress - gaps) / count;
+  const row =
+    (height - progress * Math.min(1, leaders) - usual * Math.max(0, leaders - 1) - gaps) / count;
   const { oneLine, twoLines } = ROW.note;
   const wanted = notes === null ? 0 : notes + (notes === 0 && row > 84 ? twoLines : oneLine);
   const notesBelow = Math.min(wanted, Math.max(oneLine, Math.floor(row - ROW.log.min)));
@@ -89,6 +97,8 @@ export function rowMeasures(
 interface Needs {
   readonly brokerId: BrokerId;
   readonly hasProgress?: boolean;
+  /** The height of its verdict. */
+  readonly verdict?: number;
   readonly hasDropped?: boolean;
   readonly hasReader?: boolean;
   readonly isMember?: boolean;
@@ -108,8 +118,9 @@ function gapsOf({ rows }: Places, all: readonly Needs[]): readonly number[] {
 function spareOf(places: Places, all: readonly Needs[]): number {
   const { logHeight, notesBelow, progress, reader } = places.rows;
   const heights = all.map(
-    ({ hasProgress = false, hasDropped = false, hasReader = false }) =>
+    ({ hasProgress = false, hasDropped = false, hasReader = false, verdict = 0 }) =>
       logHeight +
+      verdict +
       notesBelow +
       (hasProgress ? progress : 0) +
       reader * (Number(hasDropped) + Number(hasReader)),
@@ -137,52 +148,57 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
   const step = Math.min(rows.apart, apart / Math.max(1, sum(ends, Number)));
 
   let bottom = cluster.y + spare / 2;
-  return all.map(
-    ({ brokerId, hasProgress = false, hasDropped = false, hasReader = false }, index): Lane => {
-      const gap = (least[index] ?? 0) + (wanted[index] ?? 0) * share + (ends[index] ? step : 0);
-      const y = bottom + gap;
-      bottom = y;
-      const next = (height: number): Box => {
-        bottom += height;
-        return { x: cluster.x, width: cluster.width, y: Math.round(bottom - height), height };
-      };
-      const log = next(rows.logHeight + growth);
-      const middleY = Math.round(log.y + log.height / 2);
-      // The progress stays close to the records, however high the row is.
-      const lift = Math.min(growth, Math.max(0, (log.height - cellSize) / 2 - 8));
-      const lifted = (box: Box): Box => ({ ...box, y: box.y - Math.max(2, lift) });
-      const progress = hasProgress ? lifted(next(rows.progress)) : null;
-      const dropped = hasDropped ? lifted(next(rows.reader)) : null;
-      const reader = hasReader ? lifted(next(rows.reader)) : null;
-      const below = next(rows.notesBelow);
-      const box = { ...log, height: Math.round(bottom) - log.y };
-      const inset = clamp((log.height - ROW.log.min) / 8 - 1, { min: 0, max: 4 });
-      const notes =
-        rows.notesBelow > 0
-          ? { x: box.x + 6, y: below.y - 1, width: fetchesEnd - box.x - 14, height: below.height }
-          : {
-              x: fetchesEnd,
-              y: log.y + inset,
-              width: epochX - fetchesEnd,
-              height: log.height - 2 * inset,
-            };
-      return {
-        brokerId,
-        index,
-        box,
-        middleY,
-        cellY: middleY - cellSize / 2,
-        progress,
-        dropped,
-        reader,
-        notes,
-      };
-    },
-  );
+  return all.map((needs, index): Lane => {
+    const { brokerId, hasProgress = false, hasDropped = false, hasReader = false } = needs;
+    const gap = (least[index] ?? 0) + (wanted[index] ?? 0) * share + (ends[index] ? step : 0);
+    const y = bottom + gap;
+    bottom = y;
+    const next = (height: number): Box => {
+      bottom += height;
+      return { x: cluster.x, width: cluster.width, y: Math.round(bottom - height), height };
+    };
+    const log = next(rows.logHeight + growth);
+    const middleY = Math.round(log.y + log.height / 2);
+    // The progress stays close to the records, however high the row is.
+    const lift = Math.min(growth, Math.max(0, (log.height - cellSize) / 2 - 8));
+    const lifted = (box: Box): Box => ({ ...box, y: box.y - Math.max(2, lift) });
+    const progress = hasProgress ? lifted(next(rows.progress)) : null;
+    const dropped = hasDropped ? lifted(next(rows.reader)) : null;
+    const reader = hasReader ? lifted(next(rows.reader)) : null;
+    const verdict = needs.verdict === undefined ? null : lifted(next(needs.verdict));
+    const below = next(rows.notesBelow);
+    const box = { ...log, height: Math.round(bottom) - log.y };
+    const inset = clamp((log.height - ROW.log.min) / 8 - 1, { min: 0, max: 4 });
+    const notes =
+      rows.notesBelow > 0
+        ? { x: box.x + 6, y: below.y - 1, width: fetchesEnd - box.x - 14, height: below.height }
+        : {
+            x: fetchesEnd,
+            y: log.y + inset,
+            width: epochX - fetchesEnd,
+            height: log.height - 2 * inset,
+          };
+    return {
+      brokerId,
+      index,
+      box,
+      middleY,
+      cellY: middleY - cellSize / 2,
+      progress,
+      dropped,
+      reader,
+      verdict,
+      notes,
+    };
+  });
 }
 
 /** The layout with the rows of a state. Where the height is short, the leader's progress comes first, and a consumer's fetch last. */
-export function withRows(layout: StageLayout, frame: FrameData, hasConsumer: boolean): StageLayout {
+export function withRows(
+  layout: StageLayout,
+  { frame, flights }: Pick<Keyframe, 'frame' | 'flights'>,
+  hasConsumer: boolean,
+): StageLayout {
   const { view } = frame;
   const running = (ids: readonly (BrokerId | null | undefined)[]) =>
     ids.filter((id) => brokerOf(view, id ?? null)?.state === 'running');
@@ -204,10 +220,22 @@ export function withRows(layout: StageLayout, frame: FrameData, hasConsumer: boo
   const truncating = view.brokers.filter(
     (each) => !leaders.includes(each.brokerId) && truncatedIn(frame, each).length > 0,
   );
+  const verdicts = flights.flatMap(({ message, check }) => {
+    const { requester, receiver } = endsOf(message);
+    if (requester !== 'client' || typeof check?.error !== 'string') return [];
+    // Notes under a log are beside the gate already.
+    if (layout.rows.notesBelow > 0) return [[receiver, { verdict: 0 }] as const];
+    return [
+      [receiver, { verdict: ROW.verdict[check.comparison ? 'comparison' : 'error'] }] as const,
+    ];
+  });
   const wishes = [
     ...leaders.map((id) => [id, { hasProgress: true }] as const),
+    ...verdicts,
     ...truncating.map(({ brokerId }) => [brokerId, { hasDropped: true }] as const),
-    ...(isComplete(layout.internals) ? [] : read).map((id) => [id, { hasReader: true }] as const),
+    ...(isComplete(layout.internals) ? [] : read)
+      .filter((id) => !verdicts.some(([receiver]) => receiver === id))
+      .map((id) => [id, { hasReader: true }] as const),
   ];
   let all: readonly Needs[] = layout.lanes.map(({ brokerId }) => ({
     brokerId,
@@ -215,10 +243,19 @@ export function withRows(layout: StageLayout, frame: FrameData, hasConsumer: boo
   }));
   for (const [place, [id, wish]] of wishes.entries()) {
     const tried = all.map((each) => (each.brokerId === id ? { ...each, ...wish } : each));
-    if (place === 0 || spareOf(layout, tried) >= ('hasReader' in wish ? all.length * GAP.least : 0))
+    if (
+      place === 0 ||
+      spareOf(layout, tried) >= ('hasReader' in wish ? all.length * 2 * GAP.least : 0)
+    )
       all = tried;
   }
-  return { ...layout, lanes: placeRows(layout, all) };
+  const lanes = placeRows(layout, all);
+  // The offsets stay close to the first row.
+  const top = Math.min(
+    (lanes[0]?.box.y ?? 0) - layout.rows.labelledGap - LINE_HEIGHT,
+    layout.cluster.y - LINE_HEIGHT,
+  );
+  return { ...layout, lanes, rulerY: Math.max(layout.rulerY, layout.stacked ? 0 : top) };
 }
 
 /** The room for a row's internals. With `keepsLine`, they leave a line for its note where there is enough. */

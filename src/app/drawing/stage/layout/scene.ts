@@ -91,7 +91,7 @@ export function sceneOf(
   const emphasis = emphasisOf(keyframe, regions.internals, attention);
   const layout = withRows(
     regions,
-    frame,
+    keyframe,
     regions.hasCards && !emphasis.unusedCards.includes('consumer'),
   );
   const flights = flightsWith(keyframe, emphasis.selected);

@@ -14,7 +14,7 @@ const NARROW = {
   /** After the longest log, for the fetches' wires and what rests on them. */
   fetches: 36,
   notes: 90,
-  epoch: 26,
+  epoch: 28,
   controllerWires: 124,
   controller: 130,
   /** Above the controller. It reaches into the wires' place. */
@@ -27,14 +27,14 @@ export type Widths = typeof NARROW;
 const ROOMY: Widths = {
   margin: 14,
   clients: 166,
-  clientWires: 82,
+  clientWires: 100,
   isrPadding: 10,
   head: 176,
   pitch: 62,
   fetches: 66,
-  notes: 130,
-  epoch: 48,
-  controllerWires: 184,
+  notes: 120,
+  epoch: 54,
+  controllerWires: 180,
   controller: 168,
   comparison: 204,
 };
@@ -61,6 +61,8 @@ export const LEAST_WIDTH = { wide: 880, stacked: 470, phone: 378 };
 export const ROW = {
   log: { min: 34, max: 116 },
   progress: { low: 26, medium: 38, high: 46 },
+  bar: 18,
+  verdict: { error: 34, comparison: 70 },
   note: { oneLine: 20, twoLines: 40 },
   /** How much higher a row gets to fill the stage. */
   growth: 30,
@@ -70,7 +72,7 @@ export const ROW = {
 export const GAP = { least: 5, labelled: 19, most: 38 };
 
 /** A record's least and greatest height, that in a log without a known end, and the least distances between two offsets that a log aims for. */
-export const CELL = { min: 28, max: 66, unscripted: 54, pitch: 37, phonePitch: 52 };
+export const CELL = { min: 28, max: 66, unscripted: 50, pitch: 37, phonePitch: 52 };
 
 /** The heights of the stacked arrangement's parts from top to bottom, where there is little room and where there is more. */
 export const STACK = {

@@ -1,9 +1,9 @@
 /** With reduced motion nothing is seen to travel, so a still shows where the things that moved on the way to it came from. */
 import type { Moment } from '../../../run/moment';
-import type { Point } from '../../../ui/layout/geometry';
+import { clamp, type Point } from '../../../ui/layout/geometry';
 import { keyframeAt } from './keyframe';
 import type { StageLayout } from './layout';
-import { lengthOf, partOf, pointAlong, type Path } from './paths';
+import { lengthOf, partOf, type Path } from './paths';
 import { sceneOf } from './scene';
 
 /** A fetch's own line is its trail while it lasts. */
@@ -20,7 +20,7 @@ export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
   for (const { requests, fetches, watermarks, crown } of pictures) {
     for (const { key, tone, state, line, reach = 0, enters } of requests)
       if (state !== 'failed' && line)
-        ways.set(`${key} ${tone}`, onWire(partOf(line, enters?.reach ?? 0, reach), line));
+        ways.set(`${key} ${tone}`, onWire(line, enters?.reach ?? 0, reach));
     for (const { key, line, state } of fetches) if (state === 'delivered') ways.set(key, line);
     for (const { key, x, bottom } of watermarks) pass(key, { x, y: bottom });
     if (crown !== null) pass('crown', { x: crown.x - 26, y: crown.y });
@@ -29,7 +29,10 @@ export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
 }
 
 /** A request's way begins and ends inside a row or a card, where a trail would cross words. */
-function onWire(part: Path, way: Path): Path {
-  const [first, last] = [0, 1].map((end) => pointAlong(way, end));
-  return part.filter(({ x, y }) => ![first, last].some((end) => end?.x === x && end.y === y));
+function onWire(way: Path, from: number, to: number): Path {
+  const [start, end] = [way.slice(0, 2), way.slice(0, -1)].map(
+    (part) => lengthOf(part) / lengthOf(way),
+  );
+  const limits = { min: start ?? 0, max: end ?? 1 };
+  return partOf(way, clamp(from, limits), clamp(to, limits));
 }

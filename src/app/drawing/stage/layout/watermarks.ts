@@ -26,7 +26,7 @@ import {
   type View,
 } from './replicas';
 import { gapLabel, type Lane } from './rows';
-import { SIGN_RADIUS } from './sizes';
+import { ROW, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 
 /** A replica's high watermark: a line with a flag on a leader, and a thin tick elsewhere. */
@@ -55,7 +55,7 @@ type Given = Pick<Backdrop, 'view' | 'layout' | 'columns' | 'emphasis'>;
 
 /** A bar at offset 0 is this long, so that it can be seen. */
 const STUB = 14;
-const LABELLED_PITCH = 18;
+const LABELLED_PITCH = ROW.bar;
 /** How far a flag reaches to the left of the first offset. */
 export const FLAG_OVERHANG = 8;
 
@@ -176,10 +176,6 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     const pitch = Math.min(21, room.height / followers.length);
     const height = Math.min(11, pitch * 0.65);
     const top = room.y + (room.height - pitch * followers.length) / 2;
-    const widest = Math.max(
-      ...followers.map(({ brokerId }) => widthOf({ text: `${brokerId}`, shape: 'brokers' })),
-    );
-    const isStaggered = layout.width > 500 && pitch < LABELLED_PITCH && pitch >= 12;
     const matters = slowest[0];
     // The words end where the high watermark's line, or the first fetch, stands.
     const ends = [broker.highWatermark, ...view.brokers.map(({ log }) => log.endOffset)];
@@ -197,12 +193,6 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
         y: clamp(y, { min: room.y + 9.5, max: bottomOf(room) - 7 }),
       } as const;
       const number: Text = { ...place, text: `${brokerId}`, shape: 'brokers', x: x - 4 };
-      // Two columns have room for twice as many numbers.
-      const staggered = {
-        ...number,
-        y: followers.length > 2 ? y : place.y,
-        x: number.x - ((index + 1) % 2) * (widest + 2),
-      };
       const name: Text = {
         ...place,
         text:
@@ -224,9 +214,8 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
           width: offset === null ? 0 : boundaryX(columns, offset) - x,
           height,
         },
-        texts: isStaggered
-          ? [staggered]
-          : pitch >= LABELLED_PITCH || brokerId === matters
+        texts:
+          pitch >= LABELLED_PITCH || brokerId === matters
             ? [number, name, ...(offset === null && pitch >= LABELLED_PITCH ? unfetched(y) : [])]
             : [],
         description: paragraph([

@@ -78,7 +78,7 @@
     />
   {/if}
   {#if cell.corner?.shape}
-    <Numbers text={{ ...cell.corner, x: isLarge ? -2 : 1, y: isLarge ? 6 : 10.5 }} />
+    <Numbers isHollow text={{ ...cell.corner, x: isLarge ? -2 : 1, y: isLarge ? 6 : 10.5 }} />
   {:else if cell.corner}
     <text x="4" y="13.5" font-size="14" class="sequence">{cell.corner.text}</text>
   {/if}

@@ -32,12 +32,12 @@
 >
   <Selectable {selection} {description} testId="fetch" {box} {tabindex}>
     <path
-      d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 1}H{width / 2 - 1.5}V{box.y + 3}"
+      d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 7}q0 6 6 6H{width / 2 - 7.5}q6 0 6-6V{box.y + 3}"
       fill="var(--surface)"
       stroke="var(--{tone})"
-      stroke-width={height > 24 ? 3 : 2.2}
-      stroke-linejoin="round"
-      stroke-dasharray={status === 'lost' ? '5 3' : undefined}
+      stroke-width={height > 24 ? 2.6 : 2.2}
+      stroke-linecap="round"
+      stroke-dasharray={status === 'lost' ? '3 5' : undefined}
     />
     <Texts {texts} />
     {#if fetch.isRejected}<Verdict

@@ -8,7 +8,7 @@
   const { fetch }: { fetch: FetchMark } = $props();
 
   const { line, opacity } = $derived(fetch);
-  const tone = $derived(fetch.isConsumers ? 'ink3' : 'ink');
+  const tone = $derived(fetch.isRejected ? 'bad' : fetch.isConsumers ? 'line2' : 'ink');
   const d = $derived(linePath(line));
   const length = $derived(lengthOf(line));
   // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.

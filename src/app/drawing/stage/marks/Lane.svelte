@@ -37,7 +37,7 @@
       rx={rowRadius(box)}
       fill={down ? 'var(--down)' : 'transparent'}
       fill-opacity="0.85"
-      stroke="var(--{lane.role === 'crashed' ? 'bad' : isEmpty ? 'ink3' : 'line'})"
+      stroke={lane.role === 'crashed' ? 'var(--bad)' : isEmpty ? 'var(--ink3)' : undefined}
       stroke-dasharray={isEmpty ? '2 5' : undefined}
     />
     <Head {head} {brokerId} {leads} {down} />

@@ -4,8 +4,8 @@
   import { epochLook } from '../../../ui/layout/epoch-look';
   import { shapesOf, SMALLEST_TYPE, textBox, type Text } from '../layout/labels';
 
-  /** A leader epoch in a hexagon of its colour, or the numbers of brokers in circles. */
-  const { text }: { text: Text } = $props();
+  /** A leader epoch in a hexagon of its colour, which is hollow on a record, or the numbers of brokers in circles. */
+  const { text, isHollow = false }: { text: Text; isHollow?: boolean } = $props();
 
   const size = $derived(text.size ?? SMALLEST_TYPE);
   const left = $derived(textBox(text).x);
@@ -30,8 +30,8 @@
       {@const side = height / 4}
       <path
         d="M{left} {text.y - side}l{x} {-side} {x} {side}v{2 * side}l{-x} {side} {-x} {-side}z"
-        fill={look.fill}
-        stroke="var(--surface)"
+        fill={isHollow ? 'var(--surface)' : look.fill}
+        stroke={isHollow ? look.fill : 'var(--surface)'}
         stroke-width="1.5"
       />
     {/if}
@@ -41,7 +41,7 @@
       font-size={size}
       font-weight="700"
       text-anchor="middle"
-      fill={look?.onFill ?? 'var(--ink)'}
+      fill={look === null || isHollow ? 'var(--ink)' : look.onFill}
     >
       {number}
     </text>

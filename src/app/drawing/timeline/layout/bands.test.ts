@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Topic } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { openScenario } from '#worker/testing/opened';
 import { bandOf, type Segment } from './bands';
@@ -83,4 +84,16 @@ describe('bandOf', () => {
     const { overview } = await tab.ask({ type: 'overview', columns: frames });
     expect([...new Set(band(overview, 1).map(({ state }) => state))]).toEqual(states);
   });
+});
+
+it('a band uses no term that the lesson has not introduced', () => {
+  const { frames, brokers } = chapterOverview;
+  const scale = frameScale({ left: 0, width: 2_000, frames });
+  const wordsWithout = (...withheld: Topic[]) =>
+    brokers
+      .flatMap((broker) => bandOf(chapterOverview, broker, scale, { until: frames, withheld }))
+      .map(({ label }) => label)
+      .join();
+  expect(wordsWithout()).toMatch(/epoch 0.*in ISR/);
+  expect(wordsWithout('isr', 'leaderEpoch')).toMatch(/^(leader|follower|,)+$/);
 });

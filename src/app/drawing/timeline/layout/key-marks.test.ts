@@ -2,7 +2,7 @@ import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
 import { IMPORTANCE } from '#engine/importance';
 import type { Mark } from '#engine/mark';
-import { keyMarksOf } from './key-marks';
+import { keyMarksOf, withWords } from './key-marks';
 import { frameScale } from './scale';
 
 const scale = frameScale({ left: 0, width: 300, frames: 300 });
@@ -44,4 +44,17 @@ test('steady writes do not fill the row', () => {
   expect(keyMarksOf([...writes, at(295, 'refused', 'failure')], scale)).toMatchObject([
     { frame: 295 },
   ]);
+});
+
+test('a mark has its name where there is room, and not before its question is answered', () => {
+  const marks = keyMarksOf(
+    [at(5, 'elected', 'leadership'), at(25, 'isrShrank', 'isr'), at(250, 'isrGrew', 'isr')],
+    scale,
+  );
+  const namesUntil = (until: number) =>
+    withWords(marks, [], { scale, until }).map(
+      ({ words }) => words && [words.text, words.isBefore],
+    );
+  expect(namesUntil(300)).toEqual([undefined, ['ISR shrinks', false], ['ISR expands', true]]);
+  expect(namesUntil(100)).toEqual([undefined, ['ISR shrinks', false], undefined]);
 });
