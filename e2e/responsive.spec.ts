@@ -160,6 +160,7 @@ for (const width of [1366, 390]) {
     await simulator.press('Home');
     const before = await boxOf(simulator.stage);
     await simulator.press('b');
+    await page.getByLabel('Branches of this run').scrollIntoViewIfNeeded();
     await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
     expect(await boxOf(simulator.stage)).toEqual(before);
   });

@@ -6,12 +6,11 @@ export {
   stageLayout,
   phoneRowsHeight,
   phoneStageHeight,
-  laneOf,
   READABLE_SCALE,
   stageScale,
-  type StageLayout,
   type StageSize,
 } from './stage/layout/layout';
+export { laneOf, type StageLayout } from './stage/layout/regions';
 export type { PlainScene } from './stage/layout/plain';
 export { cardBox } from './stage/layout/backdrop';
 export { contentsOf, type Scene } from './stage/layout/scene';

@@ -14,7 +14,7 @@ export { crownOn, headIn } from './stage/layout/head';
 export { isrRoom, rulerRoom } from './stage/layout/isr-labels';
 export { headBox, type LaneMark } from './stage/layout/lanes';
 export { Room } from './stage/layout/room';
-export type { Lane } from './stage/layout/rows';
+export type { Lane } from './stage/layout/regions';
 export { movementsOn, type Movement } from './stage/layout/movement';
 export { linePath, polygonPath } from './stage/layout/paths';
 export { EMPTY_PICTURE, type Picture } from './stage/layout/picture';

@@ -96,10 +96,11 @@
   let timelineHeight = $state(0);
   const brokers = $derived(run?.config.brokers.length ?? 3);
   const hasPhoneStage = $derived(phone.current && !inSpaceTime);
-  /** A chart, a prompt, a panel or code needs more of a phone than the brokers would leave. */
+  /** A chart, a task, a takeaway, a panel or code needs more of a phone than the brokers would leave. */
   const needsRoom = $derived(
     tryIt !== null ||
-      hasPrompt ||
+      task !== null ||
+      ending.part !== null ||
       debriefing.shown !== null ||
       hasSidePanel ||
       run?.beats[0]?.code !== undefined,
@@ -541,8 +542,12 @@
     .picture {
       /* A stage that would leave no room for the caption or the sheet scrolls. */
       grid-template-rows: var(--stacked-height);
-      max-height: calc(100dvh - 170px);
+      max-height: calc(100dvh - 160px);
       overflow-y: auto;
+    }
+    /* The stage keeps its size through a question, whose choices can cover the controller. */
+    .asking .picture {
+      max-height: calc(100dvh - 250px);
     }
     .inspecting .picture {
       max-height: max(100dvh - 400px, 200px);

@@ -11,6 +11,8 @@ const CAPTION = { lesson: 176, live: 212 };
 const UNDER_TEXT = 96;
 /** Three lines and the buttons. */
 const MIN_CAPTION = 136;
+/** Only the headline and the buttons. */
+const HEADLINE = 112;
 /** The question, the chart, its controls, the headline and the buttons. */
 const TRY_IT = 510;
 /** The top of the timeline, with the play button and the brokers' bands. */
@@ -43,7 +45,9 @@ export function stackedLayout(parts: Parts): Record<'scale' | 'stageHeight' | 'p
       ? Math.max(caption, MIN_CAPTION + BANDS)
       : caption + timeline;
   const scale = Math.max(MIN_SCALE, Math.min(1, (height - wanted - rows) / (stage - rows)));
-  const stageHeight = Math.round(rows + (stage - rows) * scale);
+  const stageHeight = Math.round(
+    Math.min(rows + (stage - rows) * scale, rows > 0 ? height - HEADLINE : Infinity),
+  );
   const rest = height - stageHeight;
   const pinned = hasSlider
     ? 0

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import type { BrokerId } from '#core/ids';
 import {
   laneOf,
@@ -18,6 +19,7 @@ export const TRY_STAGE_SHARE = 548 / 720;
 const PROJECTOR_SCALE = 20 / 14;
 /** What a zoom shows around a lane, in the stage's units: its flag and its labels. */
 const ZOOM_MARGIN = 32;
+const HEIGHT_STEP = 2;
 
 /** The scale of a stage of this size in pixels. It has no limits, so that all screens of one shape look alike. */
 export function presentationScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>): number {
@@ -33,7 +35,13 @@ export function presentationScale(size: Pick<StageSize, 'width' | 'height' | 'ph
 export function readableHeight(room: StageSize, fullHeight: number): number {
   // A stage without any room has only its lanes, at their least height.
   const needed = room.keepsScale === true ? stageLayout({ ...room, height: 0 }).height : fullHeight;
-  return Math.max(room.height, needed * READABLE_SCALE);
+  const most = Math.max(room.height, needed * READABLE_SCALE);
+  const isReadable = (height: number): boolean => {
+    const { scale, hasCards } = stageLayout({ ...room, height });
+    return scale >= READABLE_SCALE && (hasCards || room.keepsScale === true);
+  };
+  // The rows fill any height that they get, so they get no more than they need.
+  return range(room.height, most, HEIGHT_STEP).find(isReadable) ?? most;
 }
 
 /** Where the stage is moved, in px, after it was made so many times larger. */

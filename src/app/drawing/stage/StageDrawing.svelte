@@ -4,7 +4,7 @@
   import { grow, type Point } from '../../ui/layout/geometry';
   import { reusedKeys } from '../../ui/layout/reused-keys';
   import { centerOf } from './layout/labels';
-  import type { StageLayout } from './layout/layout';
+  import type { StageLayout } from './layout/regions';
   import { linePath, type Path } from './layout/paths';
   import type { Picture } from './layout/picture';
   import { rowRadius } from './layout/rows';

@@ -130,7 +130,7 @@ describe('the stage', () => {
 
   test('shows where a consumer reads, and how far behind that is', async () => {
     const { note, consumer } = await stageOf(RUNS.stale, 'read');
-    expect(note(3)).toBe('The consumer reads here high watermark 3 behind');
+    expect(note(3)).toBe('Read here high watermark 3 behind');
     expect(consumer).toContain('Reads from broker 3');
   });
 

@@ -204,7 +204,10 @@ export function gridOf(size: GridSize): Grid {
   const heading = headingStyle(names, { pitch, isTight, hasReplicaLists });
   const y = room.y + heading.height + (isTight ? 13 : 22);
   const gap = isTight ? 6 : 10;
-  const rowPitch = Math.min(136, (bottomOf(room) - y + gap) / brokers.length);
+  const rowPitch = Math.min(
+    arrangement === 'stacked' ? 190 : 136,
+    (bottomOf(room) - y + gap) / brokers.length,
+  );
   const area = { ...room, y, height: brokers.length * rowPitch - gap };
   const isBeside = arrangement === 'wide' || arrangement === 'side';
   return {

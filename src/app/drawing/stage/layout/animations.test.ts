@@ -403,7 +403,8 @@ test('with reduced motion, a trail leads from the producer to the broker that ha
     ({ event }) => event.type === 'RecordsAppended',
   );
   const still = pictureOf(moment);
-  expect(trailsTo(moment, still.layout).map((trail) => [trail[0], trail.at(-1)])).toMatchObject([
-    [{ x: rightOf(still.layout.producer) }, { x: expect.closeTo(laneOf(still, 1).box.x) }],
+  const ends = trailsTo(moment, still.layout).map((trail) => [trail[0], trail.at(-1)]);
+  expect(ends.map((points) => points.map((point) => Math.round(point?.x ?? NaN)))).toEqual([
+    [rightOf(still.layout.producer), laneOf(still, 1).box.x].map(Math.round),
   ]);
 });

@@ -6,7 +6,7 @@ import type { Card } from './cards';
 import type { Columns } from './columns';
 import type { Emphasis } from './emphasis';
 import type { LaneMark } from './lanes';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import type { View } from './replicas';
 
 export interface Backdrop {

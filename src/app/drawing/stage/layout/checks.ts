@@ -27,7 +27,7 @@ import {
   type Text,
   type Tone,
 } from './labels';
-import { clientOf, toneOf } from './message-words';
+import { clientOf, isChecked, toneOf } from './message-words';
 import type { Room } from './room';
 import type { Rooms } from './rooms';
 import { controllerPort } from './routes';
@@ -70,12 +70,6 @@ export interface ComparisonMark extends Tweened<{ texts: readonly Text[] }> {
 
 const GATE_SIZE = { controller: 52, broker: 36 };
 const PADDING = 7;
-
-/** An accepted check is over once its response has left. */
-export function isChecked({ check, state, progress }: Flight): boolean {
-  if (check === null || state === 'delivered') return false;
-  return check.error !== null || state.startsWith('check') || progress < 0.2;
-}
 
 export function controllerGate(backdrop: Backdrop): Gate {
   const isUpright = !backdrop.layout.stacked;

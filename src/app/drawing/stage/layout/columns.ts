@@ -2,9 +2,9 @@ import type { Offset } from '#core/ids';
 import type { FrameData } from '#worker/protocol/index';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
-import { stageLayout, type StageLayout, type StageSize } from './layout';
+import { stageLayout, type StageSize } from './layout';
+import type { StageLayout, Lane } from './regions';
 import { isUnusable } from './replicas';
-import type { Lane } from './rows';
 import { CELL } from './sizes';
 import { truncatedIn } from './truncation';
 

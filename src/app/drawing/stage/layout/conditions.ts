@@ -16,7 +16,7 @@ import type { Box, Point } from '../../../ui/layout/geometry';
 import { conditions as t } from '../messages/conditions';
 import type { Keyframe } from './keyframe';
 import { fitted, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import { note, type Note } from './note';
 import { detailsBox } from './rows';
 import type { Tweened } from './tween';

@@ -2,7 +2,7 @@
 import type { Point } from '../../../ui/layout/geometry';
 import { badgeIn, crownOn } from './head';
 import { headBox } from './lanes';
-import { laneOf, type StageLayout } from './layout';
+import { laneOf, type StageLayout } from './regions';
 import { actingLeader, type View } from './replicas';
 import type { Tweened } from './tween';
 

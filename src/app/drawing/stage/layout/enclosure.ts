@@ -14,7 +14,7 @@ import { pathRound } from 'd3';
 import type { BrokerId } from '#core/ids';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from './between';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 
 /** Where an outline can run. */
 interface Bounds {

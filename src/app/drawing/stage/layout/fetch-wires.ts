@@ -19,10 +19,9 @@ import type { Backdrop } from './backdrop';
 import { cellBox, columnX } from './columns';
 import { faultsOf, hasFault } from './faults';
 import { centerOf, textBox } from './labels';
-import { laneOf } from './layout';
+import { laneOf, type Lane } from './regions';
 import { rounded, type Path } from './paths';
 import { roleOf } from './replicas';
-import type { Lane } from './rows';
 import { ROW, SIGN_RADIUS } from './sizes';
 
 export interface FetchWire {

@@ -23,7 +23,7 @@ import { boundaryX, cellBox } from './columns';
 import { hasFault } from './faults';
 import { fetchOffset, fetchSize, type FetchWire } from './fetch-wires';
 import { centerOf, epochText, type Text, type Tone } from './labels';
-import { laneOf } from './layout';
+import { laneOf } from './regions';
 import { describeFlight, rankOf, selectionOf, toneOf } from './message-words';
 import { lengthOf, pointAlong, type Path } from './paths';
 import { isDown } from './replicas';

@@ -12,6 +12,7 @@ import { clamp, middleOf, rightOf, type Box, type Point } from '../../../ui/layo
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
 import { fitted, widthOf, wrapped, type Line, type Text, type Tone } from './labels';
+import type { HeadSize } from './regions';
 import { isDown, roleOf, seconds, type Broker, type Role, type View } from './replicas';
 import { withZone } from './zones';
 
@@ -28,8 +29,6 @@ const SIZES = {
 };
 
 const NARROW_RADIUS = 8;
-
-export type HeadSize = (typeof SIZES)['large'];
 
 export function headSizeFor({ width, height }: Pick<Box, 'width' | 'height'>): HeadSize {
   const fitting = Object.values(SIZES).find(

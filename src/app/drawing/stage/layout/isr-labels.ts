@@ -8,10 +8,10 @@ import { stage } from '../messages/stage';
 import { describeIsr } from './describe';
 import type { Emphasis } from './emphasis';
 import { labelSize, type Label } from './labels';
-import type { StageLayout } from './layout';
+import type { StageLayout, Lane } from './regions';
 import type { View } from './replicas';
 import { Room } from './room';
-import { gapLabel, type Lane } from './rows';
+import { gapLabel } from './rows';
 import { FLAG_OVERHANG } from './watermarks';
 
 /** The room on the enclosure's top edge, up to `right`. */

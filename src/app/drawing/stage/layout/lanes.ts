@@ -13,7 +13,7 @@ import { brokerDetails } from './details';
 import { isAbout, type Emphasis } from './emphasis';
 import { crownOn, headIn, processStatus, roleStatus, type Head, type Status } from './head';
 import { centerOf, epochText, flow, widthOf, type Line, type Text } from './labels';
-import type { StageLayout } from './layout';
+import type { StageLayout, Lane } from './regions';
 import { replicaTrouble } from './log-dirs';
 import {
   epochKnownBy,
@@ -24,7 +24,7 @@ import {
   type Role,
   type View,
 } from './replicas';
-import { detailsBox, type Lane } from './rows';
+import { detailsBox } from './rows';
 import { shortenValue } from './shorten-value';
 import { droppedBox, truncatedIn } from './truncation';
 import type { Tweened } from './tween';

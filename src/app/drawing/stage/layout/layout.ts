@@ -13,8 +13,9 @@ import type { Internal } from '#core/internals';
 import type { RunInfo } from '#worker/protocol/index';
 import { bottomOf, clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { isComplete } from './emphasis';
-import { headSizeFor, type HeadSize } from './head';
-import { leastRowsHeight, placeRows, rowMeasures, type Lane, type RowMeasures } from './rows';
+import { headSizeFor } from './head';
+import type { StageLayout, Surroundings } from './regions';
+import { leastRowsHeight, placeRows, rowMeasures } from './rows';
 import {
   CELL,
   COMPARISON_HEIGHT,
@@ -57,49 +58,6 @@ export interface StageSize {
   readonly keepsScale?: boolean | undefined;
 }
 
-/** The places around the rows. */
-interface Surroundings {
-  /** The box around all rows. */
-  readonly cluster: Box;
-  /** The middle of the row of offsets. */
-  readonly rulerY: number;
-  readonly producer: Box;
-  readonly consumer: Box;
-  /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
-  readonly controller: Box | null;
-  /** For the controller's comparison, and for one that does not fit its broker's row. */
-  readonly comparison: Box | null;
-  /** The stacked layout's room for pinned metrics. */
-  readonly tiles: Box | null;
-}
-
-export interface StageLayout extends Surroundings {
-  /** Pixels per unit. */
-  readonly scale: number;
-  readonly width: number;
-  readonly height: number;
-  readonly stacked: boolean;
-  /** False on a stage so small that only the rows are drawn. Wires still lead to the cards' places. */
-  readonly hasCards: boolean;
-  readonly hasThirdCard: boolean;
-  readonly hasConditions: boolean;
-  readonly internals: readonly Internal[];
-  readonly longestLog: number | null;
-  readonly partitionBar: Box | null;
-  /** The height that the page's Legend and Internals buttons take in the bottom right corner. */
-  readonly cornerHeight: number;
-  readonly isrPadding: number;
-  readonly head: HeadSize;
-  readonly log: Pick<Box, 'x' | 'width'>;
-  /** Where the place for the fetches' wires ends, and where that for the leader epoch begins. The notes lie between them, or below. */
-  readonly fetchesEnd: number;
-  readonly epochX: number;
-  readonly cellSize: number;
-  readonly rows: RowMeasures;
-  /** The rows while no broker leads. rows.ts places those of a state. */
-  readonly lanes: readonly Lane[];
-}
-
 type Area = Pick<Box, 'width' | 'height'>;
 type Contents = Required<Omit<StageSize, 'width' | 'height' | 'scale' | 'keepsScale'>>;
 
@@ -115,6 +73,8 @@ const BAR_HEIGHT = 28;
 /** The width that the other places gain without the clients and the wires. */
 const WITHOUT_CLIENTS = 440;
 const HIGHEST_PHONE_ROW = 230;
+/** What the rows keep free above and below them, so that one can step out of the ISR. */
+const ROWS_SLACK = 24;
 /** A phone whose rows get more than this has the height for a second line on the clients' cards. */
 const HIGH_ROWS = 400;
 /** What a lesson would like for each offset, for its notes and added to the clients' wires, and how much wider than usual its records stay. */
@@ -236,7 +196,7 @@ export function phoneStageHeight(
 
 /** The height in pixels that the brokers' rows get on a phone: half of its screen, as far as so few rows can fill that. */
 export function phoneRowsHeight(brokers: number, screenHeight: number): number {
-  return Math.min(screenHeight / 2 + 4 * STACKED.isrPadding, brokers * HIGHEST_PHONE_ROW);
+  return Math.min(screenHeight / 2 + ROWS_SLACK, brokers * HIGHEST_PHONE_ROW);
 }
 
 /** Shrinks the stage's smallest type from 14 px to 11 px. */
@@ -490,8 +450,4 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
       comparison > 0 ? { ...whole, y: controller.y - comparison, height: comparison - 2 } : null,
     tiles: tiles === 0 ? null : { ...whole, y: bottomOf(controller) + 2, height: tiles },
   };
-}
-
-export function laneOf({ lanes }: Pick<StageLayout, 'lanes'>, brokerId: unknown): Lane | undefined {
-  return lanes.find((lane) => lane.brokerId === brokerId);
 }

@@ -55,6 +55,12 @@ export function rankOf(flight: Flight, emphasis: Emphasis): number {
   ].indexOf(true);
 }
 
+/** An accepted check is over once its response has left. */
+export function isChecked({ check, state, progress }: Flight): boolean {
+  if (check === null || state === 'delivered') return false;
+  return check.error !== null || state.startsWith('check') || progress < 0.2;
+}
+
 export function toneOf({ message, state, check }: Flight): Tone {
   if (state === 'checking') return 'ink';
   if (state === 'lost' || (check === null ? errorIn(message) : check.error) !== null) return 'bad';

@@ -3,7 +3,7 @@ import type { Offset } from '#core/ids';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import type { View } from './replicas';
 import type { Tweened } from './tween';
 

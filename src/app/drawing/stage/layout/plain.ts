@@ -5,7 +5,8 @@ import { crownOf } from './crown';
 import { emphasisOf } from './emphasis';
 import { enclosurePath } from './enclosure';
 import { laneMark } from './lanes';
-import { laneOf, stageLayout, type StageSize } from './layout';
+import { stageLayout, type StageSize } from './layout';
+import { laneOf } from './regions';
 import { EMPTY_PICTURE } from './picture';
 
 /** The logs have room for this many records and an empty slot. */

@@ -68,7 +68,9 @@ export function readReplicaNotes(frame: FrameData): readonly Note[] {
       { testId: 'read-replica', topic, tone, lasts: 'quiet' },
       lag === null ? words : [words, lag.text],
       ...(lag?.tone === 'warn' ? [series([words, lag.text])] : []),
-      ...(lag?.short === undefined ? [] : [[t().readHere, lag.short]]),
+      ...(lag?.short === undefined
+        ? []
+        : [lag.text, lag.short].map((text) => [t().readHere, text])),
       words,
       t().readHere,
     );

@@ -11,7 +11,7 @@ import { valuesText } from './clients';
 import { cellBox } from './columns';
 import { isAbout, type Emphasis } from './emphasis';
 import { centerOf, LINE_HEIGHT, type Tone } from './labels';
-import { laneOf } from './layout';
+import { laneOf } from './regions';
 import { describeFlight, isOnSubject, rankOf, selectionOf, toneOf } from './message-words';
 import { lengthOf, pointAlong, type Path } from './paths';
 import { shapesOf, tagShape, type RequestShape } from './request-shapes';

@@ -10,7 +10,7 @@ import { Room } from './room';
 import { controllerPort, gateRoom } from './routes';
 import { ROW, SIGN_RADIUS } from './sizes';
 
-export interface RowRooms {
+interface RowRooms {
   readonly note: Room;
   /** Beside its gate, while it rejects a client's request. */
   readonly verdict: Room | null;

@@ -25,10 +25,9 @@ import {
 import { cardBox, type Backdrop } from './backdrop';
 import { hasFault } from './faults';
 import { centerOf, intersects } from './labels';
-import { laneOf } from './layout';
+import { laneOf, type Lane } from './regions';
 import { clientOf } from './message-words';
 import { lengthOf, pointAlong, rounded, sideways, type Path } from './paths';
-import type { Lane } from './rows';
 import { SIGN_RADIUS, STACK } from './sizes';
 
 export interface Route {
@@ -46,8 +45,8 @@ export interface Route {
 
 /** How far under the top of a card its wires meet it. */
 const PORT = { client: 24, controller: 48 };
-/** In the stacked layout: how far from the stage's edge the wires run, and the controller's gate stands. */
-const MARGIN = { wire: 5, gate: 44 };
+/** In the stacked layout: how far from the stage's edge the wires run, a request leaves room for its focus ring, and the controller's gate stands. */
+const MARGIN = { wire: 7, focus: 3.7, gate: 44 };
 const GATE_CLEARANCE = 7;
 /** How far from its gate the middle of a rejected request comes to rest. */
 const BOUNCE = { controller: 115, client: 80, stacked: 36 };
@@ -102,7 +101,9 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
     line,
     sign,
     rooms: [
-      stacked ? span(0.5, edge + 2, backdrop) : span(start.x + isrPadding, edge - 1, backdrop),
+      stacked
+        ? span(MARGIN.focus, edge + 2, backdrop)
+        : span(start.x + isrPadding, edge - 1, backdrop),
     ],
     bounce: Math.max(0, 1 - (stacked ? BOUNCE.stacked : BOUNCE.client) / lengthOf(line)),
   };
@@ -112,7 +113,7 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
 export function gateRoom({ layout: { comparison, width } }: Backdrop): Box[] {
   if (comparison === null) return [];
   const x = width - STACK.request;
-  return [{ ...comparison, x, width: STACK.request - 2, height: comparison.height - 1 }];
+  return [{ ...comparison, x, width: STACK.request - MARGIN.focus, height: comparison.height - 1 }];
 }
 
 export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
@@ -148,7 +149,7 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
     ...common,
     line,
     sign: { ...port, x: edge + SIGN_RADIUS - 4 },
-    rooms: [span(edge - 2, width - 0.5, backdrop), ...gateRoom(backdrop)],
+    rooms: [span(edge - 2, width - MARGIN.focus, backdrop), ...gateRoom(backdrop)],
     bounce: 1 - BOUNCE.stacked / lengthOf(line),
   };
 }

@@ -18,37 +18,10 @@ import { clamp, type Box } from '../../../ui/layout/geometry';
 import { isComplete } from './emphasis';
 import { LINE_HEIGHT } from './labels';
 import type { Keyframe } from './keyframe';
-import type { StageLayout } from './layout';
+import type { Lane, RowMeasures, StageLayout } from './regions';
 import { roleOf } from './replicas';
 import { GAP, ROW } from './sizes';
 import { truncatedIn } from './truncation';
-
-/** One broker's row. */
-export interface Lane {
-  readonly brokerId: BrokerId;
-  readonly index: number;
-  readonly box: Box;
-  /** The top and the middle of its records. */
-  readonly cellY: number;
-  readonly middleY: number;
-  /** Under a leader's log, the room for its followers' progress and their fetches. */
-  readonly progress: Box | null;
-  /** The room for the records that it has just truncated, and that for a consumer's fetch. */
-  readonly dropped: Box | null;
-  readonly reader: Box | null;
-  /** Beside its gate, the room for the error with which it rejects a client's request. */
-  readonly verdict: Box | null;
-  /** The room for its note and its internals. */
-  readonly notes: Box;
-}
-
-/** The heights of a row's parts. `notesBelow` is 0 where the notes have a column. */
-export type RowMeasures = Readonly<
-  Record<
-    'logHeight' | 'notesBelow' | 'progress' | 'reader' | 'gap' | 'labelledGap' | 'apart',
-    number
-  >
->;
 
 function leastGaps(count: number, labelled = GAP.labelled): number {
   return Math.min(2, count - 1) * labelled + Math.max(0, count - 3) * GAP.least;

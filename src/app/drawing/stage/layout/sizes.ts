@@ -43,12 +43,12 @@ const ROOMY: Widths = {
 export const STACKED: Widths = {
   ...NARROW,
   margin: 6,
-  clientWires: 25,
+  clientWires: 28,
   isrPadding: 3,
   head: 110,
   fetches: 32,
   epoch: 24,
-  controllerWires: 25,
+  controllerWires: 28,
 };
 
 /** The widths for a wide stage of a given width. */
@@ -82,7 +82,7 @@ export const STACK = {
   comparison: 50,
   controller: { min: 26, max: 44 },
   /** Beside the comparison, the width for a request at the controller's gate. */
-  request: 112,
+  request: 114,
 };
 
 /** The height that is kept free above the controller. */

@@ -8,7 +8,7 @@ import { listCard, stripCard, type Card, type CardContent, type Row } from './ca
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
 import type { Emphasis } from './emphasis';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import type { Wording } from './wording';
 

@@ -2,7 +2,7 @@
 import type { Moment } from '../../../run/moment';
 import { clamp, type Point } from '../../../ui/layout/geometry';
 import { keyframeAt } from './keyframe';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import { lengthOf, partOf, type Path } from './paths';
 import { sceneOf } from './scene';
 

@@ -2,7 +2,7 @@ import type { LogRecord } from '#core/log';
 import type { FrameData } from '#worker/protocol/index';
 import { bottomOf, type Box } from '../../../ui/layout/geometry';
 import type { Broker } from './replicas';
-import type { Lane } from './rows';
+import type { Lane } from './regions';
 
 const DROPPED_HEIGHT = 34;
 

@@ -16,7 +16,7 @@ import { stage as t } from '../messages/stage';
 import { boundaryX, hasBoundary } from './columns';
 import type { Backdrop } from './backdrop';
 import { labelSize, LINE_HEIGHT, widthOf, type Label, type Text } from './labels';
-import { laneOf } from './layout';
+import { laneOf, type Lane } from './regions';
 import {
   followersOf,
   isUnusable,
@@ -25,7 +25,7 @@ import {
   type Broker,
   type View,
 } from './replicas';
-import { gapLabel, type Lane } from './rows';
+import { gapLabel } from './rows';
 import { ROW, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 

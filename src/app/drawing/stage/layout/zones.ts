@@ -8,7 +8,7 @@ import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
 import type { Row } from './cards';
 import { fontOf, widthOf, type Line } from './labels';
-import type { StageLayout } from './layout';
+import type { StageLayout } from './regions';
 import type { View } from './replicas';
 import { shortenValue } from './shorten-value';
 

@@ -27,7 +27,7 @@
 <g
   transform="translate({fetch.x} {fetch.y})"
   opacity={fetch.opacity}
-  visibility={fetch.counted === 1 ? 'hidden' : undefined}
+  display={fetch.counted === 1 ? 'none' : undefined}
   data-state={status}
 >
   <Selectable {selection} {description} testId="fetch" {box} {tabindex}>

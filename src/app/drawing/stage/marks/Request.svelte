@@ -30,7 +30,7 @@
 <g
   transform="translate({request.x} {request.y})"
   opacity={request.opacity}
-  visibility={request.counted === 1 ? 'hidden' : undefined}
+  display={request.counted === 1 ? 'none' : undefined}
   data-state={status}
   data-form={form}
 >
