@@ -65,9 +65,9 @@ test('Why answers for a broker and the high watermark, and lets the selection go
 });
 
 test.each([
-  ['kafka/leader-crash', 30],
-  ['minikafka/shrink-recover-fence', 22],
-])('the legend of %s draws each of its marks', async (scenario, count) => {
+  ['kafka/leader-crash', 12],
+  ['minikafka/shrink-recover-fence', 15],
+])('the legend of %s draws each mark that is on the stage', async (scenario, count) => {
   await open(`#/${scenario}/3`);
   await press('?');
   const legend = await find('marks');

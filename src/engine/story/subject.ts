@@ -14,6 +14,7 @@ const TOPICS: Partial<Record<StepKind, readonly Topic[]>> = {
   advance: ['highWatermark', 'fetch', 'fetchResponse'],
   twoLeaders: ['leaderEpoch', 'network'],
   election: ['leaderEpoch', 'controller', 'metadata', 'heartbeats'],
+  stepDown: ['leaderEpoch', 'metadata'],
   leaderless: ['controller', 'leaderEpoch', 'heartbeats'],
   loss: ['producer', 'truncation'],
   truncation: ['truncation', 'fetch', 'fetchResponse'],

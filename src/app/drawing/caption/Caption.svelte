@@ -403,6 +403,8 @@
     .caption:not(.whole) .controls {
       position: sticky;
       bottom: var(--covered, 0);
+      /* A text that goes on under the buttons fades out. */
+      box-shadow: 0 -4px 5px var(--surface);
     }
   }
 </style>

@@ -71,6 +71,7 @@
       y: 18,
       reach: 1,
       isConsumers: false,
+      isTied: true,
       isRejected: false,
       width: 32,
       height: 28,

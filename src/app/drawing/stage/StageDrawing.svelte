@@ -120,7 +120,7 @@
     {#each halos as { box, opacity }, index (index)}<rect
         class="halo"
         data-testid="halo"
-        {...grow(box, 3)}
+        {...grow(box, 2.5)}
         rx="12"
         {opacity}
       />{/each}
@@ -199,7 +199,7 @@
     fill: none;
     stroke: var(--accent);
     stroke-opacity: 0.25;
-    stroke-width: 8;
+    stroke-width: 6;
   }
   .pending,
   .trail {

@@ -99,7 +99,7 @@ describe('the stage', () => {
   test('shows an offline replica on a running broker', async () => {
     const { head, note, frame, picture } = await stageOf(RUNS.offline, 'logDirs');
     expect(head(3)).toContain('Replica offline');
-    expect(note(3)).toBe('Disk 1 failed the broker keeps running');
+    expect(note(3)).toBe('Disk 1 failed, the broker keeps running');
     expect(picture.lanes[2]?.description).toContain('on disk 1, disk 1 failed');
     expect(describeFrame(frame)).toContain('In-sync replicas: 1, 2');
   });
@@ -113,7 +113,7 @@ describe('the stage', () => {
   test('tells a halt from a crash', async () => {
     const { head, note } = await stageOf(RUNS.halted, 'logDirs');
     expect(head(1)).toContain('Halted');
-    expect(note(1)).toBe('Disk full so the broker halted');
+    expect(note(1)).toBe('Disk full, so the broker halted');
   });
 
   test('names a partition that has failed in a fetcher', async () => {

@@ -31,9 +31,14 @@ function cardAt(frames: readonly FrameData[], name: string, frame = frames.at(-1
     .join('|');
 }
 
+test('records that wait alike share a row', async () => {
+  const frames = await run({}, { type: 'pause', node: 1 }, { type: 'advanceClock', ms: 3000 });
+  expect(cardAt(frames, 'producer')).toMatch(/\|✓ acknowledged\|[a-z]–[a-z]\|sending/);
+});
+
 test('the cards show the rate, the last records and what was read', async () => {
   const frames = await run({});
-  expect(cardAt(frames, 'producer')).toContain('1 record every 1 s|a|✓ acknowledged|b|');
+  expect(cardAt(frames, 'producer')).toBe('Producer|1 record every 1 s|c|✓ acknowledged|d|queued');
   expect(cardAt(frames, 'consumer')).toMatch(/Last read\|. . .\|Next offset\|[34]$/);
   expect(describeFrame(defined(frames.at(-1)))).toMatch(
     /Record a: ✓ acknowledged\..* Next offset: [34]\./,

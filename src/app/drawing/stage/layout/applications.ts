@@ -18,6 +18,8 @@ import { seconds, type View } from './replicas';
 
 /** Errors take the room of two records. */
 const RECORD_ROWS = { plain: 5, withErrors: 3 };
+/** A card keeps the height of so many rows while records come and go. */
+const STEADY_ROWS = 2;
 const VALUES_READ = 6;
 
 function stateOf({ state, retries, offset }: ProducedRecordView): Line {
@@ -118,16 +120,39 @@ export function withProducers(
   if (first === undefined) return handMade;
   const subject = acknowledgedBy(event);
   const { records, troubled } = recordsOf(producers, subject);
+  const outcomeOf = (record: ProducedRecordView): Line =>
+    outcomeIn?.(stateOf(record), record.partition) ?? stateOf(record);
+  const sorted = records.toSorted((a, b) => a.id - b.id);
+  const isAlike = (record: ProducedRecordView, next: ProducedRecordView | undefined): boolean =>
+    first.intervalMs > 0 &&
+    next?.id === record.id + 1 &&
+    [record, next].every((each) => each !== troubled && each.id !== subject?.id) &&
+    outcomeOf(record).text === outcomeOf(next).text;
+  // A producer that writes by itself has one row for neighbours with the same outcome. The newest of them stands for it.
   const rowsOf = (record: ProducedRecordView): Row[] => {
+    const place = sorted.indexOf(record);
+    if (isAlike(record, sorted[place + 1])) return [];
+    const before = sorted
+      .slice(0, place)
+      .findLastIndex((each, at) => !isAlike(each, sorted[at + 1]));
+    const alike = sorted.slice(before + 1, place + 1);
+    // The newest acknowledgement implies the earlier ones, and has a whole line only with a short name.
+    const named = record.state === 'acknowledged' ? [record] : alike;
+    const values = named.map(({ value }) => valuesText([value]));
     const error = (text: string | null, tone: Tone): Line[] =>
       text === null || record !== troubled ? [] : [{ text, tone }];
-    const tooltip = describeRecord(record);
+    const tooltip = paragraph(alike.map(describeRecord));
     const notes = error(namesError ? hiddenError(record) : null, 'warn');
     return [
       {
         key: `record-${record.id}`,
-        name: { text: valuesText([record.value]), mono: true, bold: true, size: 15 },
-        value: outcomeIn?.(stateOf(record), record.partition) ?? stateOf(record),
+        name: {
+          text: values.length > 1 ? `${values[0]}–${values.at(-1)}` : values.join(),
+          mono: true,
+          bold: true,
+          size: 15,
+        },
+        value: outcomeOf(record),
         notes: error(record.exception, 'bad'),
         tooltip,
       },
@@ -148,14 +173,20 @@ export function withProducers(
       producers.length === 1 ? { text: subtitleOf(first, request.length > 0), tone: 'ink2' } : null,
     description: describeProducers(producers),
     ...(records.length > 0 && {
-      rows: [...request, ...records.toSorted((a, b) => a.id - b.id).flatMap(rowsOf)],
+      rows: [...request, ...sorted.flatMap(rowsOf)],
       priority: byPriority.map(({ key }) => key),
+      ...(first.intervalMs > 0 && { leastRows: STEADY_ROWS }),
     }),
   };
 }
 
 function lastRead({ records }: ConsumerClientView): string {
-  return valuesText(records.slice(-VALUES_READ).map(({ value }) => value)) || cards().nothing;
+  const values = records.slice(-VALUES_READ).map(({ value }) => value);
+  const texts = values.map((_, first) => valuesText(values.slice(first)));
+  // The newest values that fit beside the row's name, or else all of them on a line of their own.
+  return (
+    texts.slice(0, -2).find(({ length }) => length < 2 * VALUES_READ) ?? texts[0] ?? cards().nothing
+  );
 }
 
 function describeConsumer(frame: Partitions, consumer: ConsumerClientView): string {

@@ -41,6 +41,8 @@ export interface CardContent {
   readonly rows: readonly Row[];
   /** The keys of the rows to keep first if not all fit; by default the top ones. */
   readonly priority?: readonly string[];
+  /** The card stays high enough for this many rows. */
+  readonly leastRows?: number;
 }
 
 export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'>, Tweened {
@@ -51,8 +53,8 @@ export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'>, Tweene
 export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tweened {
   readonly key: string;
   readonly name: string;
-  /** The colour of its edge; `line2` by default. */
-  readonly outline?: 'line2' | 'accent' | 'warn';
+  /** The colour of its edge; `line` by default. */
+  readonly outline?: 'line' | 'accent' | 'warn';
   readonly box: Box;
   readonly heading: readonly Text[];
   readonly rows: readonly PlacedRow[];
@@ -132,6 +134,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
       },
     ];
   });
+  y += Math.max(0, (content.leastRows ?? 0) - rows.length) * (LINE_HEIGHT + spacing);
   const height = shrink
     ? Math.min(box.height, y + (rows.length === 0 ? 7 : 10) - box.y)
     : box.height;

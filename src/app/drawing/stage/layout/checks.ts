@@ -119,19 +119,20 @@ function formOf({ values, sign, size, owners, words, isBeside = false }: Parts):
   const [left = 0, right = 0] = [0, 1].map((side) =>
     Math.max(half, widthOf(owners[side] ?? { text: '' }) / 2),
   );
-  const distance = Math.max(2 * half + 1.3 * size, left + right + 8);
+  const distance = Math.max(2 * half + 1.3 * size, left + right + (size > 24 ? 24 : 8));
   const valuesHeight = size * (values[0].shape ? 1.7 : 1.25) + 2;
   const own = {
     width: left + distance + right,
     height: valuesHeight + (owners.length > 0 ? LINE_HEIGHT : 0),
   };
   const text = { width: Math.max(0, ...words.map(widthOf)), height: words.length * LINE_HEIGHT };
+  const apart = size > 24 && words.length > 0 ? 6 : 0;
   const padding = {
     x: size > 20 ? PADDING + (isBeside ? 5 : 0) : 5,
-    y: isBeside ? (size > 20 ? 5 : 2) : size > 20 ? PADDING : 4,
+    y: isBeside ? (size > 20 ? 5 : 2) : size > 24 ? 12 : size > 20 ? PADDING : 4,
   };
   const width = isBeside ? own.width + PADDING + text.width : Math.max(own.width, text.width);
-  const height = isBeside ? Math.max(own.height, text.height) : own.height + text.height;
+  const height = isBeside ? Math.max(own.height, text.height) : own.height + apart + text.height;
   const first = {
     x: (isBeside ? -width : -own.width) / 2 + left,
     y: (isBeside ? -own.height : -height) / 2 + valuesHeight / 2,
@@ -187,7 +188,7 @@ function formsOf(parts: Omit<Parts, 'size' | 'words'> & { error: string | null }
     ),
   );
   return {
-    large: [24, 21].flatMap((size) => [
+    large: [28, 24, 21].flatMap((size) => [
       formOf({ ...parts, size, words: named(inner) }),
       beside(size, owners),
     ]),

@@ -43,7 +43,7 @@ function columnCount(layout: StageLayout, cellWidth: number): number {
 function sharedWidth(layout: StageLayout, total: number): number {
   const { longestLog, log, cellSize } = layout;
   const gap = gapOf(layout);
-  const square = Math.max(FEWEST_COLUMNS, Math.round(log.width / (cellSize + gap)));
+  const square = Math.max(FEWEST_COLUMNS, Math.round((log.width + gap) / (cellSize + gap)));
   const count = longestLog === null ? square : Math.max(Math.min(total, square), longestLog + 1);
   const most = columnCount(layout, CELL.min);
   return Math.floor(

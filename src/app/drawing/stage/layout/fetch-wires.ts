@@ -14,14 +14,20 @@ import { endsOf, type Flight } from '#core/flight';
 import type { BrokerId, Offset } from '#core/ids';
 import { holdsMessages } from '#core/link';
 import { brokerOf } from '#core/view';
-import { bottomOf, middleOf, rightOf, type Point, type Size } from '../../../ui/layout/geometry';
+import {
+  bottomOf,
+  grow,
+  middleOf,
+  rightOf,
+  type Point,
+  type Size,
+} from '../../../ui/layout/geometry';
 import type { Backdrop } from './backdrop';
 import { cellBox, columnX } from './columns';
 import { faultsOf, hasFault } from './faults';
 import { centerOf, textBox } from './labels';
 import { laneOf, type Lane } from './regions';
 import { rounded, type Path } from './paths';
-import { roleOf } from './replicas';
 import { ROW, SIGN_RADIUS } from './sizes';
 
 export interface FetchWire {
@@ -81,10 +87,10 @@ function pairsOf(flights: readonly Flight[], backdrop: Backdrop) {
         internals === null
           ? view.partition.leader === broker.brokerId
           : internals.role === 'follower' && believes?.leader === broker.brokerId;
-      // A deposed leader still expects the fetches that a fault keeps from it.
-      const isExpected = roleOf(view, broker) === 'deposed' && hasFault(view, ends);
       const [from, to] = ends.map((id) => laneOf(layout, id));
-      if (!from || !to || from === to || !(follows || isExpected || own.length > 0)) return [];
+      // A fetch that its follower has given up is left out while it only waits at a broker that has stepped down.
+      const isInUse = own.some(({ state }) => state !== 'waiting' || to?.progress !== null);
+      if (!from || !to || from === to || !(follows || isInUse)) return [];
       const rows = from.index - to.index;
       const offset = own[0] ? fetchOffset(own[0], backdrop) : log.endOffset;
       return { from, to, flights: own, offset, rank: rows > 0 ? rows : layout.lanes.length - rows };
@@ -100,8 +106,8 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
     cellBox(columns, lane, brokerOf(view, lane.brokerId)?.log.endOffset ?? 0);
   const uses = layout.lanes.map((lane): RowUse => {
     const { cells = [], elsewhere = null } = lanes[lane.index] ?? {};
-    const boxes = [slotOf(lane), ...cells.map(({ box }) => box)];
-    const log = Math.max(...[...boxes, ...(elsewhere ? [textBox(elsewhere)] : [])].map(rightOf));
+    const words = elsewhere ? [grow(textBox(elsewhere), CLEARANCE)] : [];
+    const log = Math.max(...[slotOf(lane), ...cells.map(({ box }) => box), ...words].map(rightOf));
     return { log, progress: log, notesEnd: rightOf(lane.box) };
   });
   const useOf = ({ index }: Lane): RowUse => uses[index] ?? { log: 0, progress: 0, notesEnd: 0 };
@@ -192,7 +198,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
         : isCutOff
           ? joint
           : Math.min(lastX, Math.max(target.x, clearOf(pair)));
-      for (const lane of passedBy(pair)) useOf(lane).log = Math.max(useOf(lane).log, x);
+      for (const lane of [from, ...passedBy(pair)]) useOf(lane).log = Math.max(useOf(lane).log, x);
       for (const lane of layout.lanes.slice(...sort([from.index, to.index])))
         useOf(lane).notesEnd = Math.min(useOf(lane).notesEnd, x);
       useOf(to).progress = Math.max(useOf(to).progress, x + (isCutOff ? SIGN_RADIUS : 0));

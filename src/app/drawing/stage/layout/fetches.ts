@@ -24,7 +24,7 @@ import { hasFault } from './faults';
 import { fetchOffset, fetchSize, type FetchWire } from './fetch-wires';
 import { centerOf, epochText, type Text, type Tone } from './labels';
 import { laneOf } from './regions';
-import { describeFlight, rankOf, selectionOf, toneOf } from './message-words';
+import { describeFlight, isOnSubject, rankOf, selectionOf, toneOf } from './message-words';
 import { lengthOf, pointAlong, type Path } from './paths';
 import { isDown } from './replicas';
 import { isBounced, readerOf, restOn, routeOf } from './routes';
@@ -35,13 +35,15 @@ export interface FetchMark extends Point, Size, Tweened<Point & { reach: number 
   readonly line: Path;
   /** Where it is on its line, from 0 at the requester to 1 at the broker. */
   readonly reach: number;
-  /** 1 if it shares its place with another, which counts it. */
+  /** 1 if it is not drawn, usually because it shares its place with another that counts it. */
   readonly counted: number;
   readonly state: Flight['state'];
   readonly tone: Tone;
   /** It has its epoch inside, so its cross stands on its corner. */
   readonly isRejected: boolean;
   readonly isConsumers: boolean;
+  /** Whether its line is drawn. It is not across a fault. */
+  readonly isTied: boolean;
   /** These are placed around its middle. */
   readonly batch: Batch | null;
   readonly texts: readonly Text[];
@@ -57,6 +59,7 @@ interface Resting extends ReturnType<typeof fetchSize> {
   readonly reach: number;
   readonly point: Point;
   readonly gate: Gate | null;
+  readonly isHidden?: boolean;
 }
 
 /** A fetch rests at either end of its wire, and only travels in between. */
@@ -107,17 +110,22 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
   const lane = laneOf(layout, endsOf(flight.message).receiver);
   if (route === null || lane === undefined) return [];
   const height = layout.rows.reader - 4;
-  const size = layout.stacked
-    ? { width: 22, height: 20, beside: 0 }
-    : { width: height + 4, height, beside: 0 };
   const port = pointAlong(route.line, 1);
   const isInside = readerOf(lane, backdrop) !== null;
+  const isInRow = isInside && flight.check === null && isAtBroker(flight, backdrop);
+  // A stacked stage has only its margin for one on the wire.
+  const size =
+    layout.stacked && !isInRow
+      ? { width: 22, height: 20, beside: 0 }
+      : { width: height + 4, height, beside: 0 };
   const x = boundaryX(columns, fetchOffset(flight, backdrop)) - size.width / 2 - 3;
   const line = [...route.line, isInside ? { ...port, x } : port];
   const common = { ...size, flight, line, gate: brokerGate(port, backdrop) };
   if (flight.state === 'delivered') return { ...common, reach: 0, point: pointAlong(line, 0) };
-  if (isInside && flight.check === null && isAtBroker(flight, backdrop))
-    return { ...common, reach: 1, point: pointAlong(line, 1) };
+  if (isInRow) return { ...common, reach: 1, point: pointAlong(line, 1) };
+  // Without its place before the high watermark, a routine wait would only block the producer's wire.
+  if (flight.state === 'waiting' && !isOnSubject(flight, backdrop.emphasis))
+    return { ...common, reach: 1, point: port, isHidden: true };
   const rest = restOn(route, { flight, size }, backdrop);
   if (rest === null) {
     // Without room on its wire, it stays at home, beside the title of the consumer's card.
@@ -154,7 +162,9 @@ export function fetchesOf(
   });
   const ranked = sort(lowered, ({ flight }) => rankOf(flight, backdrop.emphasis));
   const placed = groups(ranked, ({ point }) => `${point.x} ${point.y}`).flatMap(([, sharing]) =>
-    sharing.map((each, place) => fetchAt(each, place === 0 ? sharing.length : 0, backdrop)),
+    sharing.map((each, place) =>
+      fetchAt(each, place === 0 && !each.isHidden ? sharing.length : 0, backdrop),
+    ),
   );
   return sort(placed, ({ mark }) => mark.key);
 }
@@ -216,6 +226,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
       texts,
       isRejected: error !== null && epoch !== null && beside === 0,
       isConsumers: requester === 'client',
+      isTied: !resting.isHidden && !(state === 'waiting' && hasFault(view, [requester, receiver])),
       // Small ones wait too close to each other for a finger.
       selection:
         count === 0 || (state === 'waiting' && layout.stacked) ? null : selectionOf(flight),
@@ -233,6 +244,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
         summary.says === 'reply' &&
         summary.highWatermark >= 0 &&
         isEmpty &&
+        state !== 'held' &&
         showsWatermark &&
         height > 24
           ? summary.highWatermark

@@ -15,6 +15,7 @@ const MARKS: Partial<Record<Topic, readonly string[]>> = {
   metadata: ['controller'],
   heartbeats: ['session', 'session-expired'],
   leaderEpoch: ['election', 'stepped-down'],
+  alterPartition: ['unsent-proposal'],
   isr: ['isr-label'],
   minIsr: ['min-isr'],
   highWatermark: ['flag'],

@@ -51,8 +51,10 @@ export interface Status extends Line {
   readonly shorter?: readonly string[];
 }
 
+/** In a low head, the badge stands below the middle to leave room for a crown. */
 export function badgeIn(box: Box, { radius, padding }: HeadSize): Head['badge'] {
-  return { x: box.x + padding + radius, y: middleOf(box) + radius * 0.3, size: radius };
+  const drop = clamp(1.85 * radius + 4 - box.height / 2, { min: 0, max: radius * 0.3 });
+  return { x: box.x + padding + radius, y: middleOf(box) + drop, size: radius };
 }
 
 /** Where a crown stands on a badge. */

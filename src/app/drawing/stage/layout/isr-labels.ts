@@ -85,7 +85,11 @@ export function isrLabels(
     t().minIsr(minimum),
     t().minIsrShort(minimum),
   ];
-  const least = tag ?? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) });
+  // Beside the offsets it would seem to belong to them, so it stands there only where it matters.
+  const matters = tone !== 'ink2' || lessonTopics.includes('minIsr') || emphasis.isComplete;
+  const least =
+    tag ??
+    (matters ? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) }) : null);
   return [
     ...(name === null
       ? []

@@ -28,8 +28,8 @@ export interface Label extends Tweened {
   readonly box: Box;
   readonly lines: readonly Line[];
   readonly tone: Tone;
-  /** A tag has an outline, a note a tint, and a flag is filled. */
-  readonly look: 'tag' | 'note' | 'flag' | 'plain';
+  /** A tag has an outline, a note a tint, and a flag is filled. A plate only hides the wire under its words. */
+  readonly look: 'tag' | 'note' | 'flag' | 'plain' | 'plate';
   readonly tooltip: string;
   /** How full its ring is, from 0 to 1. */
   readonly ring?: number;

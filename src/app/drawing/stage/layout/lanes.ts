@@ -154,10 +154,15 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
-  // Until the first election, a user's run has nothing to tell apart.
+  // A user's run has nothing to tell apart until the window has records of two epochs.
+  const epochs = frame.view.brokers.flatMap(({ log }) =>
+    log.records.flatMap(({ offset, leaderEpoch }) =>
+      isInWindow(columns, offset) ? leaderEpoch : [],
+    ),
+  );
   const showsEpochs =
     emphasis.coloursEpochs &&
-    (emphasis.use !== 'free play' || frame.view.partition.leaderEpoch > 0);
+    (emphasis.use !== 'free play' || emphasis.isComplete || new Set(epochs).size > 1);
   const comparesLogs = emphasis.lessonTopics.includes('truncation');
   return shown.map(({ record, box, truncated }, index): LogCell => {
     const { offset, value, leaderEpoch } = record;

@@ -76,7 +76,7 @@ const HIGHEST_PHONE_ROW = 230;
 /** What the rows keep free above and below them, so that one can step out of the ISR. */
 const ROWS_SLACK = 24;
 /** A phone whose rows get more than this has the height for a second line on the clients' cards. */
-const HIGH_ROWS = 400;
+const HIGH_ROWS = 470;
 /** What a lesson would like for each offset, for its notes and added to the clients' wires, and how much wider than usual its records stay. */
 const LESSON = { pitch: 86, leastPitch: 1.1, notes: 240, clientWires: 90 };
 const CARD_HEIGHT = {
@@ -107,6 +107,7 @@ const DETAILS = {
 /** The internals that need a wider controller card, and how much wider. */
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 const LONG_ROWS_WIDTH = 70;
+const WIDEST_CARD = 238;
 const CARD_LINE = 18;
 
 function detailsOf({ hasController, hasConditions, internals }: Contents) {
@@ -352,7 +353,9 @@ function wideSurroundings(
   const hasColumn = hasThirdCard(contents) || pinnedTiles > 0 || hasTiles;
   const hasLongRows = pinnedTiles > 0 || internals.some((name) => LONG_ROWS.includes(name));
   const usual = hasTiles ? widths.comparison - margin / 2 : widths.controller;
-  const cardWidth = hasLongRows ? widths.controller + LONG_ROWS_WIDTH : usual;
+  const cardWidth = hasLongRows
+    ? Math.min(widths.controller + LONG_ROWS_WIDTH, WIDEST_CARD)
+    : usual;
   const wires = contents.hasController && hasClients ? widths.controllerWires : EDGE.side;
   const left = hasClients ? margin + widths.clients + widths.clientWires : EDGE.side;
   const right = hasColumn ? wires + cardWidth + margin : EDGE.side;
@@ -378,7 +381,7 @@ function wideSurroundings(
   const clients = { x: margin, width: widths.clients };
   const consumer = {
     ...clients,
-    y: height - EDGE.bottom - CARD_HEIGHT.consumer - (isRoomy ? 2 * CARD_LINE : 0),
+    y: height - EDGE.bottom - CARD_HEIGHT.consumer - (isRoomy ? 2 * CARD_LINE : widths.isrPadding),
   };
   const isCrowded = internals.length > FEW_INTERNALS;
   const producerHeight = isCrowded ? CARD_HEIGHT.crowdedProducer : CARD_HEIGHT.producer;
@@ -398,7 +401,7 @@ function wideSurroundings(
     controller: hasColumn ? { ...column, y: cardY, height: bottomY - cardY } : null,
     comparison: hasColumn
       ? {
-          x: width - margin / 2 - comparisonWidth,
+          x: width - (widths.comparison > cardWidth ? margin / 2 + 1 : margin) - comparisonWidth,
           y: margin,
           width: comparisonWidth,
           height: cardY - 2 * margin,

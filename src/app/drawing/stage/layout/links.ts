@@ -16,7 +16,7 @@ import { isChecked, toneOf } from './message-words';
 import { angleAt, pointAlong, type Path } from './paths';
 import type { View } from './replicas';
 import { clientRoute, controllerRoute, operatorRoute, routeOf, type Route } from './routes';
-import { SIGN_RADIUS } from './sizes';
+import { SIDE_LINK, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 
 export interface Wire extends Tweened {
@@ -90,16 +90,21 @@ function routesOf(flights: readonly Flight[], faults: readonly Fault[], backdrop
   );
 }
 
-/** The link of two brokers that do not fetch from each other runs before their epochs, with its sign in the gap beside the one that is cut off. */
+/** The link of two brokers that do not fetch from each other runs from row to row before the epochs, with its sign beside the one that is cut off. */
 function sideLink({ owner, peer }: Fault, { layout }: Backdrop): Way[] {
   const [from, to] = [owner, peer].map((end) => laneOf(layout, end));
   if (from === undefined || to === undefined) return [];
-  const [above, below] = layout.lanes.slice(from.index - Number(to.index < from.index));
+  const isUp = to.index < from.index;
+  const [above, below] = layout.lanes.slice(from.index - Number(isUp));
   if (above === undefined || below === undefined) return [];
   const gap = below.box.y - bottomOf(above.box);
-  const line = [from, to].map(({ middleY }) => ({ x: layout.epochX, y: middleY }));
+  const x = layout.epochX - SIDE_LINK;
+  const line = (isUp ? [from.box.y, bottomOf(to.box)] : [bottomOf(from.box), to.box.y]).map(
+    (y) => ({ x, y }),
+  );
+  // In a narrow gap the sign reaches into both rows, so it moves on, out of their notes' way.
   const sign = {
-    x: layout.epochX + (gap < 2 * SIGN_RADIUS ? SIGN_RADIUS : 0),
+    x: gap < 2 * SIGN_RADIUS ? layout.epochX + SIGN_RADIUS : x,
     y: below.box.y - gap / 2,
   };
   return [{ key: `side ${owner} ${peer}`, ends: [owner, peer], line, sign, ports: line }];
@@ -117,12 +122,17 @@ export function linksOf(
   );
   const usual = [
     ...routesOf(flights, faults, backdrop),
-    ...fetchWires.map(({ follower, broker, link: line, sign }): Way => ({
+    ...fetchWires.map(({ follower, broker, link, line, sign, flights: own }): Way => ({
       key: `fetch ${follower} ${broker}`,
       ends: [follower, broker],
-      line,
+      // A verdict's colour leads up to the gate, and a fault's to a fetch that it has stranded.
+      line: own.some((each) => isChecked(each) || (sign !== null && each.state === 'waiting'))
+        ? line
+        : link,
       sign,
-      ports: [0, 1].map((end) => pointAlong(line, end)),
+      ports: own.some(({ state }) => state !== 'held' && state !== 'lost')
+        ? []
+        : [0, 1].map((end) => pointAlong(link, end)),
     })),
   ];
   const byLink = groups(faults, ({ owner, peer }) => `${owner} ${peer}`).map(([, own]) => own);

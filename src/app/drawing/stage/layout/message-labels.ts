@@ -1,11 +1,11 @@
 /** An error that no comparison names gets a label. Any other request without words of its own is named while it is the subject. */
-import { sort } from 'd3';
+import { greatest, sort } from 'd3';
 import { endsOf, errorIn, isFetch } from '#core/flight';
-import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import type { Backdrop } from './backdrop';
 import { errorLines, type Placed } from './checks';
-import { centerOf, type Label } from './labels';
+import { centerOf, intersects, LINE_HEIGHT, widthOf, type Label } from './labels';
 import { faultWords, isOnSubject, toneOf, wordsOf } from './message-words';
 import type { Room, Words } from './room';
 import type { Rooms } from './rooms';
@@ -18,6 +18,8 @@ export interface MessageWords extends Words, Pick<Label, 'key' | 'testId' | 'too
 
 /** A label further than this from its request has no line to it. */
 const LINE_MAX = 110;
+/** How much of a consumer's wire shows between its fetch and that fetch's name. */
+const WIRE_STUB = 10;
 
 export function messageWords(
   requests: readonly Named[],
@@ -116,4 +118,33 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
       }
     return [];
   });
+}
+
+/** At rest in a user's run, where no lesson has explained them, waiting fetches get a quiet name. It gives way to all that is `taken`. */
+export function waitingLabels(
+  fetches: readonly Named[],
+  taken: readonly Box[],
+  { layout, emphasis }: Backdrop,
+): readonly Label[] {
+  if (!emphasis.isFocused || emphasis.use !== 'free play') return [];
+  const shown = fetches.filter(({ mark }) => mark.counted === 0);
+  const others = [...taken, ...shown.map(({ box }) => box)];
+  return layout.lanes.flatMap(({ brokerId, progress, reader }) =>
+    [progress, reader].flatMap((band): Label | [] => {
+      const own = shown.filter(
+        ({ box }) => band && intersects({ ...band, y: middleOf(band), height: 1 }, box),
+      );
+      const last = greatest(own, ({ box }) => box.x)?.box;
+      if (last === undefined || own.some(({ flight }) => flight.state !== 'waiting')) return [];
+      const text = band === reader ? t().consumerWaits : t().waitingFetches(own.length);
+      const width = widthOf({ text }) + 8;
+      const x = band === reader ? last.x - WIRE_STUB - width : rightOf(last) + 2;
+      const box = { x, y: middleOf(last) - LINE_HEIGHT / 2, width, height: LINE_HEIGHT };
+      const fits = x > layout.cluster.x + WIRE_STUB && x + width < layout.epochX - WIRE_STUB;
+      if (!fits || others.some((other) => intersects(other, box))) return [];
+      const look = { testId: 'waiting-label', look: 'plate', tone: 'ink2' } as const;
+      const lines = [{ text, tone: look.tone }];
+      return { ...look, key: `${text} ${brokerId}`, box, lines, tooltip: text };
+    }),
+  );
 }

@@ -31,9 +31,10 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
   if (first === 0 && end >= total) return null;
   const { log, rulerY, cluster, stacked } = layout;
   const left = log.x + log.width + 14;
-  // Its scale is not that of the offsets, so it stands aside where there is room.
+  const beyondWire = layout.consumer.x + 28;
+  // Its scale is not that of the offsets, so it stands aside: beside them, or under the consumer's card.
   const bar = stacked
-    ? { ...log, y: rulerY - 14, height: 5 }
+    ? { x: beyondWire, y: rulerY - 13, width: rightOf(cluster) - beyondWire, height: 4 }
     : { x: left, y: rulerY - 3, width: Math.min(WIDEST, rightOf(cluster) - left), height: 6 };
   const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));

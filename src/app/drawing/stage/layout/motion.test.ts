@@ -75,8 +75,8 @@ test('the crown travels from the old leader to the new one', async () => {
     return defined(pictureOf(moment).crown).y;
   });
   const { before, frame } = momentAt(frames, ({ view }) => view.partition.leader === 2);
-  const first = defined(stillOf(defined(before), DESKTOP).lanes[0]?.head.texts[0]);
-  const second = defined(stillOf(frame, DESKTOP).lanes[1]?.head.texts[0]);
+  const first = defined(stillOf(defined(before), DESKTOP).lanes[0]?.head.badge);
+  const second = defined(stillOf(frame, DESKTOP).lanes[1]?.head.badge);
   expect(defined(heights.at(-1)) - defined(heights[0])).toBeCloseTo(second.y - first.y);
   expect(heights).toEqual(heights.toSorted((one, other) => one - other));
   expect(new Set(heights).size).toBeGreaterThan(5);

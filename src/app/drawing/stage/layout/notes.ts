@@ -3,7 +3,7 @@ import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { lagsOf } from '#core/timeouts';
 import { brokerOf } from '#core/view';
-import { quoted, series } from '#i18n/words';
+import { braces, quoted, series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
 import { annotations as t } from '../messages/annotations';
 import { cards } from '../messages/cards';
@@ -34,6 +34,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
     ...throttleNotes(frame),
     ...readReplicaNotes(frame),
     ...refreshNotes(frame),
+    ...unsentProposals(view),
     ...isrNotes(view, subject.topics.includes('alterPartition')),
     ...disks.filter(({ lasts }) => lasts === 'always'),
     ...lagNotes(view),
@@ -176,6 +177,22 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     notes.push(...event.notVisited.map((id) => note(id, kind, t().notFetched)));
   }
   return notes;
+}
+
+/** A proposal that a fault keeps from the controller has no card to show it. */
+function unsentProposals(view: View): readonly Note[] {
+  return view.brokers.flatMap(({ brokerId, internals, state }) => {
+    const isCut = view.links.some(
+      (link) => link.from === brokerId && link.to === 'controller' && link.state === 'cut',
+    );
+    const isSent = view.messages.some(
+      ({ kind, from }) => kind === 'AlterPartition' && from === brokerId,
+    );
+    if (!internals?.proposal || state !== 'running' || !isCut || isSent) return [];
+    const words = t().proposes(braces(internals.proposal.isr));
+    const kind = { testId: 'unsent-proposal', topic: 'alterPartition', tone: 'warn' } as const;
+    return note(brokerId, kind, [words, t().cannotSend], words);
+  });
 }
 
 /** `isAnnounced`: the picture shows the request or its response. */
@@ -329,7 +346,11 @@ function metadataNotes({ brokers, partition }: View): readonly Note[] {
     const known = broker.internals?.applied?.partition?.isr;
     if (known === undefined || isDown(broker) || series(known) !== series(partition.isr)) return [];
     const kind = { testId: 'metadata-applied', topic: 'metadata', tone: 'accent' } as const;
-    return note(broker.brokerId, kind, t().knowsIsr(series(known) || stage().none));
+    return note(
+      broker.brokerId,
+      kind,
+      t().knowsIsr(known.length === 0 ? stage().none : braces(known)),
+    );
   });
 }
 

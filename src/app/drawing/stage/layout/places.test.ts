@@ -132,6 +132,18 @@ describe('wires', () => {
   );
 });
 
+test('a proposal that a cut link keeps at home is a note in its leader’s row', async () => {
+  const write: Command = { type: 'produce', acks: 'all', values: ['a'] };
+  const commands = [wait(1_000), { type: 'disconnect', node: 1 } as const, write, wait(60_000)];
+  const frames = await framesOf('slow-follower', { commands, isFreePlay: true });
+  const { labels } = stillOf(
+    defined(frames.find(({ event }) => event?.type === 'IsrChangeProposed')),
+  );
+  expect(labels.find(({ key }) => key === 'unsent-proposal 1')?.tooltip).toBe(
+    'Proposes ISR {1}, but cannot send it',
+  );
+});
+
 test.each([2, 3, 4, 5, 6])('%i brokers fill the height of the stage', async (count) => {
   const frame = await lastFrameOf([wait(10)], range(1, count + 1));
   for (const size of [DESKTOP, defined(sizesFor(count)['projector'])]) {

@@ -2,6 +2,7 @@
 import type { Flight } from '#core/flight';
 import { series } from '#i18n/words';
 import { square, type Size } from '../../../ui/layout/geometry';
+import { traffic as t } from '../messages/traffic';
 import { batchOf, type Batch } from './batch';
 import type { Emphasis } from './emphasis';
 import { epochText, LINE_HEIGHT, widthOf, wrapped, type Line, type Text } from './labels';
@@ -103,6 +104,11 @@ export function shapesOf(
       : { form: 'records', width: batch.box.width, height: side, batch, texts: [] };
   });
   const [large] = records;
+  // A bare count does not say what it counts.
+  if (large && count > 1 && message.kind.startsWith('Produce')) {
+    const lines = [[{ text: t().produce, bold: true }], [{ text: `×${count}` }]];
+    return [cardOf(lines, null, false), ...records, last];
+  }
   if (large?.batch) {
     const { batch } = large;
     const own = stamp(size > 34 ? 17 : 14);

@@ -63,9 +63,11 @@ export class Room {
       const isError = /^[A-Z_]+$/.test(texts.join(''));
       const lines = texts.map((text, at): Line => ({ text, tone, bold: at === 0 || isError }));
       const inOne = isError ? [] : [[{ text: series(texts), tone, bold: true }]];
+      // Two lines would fill a strip under a log up to the row's edge.
+      const isStrip = !this.isColumn && this.box.width > 5 * this.box.height;
       const form =
         ring === undefined
-          ? [this.wrap(lines), ...inOne]
+          ? (isStrip ? [...inOne, this.wrap(lines)] : [this.wrap(lines), ...inOne])
               .map((each) => this.padded(each))
               .find((each) => this.fits(each))
           : this.withRing(lines);

@@ -8,7 +8,7 @@ import { intersects, textBox } from './labels';
 import type { Wire } from './links';
 import { Room } from './room';
 import { controllerPort, gateRoom } from './routes';
-import { ROW, SIGN_RADIUS } from './sizes';
+import { ROW, SIDE_LINK, STACK } from './sizes';
 
 interface RowRooms {
   readonly note: Room;
@@ -47,7 +47,7 @@ export function roomsOf(
   const hasSideLink = marks.wires.some(({ key }) => key.startsWith('side'));
   const rows = layout.lanes.map(({ index, notes, progress, verdict, box }): RowRooms => {
     const use = marks.uses[index] ?? { log: notes.x, progress: notes.x, notesEnd: notes.x };
-    const end = layout.epochX - (hasSideLink ? SIGN_RADIUS / 2 + INSET : layout.isrPadding - 2);
+    const end = layout.epochX - (hasSideLink ? SIDE_LINK + INSET : layout.isrPadding - 2);
     const details = [
       ...(lanes[index]?.details.map(textBox) ?? []),
       ...marks.conditions.map((each) => each.box).filter((each) => intersects(each, box)),
@@ -104,6 +104,7 @@ export function roomsOf(
       verdict &&
       between(verdict, {
         left: box.x + 2 * SPACING,
+        top: verdict.y + 2,
         right: Math.min(end, use.notesEnd - SPACING),
         bottom: bottomOf(verdict) - INSET,
       });
@@ -150,7 +151,9 @@ function stackedRooms(backdrop: Backdrop & { readonly taken: readonly Box[] }): 
     layout.hasThirdCard && gateRoom(backdrop).length > 0
       ? controllerPort(backdrop).x - 2 * SPACING
       : Infinity;
-  const others = taken.filter((other) => intersects(other, box)).map(({ x }) => x - INSET);
+  const others = taken
+    .filter((other) => intersects(other, box))
+    .map(({ x }) => x - (box.height > STACK.comparison ? 2 * SPACING : INSET));
   const room = new Room(between(box, { right: Math.min(rightOf(box), wires, ...others) }), 'right');
   return { clients: room, comparison: room, sessions: room };
 }

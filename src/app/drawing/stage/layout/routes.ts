@@ -49,7 +49,7 @@ const PORT = { client: 24, controller: 48 };
 const MARGIN = { wire: 7, focus: 3.7, gate: 44 };
 const GATE_CLEARANCE = 7;
 /** How far from its gate the middle of a rejected request comes to rest. */
-const BOUNCE = { controller: 115, client: 80, stacked: 36 };
+const BOUNCE = { controller: 135, client: 80, stacked: 36 };
 /** Where the sign stands between a broker and the controller. */
 const SIGN_SHARE = 0.28;
 

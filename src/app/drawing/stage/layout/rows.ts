@@ -144,7 +144,12 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
     const inset = clamp((log.height - ROW.log.min) / 8 - 1, { min: 0, max: 4 });
     const notes =
       rows.notesBelow > 0
-        ? { x: box.x + 6, y: below.y - 1, width: fetchesEnd - box.x - 14, height: below.height }
+        ? {
+            x: box.x + 10,
+            y: below.y - 1 - (verdict?.height ?? 0),
+            width: fetchesEnd - box.x - 16,
+            height: below.height + (verdict?.height ?? 0),
+          }
         : {
             x: fetchesEnd,
             y: log.y + inset,
@@ -166,13 +171,35 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
   });
 }
 
+/** While the controller of a stacked stage rejects a request, the notes lend their second line to its comparison. */
+function withControllerVerdict(layout: StageLayout, flights: Keyframe['flights']): StageLayout {
+  const { stacked, rows, cluster, comparison, lanes } = layout;
+  const isRejecting = flights.some(
+    ({ message, check }) => check?.error && endsOf(message).receiver === 'controller',
+  );
+  if (!stacked || !isRejecting || comparison === null || rows.notesBelow !== ROW.note.twoLines)
+    return layout;
+  const lent = lanes.length * (ROW.note.twoLines - ROW.note.oneLine);
+  return {
+    ...layout,
+    rows: { ...rows, notesBelow: ROW.note.oneLine },
+    cluster: { ...cluster, height: cluster.height - lent },
+    comparison: {
+      ...comparison,
+      y: comparison.y - lent + GAP.least,
+      height: comparison.height + lent - GAP.least,
+    },
+  };
+}
+
 /** The layout with the rows of a state. Where the height is short, the leader's progress comes first, and a consumer's fetch last. */
 export function withRows(
-  layout: StageLayout,
+  usual: StageLayout,
   { frame, flights }: Pick<Keyframe, 'frame' | 'flights'>,
   hasConsumer: boolean,
 ): StageLayout {
   const { view } = frame;
+  const layout = withControllerVerdict(usual, flights);
   const running = (ids: readonly (BrokerId | null | undefined)[]) =>
     ids.filter((id) => brokerOf(view, id ?? null)?.state === 'running');
   const leaders = [
@@ -196,11 +223,9 @@ export function withRows(
   const verdicts = flights.flatMap(({ message, check }) => {
     const { requester, receiver } = endsOf(message);
     if (requester !== 'client' || typeof check?.error !== 'string') return [];
-    // Notes under a log are beside the gate already.
-    if (layout.rows.notesBelow > 0) return [[receiver, { verdict: 0 }] as const];
-    return [
-      [receiver, { verdict: ROW.verdict[check.comparison ? 'comparison' : 'error'] }] as const,
-    ];
+    const height = ROW.verdict[check.comparison ? 'comparison' : 'error'];
+    // Notes under a log are beside the gate already, and only grow.
+    return [[receiver, { verdict: Math.max(0, height - layout.rows.notesBelow) }] as const];
   });
   const wishes = [
     ...leaders.map((id) => [id, { hasProgress: true }] as const),

@@ -26,17 +26,17 @@ export type Widths = typeof NARROW;
 /** The same on a laptop. */
 const ROOMY: Widths = {
   margin: 14,
-  clients: 166,
-  clientWires: 100,
+  clients: 172,
+  clientWires: 94,
   isrPadding: 10,
   head: 176,
   pitch: 62,
-  fetches: 66,
+  fetches: 60,
   notes: 120,
   epoch: 54,
-  controllerWires: 180,
-  controller: 168,
-  comparison: 204,
+  controllerWires: 174,
+  controller: 186,
+  comparison: 202,
 };
 
 /** The same where the cards are above and below the rows, and the wires run in the margins. */
@@ -89,3 +89,6 @@ export const STACK = {
 export const COMPARISON_HEIGHT = 108;
 
 export const SIGN_RADIUS = 9;
+
+/** How far before the epochs' place the link of two brokers runs that do not fetch from each other. */
+export const SIDE_LINK = 5;

@@ -193,7 +193,7 @@ describe('what a caption names is in the picture', () => {
     const phone = { width: 390, height: phoneStageHeight(3), phone: true };
     const { labels, lanes } = pictureOf(await stepOf('log-truncation', 'steps down'), phone);
     const { box, lines } = defined(labels.find(({ testId }) => testId === 'message-label'));
-    expect(lines.map(({ text }) => text).join(' ')).toBe('Fetch offset 3 last record: epoch 0');
+    expect(lines.map(({ text }) => text).join(' ')).toBe('Fetch offset 3, last record: epoch 0');
     expect(lanes.filter(({ slot }) => slot && intersects(slot, box))).toEqual([]);
   });
 
@@ -219,12 +219,12 @@ describe('what a caption names is in the picture', () => {
       null,
       'seq 0',
     ]);
-    expect(notesIn(picture)[1]).toMatch(/^Producer ID \d+ last sequence 0$/);
+    expect(notesIn(picture)[1]).toMatch(/^Producer ID \d+, last sequence 0$/);
   });
 
   test('a duplicate, in the log and at the consumer', async () => {
     expect(notesIn(await stillAt('retries-and-idempotence', 'duplicate'))[1]).toBe(
-      'Duplicate “a” is stored twice',
+      'Duplicate, “a” is stored twice',
     );
     expect(cardsIn(await stillAt('retries-and-idempotence', 'read'))['consumer']).toContain(
       'a a b c',

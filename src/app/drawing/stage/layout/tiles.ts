@@ -57,7 +57,7 @@ function cardOf(tile: MetricTile, box: Box, heading: readonly Text[]): Card {
     box,
     heading,
     rows: [],
-    outline: hasChanged(tile) ? toneOf(tile) : 'line2',
+    outline: hasChanged(tile) ? toneOf(tile) : 'line',
   };
 }
 

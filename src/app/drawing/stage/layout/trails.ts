@@ -6,7 +6,7 @@ import type { StageLayout } from './regions';
 import { lengthOf, partOf, type Path } from './paths';
 import { sceneOf } from './scene';
 
-/** A fetch's own line is its trail while it lasts. */
+/** A fetch needs no trail, because it stays tied to the one who asks. */
 export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
   const phases = moment.frame.transition.phases.flatMap(({ kind }, phase) =>
     kind === 'countdown' ? [] : phase,
@@ -17,11 +17,10 @@ export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
   const ways = new Map<string, Path>();
   const pass = (key: string, { x, y }: Point): void =>
     void ways.set(key, [ways.get(key)?.[0] ?? { x, y }, { x, y }]);
-  for (const { requests, fetches, watermarks, crown } of pictures) {
+  for (const { requests, watermarks, crown } of pictures) {
     for (const { key, tone, state, line, reach = 0, enters } of requests)
       if (state !== 'failed' && line)
         ways.set(`${key} ${tone}`, onWire(line, enters?.reach ?? 0, reach));
-    for (const { key, line, state } of fetches) if (state === 'delivered') ways.set(key, line);
     for (const { key, x, bottom } of watermarks) pass(key, { x, y: bottom });
     if (crown !== null) pass('crown', { x: crown.x - 26, y: crown.y });
   }

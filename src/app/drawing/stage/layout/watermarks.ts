@@ -8,7 +8,7 @@
  *     broker 3 ====|
  */
 import { leaderMinIsrOf } from '#core/view';
-import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, middleOf, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '#core/ids';
 import { paragraph } from '#i18n/words';
 import { descriptions as d } from '../messages/descriptions';
@@ -176,7 +176,8 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     const pitch = Math.min(21, room.height / followers.length);
     const height = Math.min(11, pitch * 0.65);
     const top = room.y + (room.height - pitch * followers.length) / 2;
-    const matters = slowest[0];
+    // Bars that are too close for a name each have one together, unless a single one holds the high watermark back.
+    const matters = slowest.length === 1 ? slowest[0] : undefined;
     // The words end where the high watermark's line, or the first fetch, stands.
     const ends = [broker.highWatermark, ...view.brokers.map(({ log }) => log.endOffset)];
     const free = boundaryX(columns, Math.min(...ends)) - x - 4;
@@ -217,7 +218,9 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
         texts:
           pitch >= LABELLED_PITCH || brokerId === matters
             ? [number, name, ...(offset === null && pitch >= LABELLED_PITCH ? unfetched(y) : [])]
-            : [],
+            : index === 0 && matters === undefined
+              ? [{ ...name, text: t().followersWord, x: number.x, y: middleOf(room) + 1 }]
+              : [],
         description: paragraph([
           offset === null
             ? d().noProgress(broker.brokerId, brokerId)

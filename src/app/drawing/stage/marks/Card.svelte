@@ -9,7 +9,7 @@
   import Texts from './Texts.svelte';
 
   const { card }: { card: Card } = $props();
-  const outline = $derived(card.outline ?? 'line2');
+  const outline = $derived(card.outline ?? 'line');
   const plainRows = $derived(card.rows.filter(({ selection }) => selection === undefined));
   const selectableRows = $derived(
     card.rows.flatMap((row) =>
@@ -60,10 +60,10 @@
       y={card.box.y}
       width={card.box.width}
       height={card.box.height}
-      rx={Math.min(12, card.box.height / 4)}
+      rx={Math.min(14, card.box.height / 4)}
       fill="var(--surface)"
       stroke="var(--{outline})"
-      stroke-width={outline.startsWith('line') ? 1 : 2}
+      stroke-width={outline === 'line' ? 1 : 2}
     />
     <Texts texts={card.heading} />
     {#each plainRows as row, index (index)}

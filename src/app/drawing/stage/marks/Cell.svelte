@@ -42,8 +42,8 @@
   const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? `on-${hue}` : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
-    // In a large cell, the value clears a hexagon without moving.
-    const isClear = corner === null || (corner.shape !== undefined && isLarge);
+    // A hexagon stands on the corner, so only a sequence number moves the value.
+    const isClear = corner === null || corner.shape !== undefined;
     return (box.height + (isClear ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
   }
 
@@ -78,7 +78,7 @@
     />
   {/if}
   {#if cell.corner?.shape}
-    <Numbers isHollow text={{ ...cell.corner, x: isLarge ? -2 : 1, y: isLarge ? 6 : 10.5 }} />
+    <Numbers isHollow text={{ ...cell.corner, x: isLarge ? -2 : -4, y: isLarge ? 6 : 4.5 }} />
   {:else if cell.corner}
     <text x="4" y="13.5" font-size="14" class="sequence">{cell.corner.text}</text>
   {/if}

@@ -13,7 +13,7 @@
   const length = $derived(lengthOf(line));
   // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.
   const STEP = 18;
-  const drawn = $derived(STEP * Math.round((fetch.reach * length) / STEP));
+  const drawn = $derived(fetch.isTied ? STEP * Math.round((fetch.reach * length) / STEP) : 0);
 </script>
 
 <path

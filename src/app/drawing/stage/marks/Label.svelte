@@ -26,7 +26,9 @@
   const { width, height } = $derived(box);
   const { ringSize = 0, isRingAbove = false } = $derived(label);
   const [left, top] = $derived(isRingAbove ? [0, ringSize] : [ringSize, 0]);
-  const fill = $derived(look === 'flag' ? tone : look === 'tag' ? 'surface' : TINTS[tone]);
+  const fill = $derived(
+    look === 'flag' ? tone : look === 'tag' || look === 'plate' ? 'surface' : TINTS[tone],
+  );
   const middle = $derived((width + left) / 2);
   const baseline = $derived((height + top - (lines.length - 1) * LINE_HEIGHT) / 2 + 5);
 </script>
@@ -40,7 +42,7 @@
       rx="7"
       fill="var(--{fill})"
       stroke="var(--{tone === 'ink2' || (look === 'note' && tone === 'ink') ? 'line2' : tone})"
-      stroke-width={look === 'note' ? 1 : 1.5}
+      stroke-width={look === 'plate' ? 0 : look === 'note' ? 1 : 1.5}
     />
   {:else if ring !== undefined}
     {@const size = { radius: ringSize * 0.36, thickness: ringSize * 0.17 }}

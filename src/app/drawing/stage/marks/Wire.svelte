@@ -16,12 +16,12 @@
   <path
     d={linePath(wire.line)}
     fill="none"
-    stroke-width={hasVerdict ? 3 : 2.2}
+    stroke-width={hasVerdict ? 3.2 : 2.6}
     stroke-dasharray={wire.state === 'open' ? undefined : '1 6'}
     stroke-linecap="round"
     stroke-linejoin="round"
   />
   {#each wire.ports ?? [] as port, index (index)}
-    <circle cx={port.x} cy={port.y} r="3.5" fill="var(--surface)" stroke-width="1.8" />
+    <circle cx={port.x} cy={port.y} r="4.2" fill="var(--surface)" stroke-width="2" />
   {/each}
 </g>

@@ -48,6 +48,8 @@ export const annotations = messages('annotations', {
   divergesShort: (offset: number) => `Diverges at ${offset}`,
   removingShort: 'Leaving the ISR',
   addingShort: 'Joining the ISR',
+  proposes: (members: string) => `Proposes ISR ${members}`,
+  cannotSend: 'but cannot send it',
   outOfIsr: 'Out of the ISR',
   electedUnclean: 'Unclean election',
   steppedDown: 'Stepped down',

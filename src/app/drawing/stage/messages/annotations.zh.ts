@@ -49,6 +49,8 @@ export const annotations: Translation<typeof english> = {
   divergesShort: (offset) => `在 ${offset} 分叉`,
   removingShort: '正在移出 ISR',
   addingShort: '正在加入 ISR',
+  proposes: (members) => `提议 ISR ${members}`,
+  cannotSend: '但发不出去',
   outOfIsr: '不在 ISR 中',
   electedUnclean: 'unclean 选举',
   steppedDown: '已卸任',

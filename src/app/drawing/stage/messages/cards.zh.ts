@@ -42,7 +42,7 @@ export const cards: Translation<typeof english> = {
   broker: (id) => `broker ${id}`,
   leaderTooltip: 'Controller 选出的 leader。',
   leaderEpoch: 'leader epoch',
-  epoch: 'Epoch',
+  epoch: 'epoch',
   leaderEpochTooltip: '每次选举 leader epoch 都会增加。带有旧 epoch 的请求会被拒绝。',
   isrTooltip: 'Controller 已提交的同步副本。',
   leaderState: 'Leader 状态',

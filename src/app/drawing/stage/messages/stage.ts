@@ -36,6 +36,7 @@ export const stage = messages('stage', {
   highWatermarkHeld: (offset: number, minimum: number) =>
     `High watermark ${offset} waits for an ISR of ${minimum}`,
   highWatermarkStuck: (offset: number) => `High watermark ${offset} waits`,
+  followersWord: 'followers',
   brokerWord: 'broker',
   epochWord: 'epoch',
 });

@@ -36,6 +36,7 @@ export const stage: Translation<typeof english> = {
   highWatermarkShort: (offset) => `水位 ${offset}`,
   highWatermarkHeld: (offset, minimum) => `高水位 ${offset}，等待 ISR 达到 ${minimum} 个`,
   highWatermarkStuck: (offset) => `高水位 ${offset}，等待中`,
+  followersWord: 'follower',
   brokerWord: 'broker',
   epochWord: 'epoch',
 };

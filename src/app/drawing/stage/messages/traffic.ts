@@ -52,6 +52,8 @@ export const traffic = messages('traffic', {
   logDirOfflineBroker: (id: number) => `Broker ${id} directory offline`,
   readFromBroker: (id: number) => `Redirect to broker ${id}`,
   produce: 'Produce',
+  waitingFetches: (count: number): string => (count === 1 ? 'fetch waits' : 'fetches wait'),
+  consumerWaits: 'consumer’s fetch waits',
   fetchWaits: 'Fetch waits for records',
   waitingFetch: (requester: string, broker: string, offset: number) =>
     `A fetch from ${requester} waits at ${broker} for offset ${offset}.`,

@@ -193,16 +193,19 @@ export function wordsOn(picture: Drawn): readonly string[] {
     .filter((word) => /\p{L}/u.test(word) && !values.has(word));
 }
 
-/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. */
+/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. Nobody misses a fetch whose follower is down or has moved on. */
 export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
   const drawn = [...picture.fetches, ...picture.requests];
   const errors = errorsIn(picture);
-  return transition.flights.flatMap(({ key, message, check }) => {
+  return transition.flights.flatMap(({ key, message, check, state }) => {
     const isDown = view.brokers.some(
       ({ brokerId, state }) =>
         brokerId === endsOf(message).requester && (state === 'crashed' || state === 'stopped'),
     );
-    if (isFetch(message) && isDown) return [];
+    const { requester, receiver } = endsOf(message);
+    const follower = view.brokers.find(({ brokerId }) => brokerId === requester);
+    const isGivenUp = state === 'waiting' && follower && follower.believes?.leader !== receiver;
+    if (isFetch(message) && (isDown || isGivenUp)) return [];
     const matters = isFetch(message) || message.kind.startsWith('AlterPartition') || check !== null;
     return [
       ...(matters && !drawn.some((mark) => mark.key === key) ? [key] : []),
