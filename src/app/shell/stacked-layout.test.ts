@@ -5,7 +5,7 @@ test.each([
   ['a stage that fits keeps its size', 792, 400, { scale: 1, stageHeight: 400, pinned: 166 }],
   ['a taller stage shrinks', 792, 500, { scale: 0.9, stageHeight: 450, pinned: 166 }],
   ['the caption gives way to the smallest stage', 792, 600, { scale: 0.8, pinned: 166 }],
-  ['a low window pins only the bands', 612, 400, { scale: 0.8, pinned: 70 }],
+  ['a low window pins only the bands', 612, 400, { scale: 0.8, pinned: 68 }],
 ])('%s', (_, height, stage, expected) => {
   expect(stackedLayout({ height, stage, timeline: 166, isLive: false })).toMatchObject(expected);
 });

@@ -16,7 +16,7 @@ const HEADLINE = 112;
 /** The question, the chart, its controls, the headline and the buttons. */
 const TRY_IT = 510;
 /** The top of the timeline, with the play button and the names of the steps. */
-const BANDS = 70;
+const BANDS = 68;
 /** A smaller stage would be hard to read. */
 const MIN_SCALE = 0.8;
 

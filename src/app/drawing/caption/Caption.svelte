@@ -339,7 +339,7 @@
     }
     .text {
       align-content: start;
-      padding: 10px 14px 2px;
+      padding: 7px 14px 2px;
       overflow: visible;
     }
     h2,
@@ -350,7 +350,7 @@
       font-size: var(--text-m);
     }
     .controls {
-      padding: 6px 14px;
+      padding: 4px 14px 5px;
       background: var(--surface);
     }
     .buttons button {
@@ -404,7 +404,7 @@
       position: sticky;
       bottom: var(--covered, 0);
       /* A text that goes on under the buttons fades out. */
-      box-shadow: 0 -4px 5px var(--surface);
+      box-shadow: 0 -2px 3px var(--surface);
     }
   }
 </style>

@@ -117,8 +117,9 @@
         stroke="var(--line)"
       />
     {/each}
-    {#each halos as { box, opacity }, index (index)}<rect
+    {#each halos as { box, opacity, tone = 'accent' }, index (index)}<rect
         class="halo"
+        stroke="var(--{tone})"
         data-testid="halo"
         {...grow(box, 2.5)}
         rx="12"
@@ -197,8 +198,7 @@
   }
   .halo {
     fill: none;
-    stroke: var(--accent);
-    stroke-opacity: 0.25;
+    stroke-opacity: 0.22;
     stroke-width: 6;
   }
   .pending,

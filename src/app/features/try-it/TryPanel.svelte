@@ -308,7 +308,7 @@
   }
   .compact {
     .chart {
-      flex-basis: 184px;
+      flex-basis: 156px;
     }
     h2 {
       font-size: var(--text-l);

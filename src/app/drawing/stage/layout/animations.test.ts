@@ -237,7 +237,7 @@ describe('the high watermark is a minimum', () => {
 
   test('the line says when the minimum holds it', async () => {
     const still = stillAt(await framesOf('acks-and-min-isr'), -1);
-    expect(lineOf(still).flag?.lines[0]?.text).toBe('High watermark 3 waits for an ISR of 2');
+    expect(lineOf(still).flag?.lines[0]?.text).toBe('High watermark 3 waits for 2 in sync');
   });
 
   test('and never in a version of Kafka in which it does not', async () => {

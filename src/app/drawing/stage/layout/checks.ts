@@ -119,7 +119,10 @@ function formOf({ values, sign, size, owners, words, isBeside = false }: Parts):
   const [left = 0, right = 0] = [0, 1].map((side) =>
     Math.max(half, widthOf(owners[side] ?? { text: '' }) / 2),
   );
-  const distance = Math.max(2 * half + 1.3 * size, left + right + (size > 24 ? 24 : 8));
+  const distance = Math.max(
+    2 * half + 1.3 * size,
+    left + right + (size > 24 ? 24 : size > 20 ? 14 : 8),
+  );
   const valuesHeight = size * (values[0].shape ? 1.7 : 1.25) + 2;
   const own = {
     width: left + distance + right,

@@ -47,7 +47,7 @@ export function emphasisOf(
   const { brokers, isNamed } = subject;
   // A story's step keeps the controller's traffic within reach, but says nothing about it.
   const topics = subject.topics.filter(
-    (topic, place) => place === 0 || use !== 'free play' || !isNamed || !ASIDE.includes(topic),
+    (topic, place) => place === 0 || !isStoryStep({ use, isNamed }) || !ASIDE.includes(topic),
   );
   const complete = isComplete(available);
   const internals = available.filter(
@@ -79,4 +79,9 @@ export function emphasisOf(
 
 export function isAbout({ topics }: Emphasis, ...wanted: Topic[]): boolean {
   return wanted.some((topic) => topics.includes(topic));
+}
+
+/** Whether the picture ends a step of a run that nobody has written words for. */
+export function isStoryStep({ use, isNamed }: Pick<Emphasis, 'use' | 'isNamed'>): boolean {
+  return use === 'free play' && isNamed;
 }

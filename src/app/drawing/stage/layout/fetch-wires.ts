@@ -137,7 +137,11 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       !isCutOff && hasFault(view, ends) && signed.size < signed.add(sort(ends).join()).size;
     const isInSlot = lanes[from.index]?.slot !== null;
     const home = isInSlot ? centerOf(slotOf(from)) : { x: useOf(from).log + 6, y: from.middleY };
-    const needsStop = isFaulty || !isInSlot || stateOf(view, from.brokerId) === 'paused';
+    const needsStop =
+      isFaulty ||
+      (isCutOff && pair.flights.length > 0) ||
+      !isInSlot ||
+      stateOf(view, from.brokerId) === 'paused';
     const stop = needsStop ? next(from, width + beside, isFaulty ? 2 * SIGN_RADIUS + 4 : 0) : null;
     const sign = isFaulty ? next(from, 2 * SIGN_RADIUS) : null;
     const back = faultyLinkOf({ from: to.brokerId, to: from.brokerId }, view);

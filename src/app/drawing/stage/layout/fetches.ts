@@ -194,7 +194,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
   // Only a lesson shows an epoch that cannot be rejected, and only beside a large fetch. A small one would look full.
   const epoch =
     (beside === 0 || emphasis.use === 'free play') && isAgreed ? null : (carried ?? null);
-  const tone = toneOf(flight);
+  const tone = state === 'waiting' ? 'ink2' : toneOf(flight);
   const own = error !== null ? '✗' : isRequest ? '?' : summary.says === 'diverging' ? '≠' : null;
   const sign = count > 1 && batch === null ? `×${count}` : own;
   const texts: Text[] = [];

@@ -3,6 +3,8 @@ import type { Box } from '../../../ui/layout/geometry';
 import { topicOfMessage, type Topic } from '#core/subject';
 import type { Placed } from './checks';
 import type { Backdrop } from './backdrop';
+import type { Tone } from './labels';
+import { toneOf } from './message-words';
 import type { Outline, Picture } from './picture';
 
 /** The names of cards and the test ids of labels. */
@@ -16,7 +18,7 @@ const MARKS: Partial<Record<Topic, readonly string[]>> = {
   heartbeats: ['session', 'session-expired'],
   leaderEpoch: ['election', 'stepped-down'],
   alterPartition: ['unsent-proposal'],
-  isr: ['isr-label'],
+  isr: ['isr-change', 'isr-label'],
   minIsr: ['min-isr'],
   highWatermark: ['flag'],
   lag: ['lag'],
@@ -39,11 +41,12 @@ export function halosOf(
     )
     .flatMap(({ flag }) => flag ?? []);
   const labels = [...marks.labels, ...flags];
-  const boxesOf = (topic: Topic): Box[] => [
+  const boxesOf = (topic: Topic): { box: Box; tone?: Tone }[] => [
     ...marks.requests
       .filter(({ mark }) => mark.counted === 0)
       .toSorted((one, other) => other.box.x - one.box.x)
-      .flatMap(({ flight: { key, message }, box }) => {
+      .flatMap(({ flight, box }) => {
+        const { key, message } = flight;
         const isOwn = [message.from, message.to].every(
           (end) => typeof end !== 'number' || brokers.includes(end),
         );
@@ -52,16 +55,23 @@ export function halosOf(
           (each) => each.request.key === key && !each.isQuiet,
         );
         const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
-        return isOwn && isOnTopic && topic !== 'metadata' ? (comparison?.box ?? box) : [];
+        return isOwn && isOnTopic && topic !== 'metadata'
+          ? (comparison ?? { box, tone: toneOf(flight) })
+          : [];
       }),
     ...(MARKS[topic] ?? []).flatMap(
       (name) =>
-        (cards.find((card) => card.name === name) ?? labels.find(({ testId }) => testId === name))
-          ?.box ?? [],
+        cards.find((card) => card.name === name) ??
+        labels.find(({ testId }) => testId === name) ??
+        [],
     ),
   ];
   return topics
     .flatMap(boxesOf)
     .slice(0, 1)
-    .map((box) => ({ key: `${box.x} ${box.y}`, box }));
+    .map(({ box, tone }) => ({
+      key: `${box.x} ${box.y}`,
+      box,
+      tone: tone === 'bad' || tone === 'warn' ? tone : 'accent',
+    }));
 }

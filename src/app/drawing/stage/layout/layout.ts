@@ -339,7 +339,7 @@ function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
     log,
     fetchesEnd: x + log.width + fetches,
     epochX,
-    cellSize: Math.round(clamp(Math.min(byHeight, (1.25 * log.width) / columns), CELL)),
+    cellSize: Math.round(clamp(Math.min(byHeight, (1.1 * log.width) / columns), CELL)),
   };
 }
 

@@ -1,5 +1,6 @@
 /** The wires that are drawn, and the one sign on each faulty link. */
 import { groups, sort } from 'd3';
+import { stateOf } from '#engine/playback/route';
 import { endsOf, type Flight } from '#core/flight';
 import type { BrokerId, EndPoint } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
@@ -23,6 +24,8 @@ export interface Wire extends Tweened {
   readonly key: string;
   readonly line: Path;
   readonly state: 'open' | Fault['state'];
+  /** A process at one of its ends does not run. */
+  readonly isSilent?: boolean;
   /** The colour of the verdict on a request that it has carried. */
   readonly tone?: Tone;
   /** Where it meets a broker. */
@@ -107,7 +110,15 @@ function sideLink({ owner, peer }: Fault, { layout }: Backdrop): Way[] {
     x: gap < 2 * SIGN_RADIUS ? layout.epochX + SIGN_RADIUS : x,
     y: below.box.y - gap / 2,
   };
-  return [{ key: `side ${owner} ${peer}`, ends: [owner, peer], line, sign, ports: line }];
+  return [
+    {
+      key: `side ${owner} ${peer}`,
+      ends: [owner, peer],
+      line,
+      sign,
+      ports: Math.abs(from.index - to.index) > 1 ? line.slice(1) : [],
+    },
+  ];
 }
 
 export function linksOf(
@@ -176,7 +187,15 @@ export function linksOf(
       return isChecked(flight) && own === key;
     });
     const state = faults.find((fault) => isBetween(fault, ends))?.state ?? 'open';
-    return { key, line, state, ...(ports && { ports }), ...(verdict && { tone: toneOf(verdict) }) };
+    const isSilent = ends.some((end) => end !== 'client' && stateOf(view, end) !== 'running');
+    return {
+      key,
+      line,
+      state,
+      isSilent,
+      ...(ports && { ports }),
+      ...(verdict && { tone: toneOf(verdict) }),
+    };
   });
   // A verdict's colour lies over the wires that share its way.
   return {

@@ -1,10 +1,20 @@
 /** An error that no comparison names gets a label. Any other request without words of its own is named while it is the subject. */
-import { greatest, sort } from 'd3';
+import { greatest, least, sort } from 'd3';
 import { endsOf, errorIn, isFetch } from '#core/flight';
-import { bottomOf, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import {
+  bottomOf,
+  boxAt,
+  grow,
+  middleOf,
+  rightOf,
+  type Box,
+  type Size,
+} from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import type { Backdrop } from './backdrop';
 import { errorLines, type Placed } from './checks';
+import { isStoryStep } from './emphasis';
+import { fetchOffset } from './fetch-wires';
 import { centerOf, intersects, LINE_HEIGHT, widthOf, type Label } from './labels';
 import { faultWords, isOnSubject, toneOf, wordsOf } from './message-words';
 import type { Room, Words } from './room';
@@ -27,8 +37,9 @@ export function messageWords(
 ): readonly MessageWords[] {
   const { isFocused, isLeadIn, isComplete, selected } = emphasis;
   // A step of a story has the topics of its whole chain, and names only the requests of the first.
-  const isStory = emphasis.use === 'free play' && emphasis.isNamed;
-  const main = isStory ? { ...emphasis, topics: emphasis.topics.slice(0, 1) } : emphasis;
+  const main = isStoryStep(emphasis)
+    ? { ...emphasis, topics: emphasis.topics.slice(0, 1) }
+    : emphasis;
   const said = new Set<string>();
   // Of messages that say the same, the one furthest right has the label.
   return sort(
@@ -120,31 +131,57 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
   });
 }
 
-/** At rest in a user's run, where no lesson has explained them, waiting fetches get a quiet name. It gives way to all that is `taken`. */
-export function waitingLabels(
-  fetches: readonly Named[],
+/**
+ * At rest in a user's run, where no lesson has explained them, waiting fetches and a metadata update get a quiet name. It gives
+ * way to all that is `taken`.
+ */
+export function quietLabels(
+  messages: readonly Named[],
   taken: readonly Box[],
-  { layout, emphasis }: Backdrop,
+  backdrop: Backdrop,
 ): readonly Label[] {
+  const { layout, emphasis } = backdrop;
   if (!emphasis.isFocused || emphasis.use !== 'free play') return [];
-  const shown = fetches.filter(({ mark }) => mark.counted === 0);
-  const others = [...taken, ...shown.map(({ box }) => box)];
-  return layout.lanes.flatMap(({ brokerId, progress, reader }) =>
-    [progress, reader].flatMap((band): Label | [] => {
+  const shown = messages.filter(
+    ({ mark, flight }) => mark.counted === 0 && flight.state !== 'delivered',
+  );
+  const named = (key: string, texts: readonly string[], boxOf: (size: Size) => Box, room: Box) =>
+    texts
+      .map((text): Label => ({
+        ...{ key: `${key} ${text}`, testId: 'quiet-label', tone: 'ink2', tooltip: text },
+        look: key === 'reader' ? 'plate' : 'plain',
+        box: boxOf({ width: widthOf({ text }) + 8, height: LINE_HEIGHT }),
+        lines: [{ text, tone: 'ink2' }],
+      }))
+      .filter(({ box }) => box.x >= room.x && rightOf(box) <= rightOf(room))
+      .filter(({ box }) => !taken.some((other) => intersects(other, box)))
+      .slice(0, 1);
+
+  const fetches = layout.lanes.flatMap((lane) =>
+    (['progress', 'reader'] as const).flatMap((name) => {
+      const band = lane[name];
       const own = shown.filter(
         ({ box }) => band && intersects({ ...band, y: middleOf(band), height: 1 }, box),
       );
       const last = greatest(own, ({ box }) => box.x)?.box;
       if (last === undefined || own.some(({ flight }) => flight.state !== 'waiting')) return [];
-      const text = band === reader ? t().consumerWaits : t().waitingFetches(own.length);
-      const width = widthOf({ text }) + 8;
-      const x = band === reader ? last.x - WIRE_STUB - width : rightOf(last) + 2;
-      const box = { x, y: middleOf(last) - LINE_HEIGHT / 2, width, height: LINE_HEIGHT };
-      const fits = x > layout.cluster.x + WIRE_STUB && x + width < layout.epochX - WIRE_STUB;
-      if (!fits || others.some((other) => intersects(other, box))) return [];
-      const look = { testId: 'waiting-label', look: 'plate', tone: 'ink2' } as const;
-      const lines = [{ text, tone: look.tone }];
-      return { ...look, key: `${text} ${brokerId}`, box, lines, tooltip: text };
+      const text = name === 'reader' ? t().consumerWaits : t().waitingFetches(own.length);
+      const offsets = new Set(own.map(({ flight }) => fetchOffset(flight, backdrop)));
+      const full = offsets.size === 1 ? [...offsets].map((each) => t().waitsFor(text, each)) : [];
+      const boxOf = (size: Size): Box => ({
+        ...boxAt(centerOf(last), size),
+        x: name === 'reader' ? last.x - WIRE_STUB - size.width : rightOf(last),
+      });
+      const room = { ...lane.box, width: layout.epochX - lane.box.x };
+      return named(name, [...full, text], boxOf, grow(room, -WIRE_STUB)).map((label) => ({
+        ...label,
+        key: `${label.key} ${lane.brokerId}`,
+      }));
     }),
   );
+  const updates = shown.filter(({ flight }) => flight.message.kind === 'Metadata');
+  const first = layout.stacked ? undefined : least(updates, ({ box }) => box.y)?.box;
+  if (first === undefined) return fetches;
+  const above = (size: Size): Box => ({ ...size, x: first.x - 2, y: first.y - size.height - 2 });
+  return [...fetches, ...named('metadata', [t().metadataWord], above, { ...layout, x: 0, y: 0 })];
 }

@@ -35,7 +35,7 @@ export function miniMapOf(view: View, columns: Columns, layout: StageLayout): Mi
   // Its scale is not that of the offsets, so it stands aside: beside them, or under the consumer's card.
   const bar = stacked
     ? { x: beyondWire, y: rulerY - 13, width: rightOf(cluster) - beyondWire, height: 4 }
-    : { x: left, y: rulerY - 3, width: Math.min(WIDEST, rightOf(cluster) - left), height: 6 };
+    : { x: left, y: rulerY - 2, width: Math.min(WIDEST, rightOf(cluster) - left), height: 4 };
   const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {

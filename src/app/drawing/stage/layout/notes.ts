@@ -30,7 +30,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   const disks = logDirNotes(view);
   return [
-    ...subject.events.toReversed().flatMap((event) => eventNotes(event, view)),
+    ...subject.events.toReversed().flatMap((event) => eventNotes(event, frame)),
     ...throttleNotes(frame),
     ...readReplicaNotes(frame),
     ...refreshNotes(frame),
@@ -62,7 +62,17 @@ function isExpired(event: SimulationEvent, view: View, broker: BrokerId): boolea
   return isFenced && brokerOf(view, broker)?.state !== 'stopped';
 }
 
-function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
+/** A leader asks to remove a replica only for its lag. One that a reassignment removes is no replica afterwards. */
+function hasLagged(event: SimulationEvent, { partition }: View, broker: BrokerId): boolean {
+  const isAsked =
+    (event.type === 'IsrCommitted' && event.by === 'reply') ||
+    (event.type === 'PartitionChanged' && event.cause === 'alterPartition');
+  return isAsked && partition.replicas.includes(broker);
+}
+
+function eventNotes(event: SimulationEvent, { view, staging }: FrameData): readonly Note[] {
+  // A lesson's caption gives the cause in its own words.
+  const namesCause = staging.use === 'free play' && view.controller !== null;
   const notes: Note[] = [];
   const { leader, leaderEpoch, isr } = view.partition;
   const election = event.type === 'PartitionChanged' ? event.election : null;
@@ -71,12 +81,24 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
     const words = isUnclean ? t().electedUnclean : stage().elected;
     const tone = isUnclean ? 'warn' : 'accent';
     const kind = { testId: 'election', topic: 'leaderEpoch', tone } as const;
-    notes.push(note(leader, kind, [words, t().inEpoch(leaderEpoch)], words));
+    // Until it has heard, its own epoch is still the old one.
+    const isUnaware = !isUnclean && actingLeader(view) === undefined;
+    const full = isUnaware
+      ? [
+          [t().electedIn(leaderEpoch), t().notToldYet],
+          [stage().electedShort, t().notToldYet],
+        ]
+      : [[t().electedIn(leaderEpoch)]];
+    const usual = [words, t().inEpoch(leaderEpoch)];
+    notes.push(note(leader, kind, ...(namesCause && !isUnclean ? full : []), usual, words));
   }
   for (const { brokerId } of view.brokers) {
     const kind = { testId: 'session-expired', topic: 'heartbeats', tone: 'warn' } as const;
-    if (isExpired(event, view, brokerId) && !isr.includes(brokerId))
-      notes.push(note(brokerId, kind, [t().sessionExpired, t().soRemoved], t().sessionExpired));
+    if (!isExpired(event, view, brokerId) || isr.includes(brokerId)) continue;
+    const words = namesCause
+      ? t().silentFor(seconds(view.controller?.sessionTimeoutMs ?? 0))
+      : t().sessionExpired;
+    notes.push(note(brokerId, kind, [words, t().soRemoved], words, t().sessionExpired));
   }
   const { before = [], after = [] } = isrChange(event) ?? {};
   const pending = pendingChanges(view);
@@ -89,6 +111,9 @@ function eventNotes(event: SimulationEvent, view: View): readonly Note[] {
           id,
           { ...kind, tone: 'warn' },
           ...removalWordings(event, view, id),
+          ...(namesCause && hasLagged(event, view, id)
+            ? [[t().removedShort, t().laggedOver(seconds(view.settings.replicaLagTimeMaxMs))]]
+            : []),
           ...(isExpired(event, view, id) ? [[t().removedShort, cards().silent]] : []),
           t().removedShort,
           t().removedWord,

@@ -4,7 +4,7 @@ import type { ComparisonMark, GateMark } from './checks';
 import type { Condition } from './conditions';
 import type { Crown } from './crown';
 import type { FetchMark } from './fetches';
-import type { Label, Text } from './labels';
+import type { Label, Text, Tone } from './labels';
 import type { LaneMark } from './lanes';
 import type { LinkMark, Wire } from './links';
 import type { MiniMap } from './mini-map';
@@ -15,6 +15,8 @@ import type { FollowerProgress, Watermark } from './watermarks';
 export interface Outline extends Tweened {
   readonly key: string;
   readonly box: Box;
+  /** Only for a halo, which has the colour of a warning or an error that it surrounds. */
+  readonly tone?: Tone;
 }
 
 /** Everything that the stage draws at one moment, as plain data. */

@@ -104,9 +104,9 @@ export function roomsOf(
       verdict &&
       between(verdict, {
         left: box.x + 2 * SPACING,
-        top: verdict.y + 2,
+        top: verdict.y + 1,
         right: Math.min(end, use.notesEnd - SPACING),
-        bottom: bottomOf(verdict) - INSET,
+        bottom: bottomOf(verdict) - SPACING,
       });
     return {
       verdict: besideGate && new Room(besideGate, 'left', `verdict ${index}`),

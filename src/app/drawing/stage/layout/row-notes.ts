@@ -1,7 +1,7 @@
 /** Chooses each row's one note. A ring is never left out for another note, and takes that note's words if they fit. */
 import { series } from '#i18n/words';
 import type { Backdrop } from './backdrop';
-import { isAbout, type Emphasis } from './emphasis';
+import { isAbout, isStoryStep, type Emphasis } from './emphasis';
 import type { Label } from './labels';
 import type { Note } from './note';
 import type { Rooms } from './rooms';
@@ -40,8 +40,11 @@ export function rowNotes(
     for (const note of tried) {
       const { testId, wordings, tooltip = series(wordings[0] ?? []) } = note;
       const placed = rooms.row(brokerId)?.note.label(note);
-      if (placed)
-        return { ...placed, key: `${testId} ${brokerId}`, testId, look: 'note' as const, tooltip };
+      // What a story's step is about stands out from the flags around it.
+      const isMain =
+        isStoryStep(emphasis) && note.topic === emphasis.topics[0] && NEWS.includes(testId);
+      const look = isMain ? ('flag' as const) : ('note' as const);
+      if (placed) return { ...placed, key: `${testId} ${brokerId}`, testId, look, tooltip };
     }
     return [];
   });
@@ -51,14 +54,15 @@ export function rowNotes(
 function candidates(notes: readonly Note[], emphasis: Emphasis): readonly Note[] {
   const { topics, brokers, isFocused, isNamed, isComplete, withheld } = emphasis;
   const own = notes.filter(({ topic }) => !withheld.includes(topic));
+  const placeOf = ({ topic }: Note): number => [...topics, topic].indexOf(topic);
   const main = own
     .filter(
       ({ topic, brokerId, testId }) =>
-        isAbout(emphasis, topic) &&
+        (isAbout(emphasis, topic) || (isStoryStep(emphasis) && testId === 'session-expired')) &&
         (brokers.includes(brokerId) || (testId === 'held-back' && emphasis.use === 'free play')),
     )
     .filter(({ lasts, testId }) => isFocused || lasts !== undefined || NEWS.includes(testId))
-    .sort((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic));
+    .sort((one, other) => placeOf(one) - placeOf(other));
   const lasting = own.filter(
     ({ lasts }) => lasts === 'always' || (lasts !== undefined && (isComplete || !isNamed)),
   );

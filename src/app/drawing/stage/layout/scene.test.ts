@@ -91,7 +91,7 @@ describe('a still says what has changed', () => {
       .map((frame) => pictureOf(momentAt(slowFollower, (each) => each === frame)))
       .map((picture) => [...notesOf(picture, 'isr-label'), ...notesOf(picture, 'isr-change')]);
     expect(changes).toEqual([
-      ['ISR: 1, 2', 'Removed from the ISR'],
+      ['ISR: 1, 2', 'Removed from the ISR behind for over 10 s'],
       ['ISR: 1, 2, 3', 'Added to the ISR'],
     ]);
   });

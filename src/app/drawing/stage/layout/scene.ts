@@ -22,7 +22,7 @@ import { laneMark, ruler } from './lanes';
 import { type StageSize } from './layout';
 import { laneOf, type StageLayout } from './regions';
 import { linksOf } from './links';
-import { messageLabels, messageWords, waitingLabels } from './message-labels';
+import { messageLabels, messageWords, quietLabels } from './message-labels';
 import { isChecked } from './message-words';
 import { miniMapOf } from './mini-map';
 import { notesOf } from './notes';
@@ -173,10 +173,12 @@ export function sceneOf(
       rooms,
     ),
   ];
-  if (!words.some(({ request }) => request.flight.state === 'waiting')) {
-    const others = [...labels, ...comparisons].map(({ box }) => box);
-    labels.push(...waitingLabels(fetches, [...backdrop.taken, ...others], backdrop));
-  }
+  const unnamed = all.filter(
+    ({ flight: { message } }) =>
+      !words.some(({ request }) => request.flight.message.kind === message.kind),
+  );
+  const taken = [...labels, ...comparisons, ...all].map(({ box }) => box);
+  labels.push(...quietLabels(unnamed, [...backdrop.taken, ...taken], backdrop));
   // Internals give way to a note or a comparison in their place, and an epoch to the comparison that repeats it.
   const isClear = (box: Box): boolean =>
     ![...labels, ...comparisons].some((each) => intersects(grow(each.box, -1), box));

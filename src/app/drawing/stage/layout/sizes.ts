@@ -62,7 +62,7 @@ export const ROW = {
   log: { min: 34, max: 116 },
   progress: { low: 26, medium: 38, high: 46 },
   bar: 18,
-  verdict: { error: 34, comparison: 70 },
+  verdict: { error: 38, comparison: 76 },
   note: { oneLine: 20, twoLines: 40 },
   /** How much higher a row gets to fill the stage. */
   growth: 30,

@@ -7,7 +7,7 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
-import { isAbout, type Emphasis } from './emphasis';
+import { isAbout, isStoryStep, type Emphasis } from './emphasis';
 import type { StageLayout } from './regions';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import type { Wording } from './wording';
@@ -47,8 +47,7 @@ export function cardsOf(
 
   const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
   // The card need not repeat an error that is in the picture, or name one that the step is not about.
-  const isAside =
-    emphasis.use === 'free play' && emphasis.isNamed && !isAbout(emphasis, 'produce', 'producer');
+  const isAside = isStoryStep(emphasis) && !isAbout(emphasis, 'produce', 'producer');
   const namesError =
     !isAside &&
     !flights.some(({ message, state }) => state === 'failed' && message.kind.startsWith('Produce'));

@@ -144,7 +144,7 @@ describe('a still has one subject', () => {
     const last = frames.findLast((frame) => frame.step === step);
     expect(last?.event.type).toBe('ClockAdvanced');
     expect(notesIn(pictureOf(momentAt(frames, (frame) => frame === last)))[2]).toBe(
-      'Elected leader in epoch 1',
+      'Elected in epoch 1 not told yet',
     );
   });
 

@@ -26,7 +26,7 @@ import {
   type View,
 } from './replicas';
 import { gapLabel } from './rows';
-import { ROW, SIGN_RADIUS } from './sizes';
+import { ROW, SIDE_LINK, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
 
 /** A replica's high watermark: a line with a flag on a leader, and a thin tick elsewhere. */
@@ -128,7 +128,10 @@ export function watermarksOf(given: Given): readonly Watermark[] {
         ]
       : [plain];
     // The flag leaves the gap above the broker's name to the ISR's label, and that above its epoch to a link's sign.
-    const limits = { min: layout.log.x - FLAG_OVERHANG, max: layout.epochX - SIGN_RADIUS };
+    const limits = {
+      min: layout.log.x - FLAG_OVERHANG,
+      max: layout.epochX - SIDE_LINK - SIGN_RADIUS,
+    };
     const { y, height } = gapLabel(layout, lane.box.y);
     const padding = height - LINE_HEIGHT;
     const forms = wordings.map((words) => [{ text: arrowed(words), bold: true }]);
@@ -177,7 +180,8 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     const height = Math.min(11, pitch * 0.65);
     const top = room.y + (room.height - pitch * followers.length) / 2;
     // Bars that are too close for a name each have one together, unless a single one holds the high watermark back.
-    const matters = slowest.length === 1 ? slowest[0] : undefined;
+    const [only, second] = followers.filter(({ brokerId }) => slowest.includes(brokerId));
+    const matters = second === undefined && only?.offset !== null ? only?.brokerId : undefined;
     // The words end where the high watermark's line, or the first fetch, stands.
     const ends = [broker.highWatermark, ...view.brokers.map(({ log }) => log.endOffset)];
     const free = boundaryX(columns, Math.min(...ends)) - x - 4;
@@ -219,7 +223,15 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
           pitch >= LABELLED_PITCH || brokerId === matters
             ? [number, name, ...(offset === null && pitch >= LABELLED_PITCH ? unfetched(y) : [])]
             : index === 0 && matters === undefined
-              ? [{ ...name, text: t().followersWord, x: number.x, y: middleOf(room) + 1 }]
+              ? [
+                  {
+                    ...name,
+                    text: t().followersWord,
+                    tone: slowest.length > 0 ? 'warn' : 'ink2',
+                    x: number.x,
+                    y: middleOf(room) + 1,
+                  },
+                ]
               : [],
         description: paragraph([
           offset === null

@@ -78,7 +78,7 @@
     />
   {/if}
   {#if cell.corner?.shape}
-    <Numbers isHollow text={{ ...cell.corner, x: isLarge ? -2 : -4, y: isLarge ? 6 : 4.5 }} />
+    <Numbers isHollow text={{ ...cell.corner, x: isLarge ? 3 : 0, y: 4 }} />
   {:else if cell.corner}
     <text x="4" y="13.5" font-size="14" class="sequence">{cell.corner.text}</text>
   {/if}

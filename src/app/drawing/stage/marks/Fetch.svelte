@@ -35,9 +35,8 @@
       d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 7}q0 6 6 6H{width / 2 - 7.5}q6 0 6-6V{box.y + 3}"
       fill="var(--surface)"
       stroke="var(--{tone})"
-      stroke-width={height > 24 ? 2.6 : 2.2}
+      stroke-width={height > 24 && status !== 'waiting' ? 2.6 : 2.2}
       stroke-linecap="round"
-      stroke-dasharray={status === 'lost' ? '3 5' : undefined}
     />
     <Texts {texts} />
     {#if fetch.isRejected}<Verdict

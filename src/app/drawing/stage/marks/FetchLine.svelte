@@ -8,7 +8,15 @@
   const { fetch }: { fetch: FetchMark } = $props();
 
   const { line, opacity } = $derived(fetch);
-  const tone = $derived(fetch.isRejected ? 'bad' : fetch.isConsumers ? 'line2' : 'ink');
+  const tone = $derived(
+    fetch.isRejected
+      ? 'bad'
+      : fetch.isConsumers
+        ? 'line2'
+        : fetch.state === 'waiting'
+          ? 'ink3'
+          : 'ink',
+  );
   const d = $derived(linePath(line));
   const length = $derived(lengthOf(line));
   // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.

@@ -13,8 +13,8 @@
   d="M{-half} 0H{-gap}M{half} 0H{gap}"
   transform="translate({gate.x} {gate.y}) rotate({gate.isUpright ? 90 : 0})"
   opacity={gate.opacity}
-  stroke="var(--{gate.tone})"
-  stroke-width={gate.size > 50 ? 8 : 6}
+  stroke="var(--{gate.tone === 'ink' ? 'ink3' : gate.tone})"
+  stroke-width={gate.size > 50 && gate.tone !== 'ink' ? 8 : 5}
   stroke-linecap="round"
   pointer-events="none"
   data-testid="gate"

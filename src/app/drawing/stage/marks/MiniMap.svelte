@@ -62,10 +62,10 @@
 
 <g opacity={map.opacity} data-testid="mini-map">
   <title>{map.description}</title>
-  <rect {...map.bar} rx="3" fill="var(--line2)" />
-  <rect {...map.thumb} rx="3" fill="var(--ink2)" />
+  <rect {...map.bar} rx="3" fill="var(--line)" />
+  <rect {...map.thumb} rx="3" fill="var(--ink3)" />
   <path
-    d={verticalPath(map.highWatermarkX, map.bar.y - 2, map.bar.y + 8)}
+    d={verticalPath(map.highWatermarkX, map.bar.y - 2, map.bar.y + 6)}
     stroke="var(--accent)"
     stroke-width="2.5"
   />

@@ -4,7 +4,7 @@
   import type { Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
 
-  /** A link. It runs under everything else, and is dotted while it has a fault. */
+  /** A link. It runs under everything else, and is dotted while it has a fault, and dashed while a process at its end does not run. */
   const { wire }: { wire: Wire } = $props();
 
   const TONES = { open: 'line2', cut: 'bad', held: 'amber', slow: 'amber' };
@@ -17,7 +17,7 @@
     d={linePath(wire.line)}
     fill="none"
     stroke-width={hasVerdict ? 3.2 : 2.6}
-    stroke-dasharray={wire.state === 'open' ? undefined : '1 6'}
+    stroke-dasharray={wire.state !== 'open' ? '1 6' : wire.isSilent ? '5 8' : undefined}
     stroke-linecap="round"
     stroke-linejoin="round"
   />

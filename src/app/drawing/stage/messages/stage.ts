@@ -34,7 +34,7 @@ export const stage = messages('stage', {
   notFetchedYetShort: 'no fetch',
   highWatermarkShort: (offset: number) => `Watermark ${offset}`,
   highWatermarkHeld: (offset: number, minimum: number) =>
-    `High watermark ${offset} waits for an ISR of ${minimum}`,
+    `High watermark ${offset} waits for ${minimum} in sync`,
   highWatermarkStuck: (offset: number) => `High watermark ${offset} waits`,
   followersWord: 'followers',
   brokerWord: 'broker',

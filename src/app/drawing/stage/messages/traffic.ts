@@ -53,7 +53,9 @@ export const traffic = messages('traffic', {
   readFromBroker: (id: number) => `Redirect to broker ${id}`,
   produce: 'Produce',
   waitingFetches: (count: number): string => (count === 1 ? 'fetch waits' : 'fetches wait'),
-  consumerWaits: 'consumer’s fetch waits',
+  waitsFor: (waiting: string, offset: number) => `${waiting} for offset ${offset}`,
+  consumerWaits: 'consumer waits',
+  metadataWord: 'metadata',
   fetchWaits: 'Fetch waits for records',
   waitingFetch: (requester: string, broker: string, offset: number) =>
     `A fetch from ${requester} waits at ${broker} for offset ${offset}.`,

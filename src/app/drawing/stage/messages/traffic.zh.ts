@@ -53,7 +53,9 @@ export const traffic: Translation<typeof english> = {
   readFromBroker: (id) => `改从 broker ${id} 读取`,
   produce: '生产请求',
   waitingFetches: () => '拉取请求在等待',
-  consumerWaits: '消费者的拉取在等待',
+  waitsFor: (waiting, offset) => `${waiting}偏移量 ${offset}`,
+  consumerWaits: '消费者在等待',
+  metadataWord: '元数据',
   fetchWaits: '拉取请求在等待记录',
   waitingFetch: (requester, broker, offset) =>
     `${requester} 的拉取请求在 ${broker} 等待偏移量 ${offset}。`,
