@@ -96,17 +96,21 @@
   let timelineHeight = $state(0);
   const brokers = $derived(run?.config.brokers.length ?? 3);
   const hasPhoneStage = $derived(phone.current && !inSpaceTime);
-  /** A chart, a task, a takeaway, a panel or code needs more of a phone than the brokers would leave. */
+  /** A chart, a task, a takeaway or a panel needs more of a phone than the brokers would leave. */
   const needsRoom = $derived(
     tryIt !== null ||
       task !== null ||
       ending.part !== null ||
       debriefing.shown !== null ||
-      hasSidePanel ||
-      run?.beats[0]?.code !== undefined,
+      hasSidePanel,
   );
+  /** A caption with code takes this much of the screen before the brokers get their half, in px. */
+  const CODE_HEIGHT = 200;
+  const hasCode = $derived(run?.beats[0]?.code !== undefined);
   const rows = $derived(
-    hasPhoneStage && !needsRoom ? phoneRowsHeight(brokers, screenHeight.current ?? 0) : 0,
+    hasPhoneStage && !needsRoom
+      ? phoneRowsHeight(brokers, (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : 0))
+      : 0,
   );
   const { scale, stageHeight, pinned } = $derived(
     stackedLayout({
@@ -547,7 +551,7 @@
     }
     /* The stage keeps its size through a question, whose choices can cover the controller. */
     .asking .picture {
-      max-height: calc(100dvh - 250px);
+      max-height: calc(100dvh - 276px);
     }
     .inspecting .picture {
       max-height: max(100dvh - 400px, 200px);

@@ -11,7 +11,8 @@ const SELECTORS: Readonly<Record<MarkName, string>> = {
   warn: `${toned('warn')}, ${toned('amber')}`,
   bad: toned('bad'),
   epochs: `${testId('record')} ${testId('epoch')}, [stroke="var(--e1)"], [stroke="var(--e2)"]`,
-  committed: '.solid',
+  // Until a lesson has introduced commits, all records are solid.
+  committed: `:scope:has(.hatched, ${testId('high-watermark')}) .solid`,
   uncommitted: '.hatched',
   sequence: '.sequence',
   stored: '.stored',

@@ -121,7 +121,7 @@ function formOf({ values, sign, size, owners, words, isBeside = false }: Parts):
   );
   const distance = Math.max(
     2 * half + 1.3 * size,
-    left + right + (size > 24 ? 24 : size > 20 ? 14 : 8),
+    left + right + (size > 24 ? 24 : size > 21 ? 14 : 8),
   );
   const valuesHeight = size * (values[0].shape ? 1.7 : 1.25) + 2;
   const own = {
@@ -212,7 +212,7 @@ export function comparisonsOf(
 ): readonly ComparisonMark[] {
   const { view, layout, emphasis, lanes } = backdrop;
   const said = new Set<string>();
-  return requests.flatMap(({ flight, box: own }) => {
+  return requests.flatMap(({ flight, box: requestBox }) => {
     const { key, message, state, check } = flight;
     const { comparison = null, error = null } = check ?? {};
     if (!isChecked(flight) || comparison === null || (error === null && !emphasis.coloursEpochs))
@@ -245,23 +245,26 @@ export function comparisonsOf(
     };
     const row = rooms.row(receiver);
     const besideGate = requester === 'client' && row?.verdict ? [row.verdict] : [];
-    const places = [
-      ...besideGate,
-      ...(row?.forComparison ?? []),
-      rooms.comparison,
-      ...(error === null ? [] : [rooms.clients]),
-    ];
+    const own = [...besideGate, ...(row?.forComparison ?? []), rooms.comparison];
+    const places = [...own, ...(error === null ? [] : [rooms.clients])];
     const inRow = [...besideGate, ...(row?.forComparison.slice(0, 2) ?? [])];
-    const tries = (isQuiet ? (['bare'] as const) : (['large', 'small', 'bare'] as const)).flatMap(
-      (kind) =>
-        (kind === 'large' && row && !layout.stacked ? inRow : places).flatMap((room) =>
+    // It gets smaller before it leaves its receiver, and leaves its receiver before it loses its owners.
+    const stages = [
+      ['large', row && !layout.stacked ? inRow : own],
+      ['small', places],
+      ['bare', places],
+    ] as const;
+    const tries = stages
+      .slice(isQuiet ? -1 : 0)
+      .flatMap(([kind, each]) =>
+        each.flatMap((room) =>
           formsOf(parts, room.box)[kind].map((form): [Room, Form] => [room, form]),
         ),
-    );
+      );
     const [room, form] = tries.find(([each, size]) => each.fits(size)) ?? [];
     if (room === undefined || form === undefined) return [];
     const box = room.take(form);
-    for (const other of [row?.note, row?.progress]) if (other !== room) other?.leave(box);
+    for (const other of [row?.note, row?.progress, ...own]) if (other !== room) other?.leave(box);
 
     const middle = centerOf(box);
     const texts = form.texts
@@ -278,7 +281,7 @@ export function comparisonsOf(
       backdrop.cards.flatMap(({ rows }) => rows.flatMap((each) => each.texts))
     ).find(({ shape }) => shape === 'epoch');
     const sources = [
-      { x: rightOf(own) - 18, y: centerOf(own).y },
+      { x: rightOf(requestBox) - 18, y: centerOf(requestBox).y },
       undefined,
       known && centerOf(textBox(known)),
     ];
@@ -286,7 +289,7 @@ export function comparisonsOf(
       // One that changes its form or its place fades out, so that no text leaves its box.
       key: `${key} ${form.width} ${form.height} ${places.indexOf(room)}`,
       box,
-      request: { key, box: own },
+      request: { key, box: requestBox },
       tone,
       texts,
       isQuiet,

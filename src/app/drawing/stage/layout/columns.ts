@@ -27,6 +27,7 @@ export interface Columns {
 /** Cells get wider for long values, but not if fewer than this many would fit. */
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
+const NARROWEST_CELL = 20;
 /** A lesson's records are at most this many times as wide as high. */
 const WIDEST_ASPECT = 1.45;
 
@@ -39,13 +40,16 @@ function columnCount(layout: StageLayout, cellWidth: number): number {
   return Math.max(2, Math.floor((layout.log.width + gap) / (cellWidth + gap) + 0.001));
 }
 
-/** Records share the log's width: among a lesson's longest log, or else among as many as are about square. */
-function sharedWidth(layout: StageLayout, total: number): number {
+/** Records share the log's width: among a lesson's longest log, or else among as many as are about square. With `isWhole`, they get narrower before one is left out. */
+function sharedWidth(layout: StageLayout, total: number, isWhole: boolean): number {
   const { longestLog, log, cellSize } = layout;
   const gap = gapOf(layout);
   const square = Math.max(FEWEST_COLUMNS, Math.round((log.width + gap) / (cellSize + gap)));
   const count = longestLog === null ? square : Math.max(Math.min(total, square), longestLog + 1);
-  const most = columnCount(layout, CELL.min);
+  const fitting = columnCount(layout, CELL.min);
+  const most = isWhole
+    ? clamp(total, { min: fitting, max: columnCount(layout, NARROWEST_CELL) })
+    : fitting;
   return Math.floor(
     Math.min(cellSize * WIDEST_ASPECT, (log.width + gap) / Math.min(count, most) - gap),
   );
@@ -72,7 +76,9 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   );
   const gap = gapOf(layout);
   const most = Math.min(WIDEST_CELL, (layout.log.width + gap) / FEWEST_COLUMNS - gap);
-  const cellWidth = Math.max(Math.min(widest + 10, most), sharedWidth(layout, total));
+  // The essay holds its logs at their start, because an order out of view would look lost.
+  const isWhole = held?.from === 0 && layout.longestLog !== null;
+  const cellWidth = Math.max(Math.min(widest + 10, most), sharedWidth(layout, total, isWhole));
   const count = columnCount(layout, cellWidth);
   const from = Math.max(windowFrom, Math.min(held?.from ?? total, total - count));
   const to = Math.min(from + count, held === null || held.to >= total ? Infinity : held.to);

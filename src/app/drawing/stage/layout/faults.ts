@@ -79,3 +79,10 @@ export function describeFault({ from, to, oneWay, words }: Fault): string {
 export function hasFault({ links }: View, ends: readonly EndPoint[]): boolean {
   return links.some(({ from, to }) => ends.includes(from) && ends.includes(to));
 }
+
+/** Whether a fault stops messages between two ends, and does not only delay them. */
+export function isBlocked({ links }: View, ends: readonly EndPoint[]): boolean {
+  return links.some(
+    ({ from, to, state }) => state !== 'open' && ends.includes(from) && ends.includes(to),
+  );
+}

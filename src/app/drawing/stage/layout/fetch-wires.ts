@@ -161,9 +161,11 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       .filter((lane) =>
         lane === from ? !isDirect : lane !== to || (from.index < to.index && to.progress !== null),
       );
+  // A wire alone may reach a little into the notes' column, so that it need not share its way with another.
+  const lastWireX = Math.min(lastX + 2 * CLEARANCE, Math.max(lastX, layout.epochX - 2 * CLEARANCE));
   const clearOf = (pair: Pair): number =>
     Math.min(
-      lastX,
+      lastWireX,
       Math.max(pair.home.x, ...passedBy(pair).map((lane) => useOf(lane).log + CLEARANCE)),
     );
 
@@ -193,15 +195,18 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       Math.max(useOf(to).progress + SIGN_RADIUS + 4, ...own.map(clearOf)),
     );
 
-    return placed.map((pair): FetchWire => {
+    return placed.map((pair, place): FetchWire => {
       const { from, home, end } = pair;
       const target = end ?? { x: useOf(to).log, y: to.middleY };
       const isBelow = from.index > to.index;
       const x = keepsRight
-        ? lastX
+        ? lastX - (pair.sign === null ? 0 : CLEARANCE - 2)
         : isCutOff
           ? joint
-          : Math.min(lastX, Math.max(target.x, clearOf(pair)));
+          : Math.min(
+              lastWireX - (place < placed.length - 1 ? CLEARANCE - 2 : 0),
+              Math.max(target.x, clearOf(pair)),
+            );
       for (const lane of [from, ...passedBy(pair)]) useOf(lane).log = Math.max(useOf(lane).log, x);
       for (const lane of layout.lanes.slice(...sort([from.index, to.index])))
         useOf(lane).notesEnd = Math.min(useOf(lane).notesEnd, x);

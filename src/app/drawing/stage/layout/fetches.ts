@@ -20,7 +20,7 @@ import { cardBox, type Backdrop } from './backdrop';
 import { batchOf, type Batch } from './batch';
 import { brokerGate, type Gate, type Placed } from './checks';
 import { boundaryX, cellBox } from './columns';
-import { hasFault } from './faults';
+import { hasFault, isBlocked } from './faults';
 import { fetchOffset, fetchSize, type FetchWire } from './fetch-wires';
 import { centerOf, epochText, type Text, type Tone } from './labels';
 import { laneOf } from './regions';
@@ -60,6 +60,8 @@ interface Resting extends ReturnType<typeof fetchSize> {
   readonly point: Point;
   readonly gate: Gate | null;
   readonly isHidden?: boolean;
+  /** A fault lies between it and the one who asks. */
+  readonly isStranded?: boolean;
 }
 
 /** A fetch rests at either end of its wire, and only travels in between. */
@@ -86,7 +88,10 @@ function followerRest(flight: Flight, wire: FetchWire, backdrop: Backdrop): Rest
   const isHeldUp =
     isResponse(message) && (state === 'held' || (state === 'moving' && progress > 0));
   const atBroker = (isHeldUp ? beyond : null) ?? end ?? stop;
-  const point = isHome ? home : isAtBroker(flight, backdrop) ? atBroker : (stop ?? end);
+  // One that a fault keeps from its broker must not seem to have arrived, even if its row has no room for it.
+  const isKept = isBlocked(backdrop.view, [wire.follower, wire.broker]);
+  const atFollower = stop ?? (isKept ? home : end);
+  const point = isHome ? home : isAtBroker(flight, backdrop) ? atBroker : atFollower;
   if (point === null) return [];
   const size = fetchSize(backdrop);
   return {
@@ -94,6 +99,8 @@ function followerRest(flight: Flight, wire: FetchWire, backdrop: Backdrop): Rest
     flight,
     line,
     point,
+    isHidden: !isHome && point === home && stop === null,
+    isStranded: isKept && point !== home && point !== stop,
     reach: point === end ? 1 : (point.x - home.x) / lengthOf(line),
     gate: end && {
       x: end.x,
@@ -226,7 +233,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
       texts,
       isRejected: error !== null && epoch !== null && beside === 0,
       isConsumers: requester === 'client',
-      isTied: !resting.isHidden && !(state === 'waiting' && hasFault(view, [requester, receiver])),
+      isTied: !resting.isHidden && !resting.isStranded,
       // Small ones wait too close to each other for a finger.
       selection:
         count === 0 || (state === 'waiting' && layout.stacked) ? null : selectionOf(flight),

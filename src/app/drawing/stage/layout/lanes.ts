@@ -131,7 +131,10 @@ export function laneMark(given: LaneContext): LaneMark {
         : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    details: layout.hasConditions && !leads ? [] : flow(details, detailsBox(lane), false),
+    // One that another pushes aside fades, and does not fly across the row.
+    details: (layout.hasConditions && !leads ? [] : flow(details, detailsBox(lane), false)).map(
+      (text, place) => ({ ...text, key: `${place} ${Math.round(text.x / 40)}` }),
+    ),
     description: describeBroker(view, broker, details),
   };
 }

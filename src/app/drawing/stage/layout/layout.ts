@@ -374,7 +374,10 @@ function wideSurroundings(
   const hasMargins = isRoomy && widths.isrPadding > 7;
   const top = hasMargins ? EDGE.roomyTop : EDGE.top + widths.isrPadding - widthsAt(0).isrPadding;
   const bottom =
-    (hasMargins ? EDGE.roomyBottom : EDGE.bottom + (brokers.length < 6 ? widths.isrPadding : 0)) +
+    (hasMargins
+      ? EDGE.roomyBottom
+      : EDGE.bottom +
+        (brokers.length < 6 ? widths.isrPadding : widths.isrPadding - widthsAt(0).isrPadding)) +
     (hasColumn || isBesideCorner ? 0 : Math.max(0, cornerHeight - EDGE.bottom));
   const cluster = { x, y: top, width: end - x, height: height - top - bottom };
 

@@ -1,7 +1,7 @@
 /** The wires that are drawn, and the one sign on each faulty link. */
 import { groups, sort } from 'd3';
 import { stateOf } from '#engine/playback/route';
-import { endsOf, type Flight } from '#core/flight';
+import { endsOf, isResponse, type Flight } from '#core/flight';
 import type { BrokerId, EndPoint } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
 import { capitalized, nodeNamed, paragraph } from '#i18n/words';
@@ -51,6 +51,10 @@ type Way = Pick<Route, 'key' | 'ends' | 'line'> & {
 
 /** Where the ISR's outline is nearer to the rows than this, a wire ends without a dot. */
 const PORT_ROOM = 8;
+
+function isStranded({ state, message }: Flight): boolean {
+  return state === 'waiting' || (state === 'held' && isResponse(message));
+}
 
 function isBetween({ from, to }: Pick<Fault, 'from' | 'to'>, ends: readonly EndPoint[]): boolean {
   return ends.includes(from) && ends.includes(to);
@@ -137,7 +141,7 @@ export function linksOf(
       key: `fetch ${follower} ${broker}`,
       ends: [follower, broker],
       // A verdict's colour leads up to the gate, and a fault's to a fetch that it has stranded.
-      line: own.some((each) => isChecked(each) || (sign !== null && each.state === 'waiting'))
+      line: own.some((each) => isChecked(each) || (sign !== null && isStranded(each)))
         ? line
         : link,
       sign,
@@ -197,9 +201,13 @@ export function linksOf(
       ...(verdict && { tone: toneOf(verdict) }),
     };
   });
-  // A verdict's colour lies over the wires that share its way.
+  // Where wires share their way, a healthy one lies over a faulty one, and a verdict's colour over both.
   return {
-    wires: sort(wires, ({ tone }) => tone !== undefined),
+    wires: sort(
+      wires,
+      ({ tone }) => tone !== undefined,
+      ({ state, isSilent }) => state === 'open' && !isSilent,
+    ),
     links: [...healthyLinks(ways, backdrop), ...shared],
   };
 }

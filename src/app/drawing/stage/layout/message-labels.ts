@@ -27,7 +27,7 @@ export interface MessageWords extends Words, Pick<Label, 'key' | 'testId' | 'too
 }
 
 /** A label further than this from its request has no line to it. */
-const LINE_MAX = 110;
+const LINE_MAX = 230;
 /** How much of a consumer's wire shows between its fetch and that fetch's name. */
 const WIRE_STUB = 10;
 

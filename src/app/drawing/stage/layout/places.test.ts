@@ -9,6 +9,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { boundaryX } from './columns';
+import { intersects } from './labels';
 import { phoneStageHeight } from './layout';
 import { pointAlong } from './paths';
 import {
@@ -19,7 +20,7 @@ import {
   stageOf,
   type Size,
 } from './testing/pictures';
-import { missingFrom, overflowsOf, problemsOf } from './testing/problems';
+import { crossingsIn, missingFrom, overflowsOf, problemsOf } from './testing/problems';
 
 /** Besides the frames with a rejection or at the end of a step, every so many are checked. */
 const STRIDE = IS_FULL ? 3 : 23;
@@ -46,9 +47,12 @@ function problemsIn(frames: readonly FrameData[], size: Size): readonly string[]
       const pictureAt = stage({ before, frame, phase }, true);
       return [0.3, 0.45, 0.6].flatMap((share) => overflowsOf(pictureAt(share)));
     });
-    return [...problemsOf(still), ...missingFrom(still, frame), ...moving].map(
-      (problem) => `frame ${index}: ${problem}`,
-    );
+    return [
+      ...problemsOf(still),
+      ...missingFrom(still, frame),
+      ...crossingsIn(still, frame),
+      ...moving,
+    ].map((problem) => `frame ${index}: ${problem}`);
   });
 }
 
@@ -65,7 +69,7 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
     seed: 2 * seed + Number(language === 'zh'),
   }));
   test.each(runs)(
-    'nothing overlaps, leaves its box or is left out with $brokers brokers and seed $seed',
+    'nothing overlaps, leaves its box, passes a fault or is left out with $brokers brokers and seed $seed',
     async ({ brokers, seed }) => {
       const frames = await sandboxFrames(brokers, seed);
       const found = Object.entries(sizesFor(brokers)).flatMap(([name, size]) =>
@@ -174,4 +178,51 @@ test('a long log is true wherever its window is', async () => {
         for (const { box } of progress)
           expect(rightOf(box)).toBeGreaterThan(boundaryX(columns, columns.end));
     }
+});
+
+test('a blocked fetch stays on its side of the fault wherever the window is', async () => {
+  const write: Command = { type: 'produce', acks: '1', values: range(14).map(String) };
+  const cut: Command = { type: 'disconnect', node: 3, peer: 1, holds: true };
+  const commands = [write, wait(2_000), cut, wait(40_000)];
+  const frames = await framesOf('slow-follower', { commands, isFreePlay: true });
+  const blocked = frames.filter(({ transition }) =>
+    transition.flights.some(({ state }) => state === 'held'),
+  );
+  expect(blocked.length).toBeGreaterThan(0);
+  for (const size of Object.values(sizesFor(3)))
+    for (const frame of blocked)
+      for (const from of [0, 5, 11]) {
+        const picture = stillOf({ ...frame, held: { from, to: from + 16 } }, size);
+        expect([...problemsOf(picture), ...crossingsIn(picture, frame)]).toEqual([]);
+      }
+});
+
+test('the essay’s five records and their slot fit a phone', async () => {
+  const last = await lastFrameOf([
+    { type: 'produce', acks: '1', values: range(5).map(String) },
+    wait(2_000),
+  ]);
+  const frame = { ...last, held: { from: 0, to: 6 }, staging: { ...last.staging, longestLog: 5 } };
+  const { columns } = stillOf(frame, { width: 378, height: 480, phone: true });
+  expect([columns.first, columns.end]).toEqual([0, 6]);
+});
+
+test('lesson 7’s proposal stays a card, and its comparison stands at the controller, at every size', async () => {
+  const frames = await framesOf('deposed-leader-is-fenced');
+  const frame = defined(
+    frames.find(
+      ({ subject, transition }) =>
+        subject.isNamed && transition.flights.some(({ check }) => check?.error),
+    ),
+  );
+  const high = { width: 390, height: phoneStageHeight(3, [], null, 446), phone: true };
+  for (const size of [...Object.values(sizesFor(3)), high]) {
+    const { requests, comparisons, layout } = stillOf(frame, size);
+    expect(requests.find(({ tone }) => tone === 'bad')?.texts[0]?.text).toBe('AlterPartition');
+    const { box, texts } = defined(comparisons[0]);
+    expect(intersects(box, defined(layout.comparison))).toBe(true);
+    expect(texts.map(({ text }) => text)).toEqual(
+      expect.arrayContaining(['broker 1', 'controller']),
+    );
+  }
 });

@@ -37,9 +37,13 @@ const PADDING = 6;
 const LINE = LINE_HEIGHT + 2;
 
 /** A small card with a few characters. */
-export function tagShape(text: string): RequestShape {
+function tagShape(text: string): RequestShape {
   const texts = [{ key: text, text, x: 0, y: 0, anchor: 'middle', bold: true } as const];
   return { ...square(SMALLEST), form: 'card', batch: null, texts };
+}
+
+export function countShape(count: number): RequestShape {
+  return tagShape(count > 9 ? '9+' : `×${count}`);
 }
 
 /** Lines of phrases. The leader epoch stands beside all of them, or else ends the last. */
@@ -86,7 +90,7 @@ export function shapesOf(
   const epoch = emphasis.coloursEpochs ? (message.requestLeaderEpoch ?? null) : null;
   const stamp = (type: number): Text | null =>
     epoch === null ? null : epochText(epoch, { x: 0, y: 0 }, type);
-  const last = count > 1 ? tagShape(`×${count}`) : ENVELOPE;
+  const last = count > 1 ? countShape(count) : ENVELOPE;
   if (message.kind === 'ProduceReply' && check === null)
     return [Math.min(30, size - 4), SMALLEST].map((side) => ({
       ...ENVELOPE,
@@ -99,7 +103,8 @@ export function shapesOf(
       { size: side, emphasis, widest: Math.max(side, Math.min(widest, 2 * side)) },
       count,
     );
-    return batch === null
+    // A letter and an ellipsis say less than an envelope.
+    return batch === null || /^.?…/.test(batch.text)
       ? []
       : { form: 'records', width: batch.box.width, height: side, batch, texts: [] };
   });

@@ -14,7 +14,7 @@ import { centerOf, LINE_HEIGHT, type Tone } from './labels';
 import { laneOf } from './regions';
 import { describeFlight, isOnSubject, rankOf, selectionOf, toneOf } from './message-words';
 import { lengthOf, pointAlong, type Path } from './paths';
-import { shapesOf, tagShape, type RequestShape } from './request-shapes';
+import { countShape, shapesOf, type RequestShape } from './request-shapes';
 import { isBounced, nearestTo, restOn, routeOf, type Rest, type Route } from './routes';
 import type { Tweened } from './tween';
 
@@ -143,7 +143,7 @@ export function requestsOf(
     const fits = (each: Size): boolean =>
       each.width <= box.width + 0.01 && each.height <= box.height + 0.01;
     const alike = isAlike ? shapesOf(flight, lookOn(route), count).find(fits) : undefined;
-    const tag = { ...tagShape(`×${count}`), height: Math.min(box.height, tagShape('').height) };
+    const tag = { ...countShape(count), height: Math.min(box.height, countShape(count).height) };
     const counting =
       guests.length === 0 ? shape : (alike ?? (isOwn && shape.form !== 'envelope' ? shape : tag));
     return requestAt({ ...resting, shape: counting }, backdrop);

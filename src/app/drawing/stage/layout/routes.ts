@@ -48,8 +48,8 @@ const PORT = { client: 24, controller: 48 };
 /** In the stacked layout: how far from the stage's edge the wires run, a request leaves room for its focus ring, and the controller's gate stands. */
 const MARGIN = { wire: 7, focus: 3.7, gate: 44 };
 const GATE_CLEARANCE = 7;
-/** How far from its gate the middle of a rejected request comes to rest. */
-const BOUNCE = { controller: 135, client: 80, stacked: 36 };
+/** How far from its gate the middle of a rejected request comes to rest. `far` is for a wide wire without a sign. */
+const BOUNCE = { controller: 110, far: 135, client: 80, stacked: 36 };
 /** Where the sign stands between a broker and the controller. */
 const SIGN_SHARE = 0.28;
 
@@ -135,12 +135,13 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
       height: gate.y - ROOM_REACH - 1 - whole.y,
     };
     const rooms = [whole, ...(upper && bottomOf(comparison) < gate.y ? [upper] : [])] as const;
+    const isFree = whole.width > BOUNCE.far && !hasFault(backdrop.view, common.ends);
     return {
       ...common,
       line,
       sign: pointAlong(line, SIGN_SHARE),
       rooms,
-      bounce: Math.max(0, 1 - BOUNCE.controller / lengthOf(line)),
+      bounce: Math.max(0, 1 - (isFree ? BOUNCE.far : BOUNCE.controller) / lengthOf(line)),
     };
   }
   const [x, y] = [width - MARGIN.wire, comparison === null ? gate.y - 4 : comparison.y + 12];
@@ -253,7 +254,12 @@ export function restOn(
       width,
       height,
     };
-    if (!backdrop.taken.some((other) => intersects(grow(box, 1), other))) return { reach, box };
+    if (
+      !backdrop.taken.some((other) =>
+        intersects(grow(box, flight.message.kind === 'Metadata' ? 6 : 1), other),
+      )
+    )
+      return { reach, box };
   }
   return null;
 }

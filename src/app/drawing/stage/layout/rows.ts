@@ -171,24 +171,26 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
   });
 }
 
-/** While the controller of a stacked stage rejects a request, the notes lend their second line to its comparison. */
+/** While the controller of a stacked stage rejects a request, each row lends its comparison a line, if it has one to spare. */
 function withControllerVerdict(layout: StageLayout, flights: Keyframe['flights']): StageLayout {
-  const { stacked, rows, cluster, comparison, lanes } = layout;
+  const { stacked, rows, cluster, comparison, lanes, cellSize } = layout;
   const isRejecting = flights.some(
     ({ message, check }) => check?.error && endsOf(message).receiver === 'controller',
   );
-  if (!stacked || !isRejecting || comparison === null || rows.notesBelow !== ROW.note.twoLines)
-    return layout;
-  const lent = lanes.length * (ROW.note.twoLines - ROW.note.oneLine);
+  const line = ROW.note.oneLine;
+  const lender =
+    rows.notesBelow === ROW.note.twoLines
+      ? 'notesBelow'
+      : rows.logHeight >= cellSize + 2 * line
+        ? 'logHeight'
+        : null;
+  if (!stacked || !isRejecting || comparison === null || lender === null) return layout;
+  const gained = lanes.length * line - GAP.least;
   return {
     ...layout,
-    rows: { ...rows, notesBelow: ROW.note.oneLine },
-    cluster: { ...cluster, height: cluster.height - lent },
-    comparison: {
-      ...comparison,
-      y: comparison.y - lent + GAP.least,
-      height: comparison.height + lent - GAP.least,
-    },
+    rows: { ...rows, [lender]: rows[lender] - line },
+    cluster: { ...cluster, height: cluster.height - lanes.length * line },
+    comparison: { ...comparison, y: comparison.y - gained, height: comparison.height + gained },
   };
 }
 

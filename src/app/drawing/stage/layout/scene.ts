@@ -177,7 +177,9 @@ export function sceneOf(
     ({ flight: { message } }) =>
       !words.some(({ request }) => request.flight.message.kind === message.kind),
   );
+  const gates = gatesOf(all, backdrop);
   const taken = [...labels, ...comparisons, ...all].map(({ box }) => box);
+  taken.push(...gates.map((gate) => boxAt(gate, { width: 8, height: gate.size + 8 })));
   labels.push(...quietLabels(unnamed, [...backdrop.taken, ...taken], backdrop));
   // Internals give way to a note or a comparison in their place, and an epoch to the comparison that repeats it.
   const isClear = (box: Box): boolean =>
@@ -211,7 +213,7 @@ export function sceneOf(
     }),
     fetches: fetches.map(({ mark }) => mark),
     requests: requests.map(({ mark }) => mark).sort((one, other) => (one.key < other.key ? -1 : 1)),
-    gates: gatesOf(all, backdrop),
+    gates,
     halos: halosOf({ requests: all, comparisons, labels, watermarks }, backdrop),
   };
   const bar =

@@ -1,7 +1,8 @@
 /** What makes a picture hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
-import { endsOf, isFetch } from '#core/flight';
+import { endsOf, isFetch, isResponse } from '#core/flight';
+import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
-import { boxAt, grow, square, type Box } from '../../../../ui/layout/geometry';
+import { boxAt, grow, square, type Box, type Point } from '../../../../ui/layout/geometry';
 import {
   intersects,
   LINE_HEIGHT,
@@ -11,6 +12,8 @@ import {
   type Label,
   type Text,
 } from '../labels';
+import { isBlocked } from '../faults';
+import { pointAlong } from '../paths';
 import type { RequestMark } from '../requests';
 import { SIGN_RADIUS } from '../sizes';
 import type { Drawn } from './pictures';
@@ -193,9 +196,11 @@ export function wordsOn(picture: Drawn): readonly string[] {
     .filter((word) => /\p{L}/u.test(word) && !values.has(word));
 }
 
-/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. Nobody misses a fetch whose follower is down or has moved on. */
+/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. A fetch may be left out if its follower is down or has moved on, if a fault's sign stands for it, or if a consumer only waits. */
 export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
-  const drawn = [...picture.fetches, ...picture.requests];
+  const isCounted = ({ x, y }: Point): boolean =>
+    shown(picture.fetches).some((other) => other.x === x && other.y === y);
+  const drawn = [...picture.fetches.filter(isCounted), ...picture.requests];
   const errors = errorsIn(picture);
   return transition.flights.flatMap(({ key, message, check, state }) => {
     const isDown = view.brokers.some(
@@ -205,7 +210,9 @@ export function missingFrom(picture: Drawn, { transition, view }: FrameData): re
     const { requester, receiver } = endsOf(message);
     const follower = view.brokers.find(({ brokerId }) => brokerId === requester);
     const isGivenUp = state === 'waiting' && follower && follower.believes?.leader !== receiver;
-    if (isFetch(message) && (isDown || isGivenUp)) return [];
+    const isRoutine = state === 'waiting' && requester === 'client';
+    const hasSign = follower && check === null && isBlocked(view, [requester, receiver]);
+    if (isFetch(message) && (isDown || isGivenUp || isRoutine || hasSign)) return [];
     const matters = isFetch(message) || message.kind.startsWith('AlterPartition') || check !== null;
     return [
       ...(matters && !drawn.some((mark) => mark.key === key) ? [key] : []),
@@ -214,6 +221,23 @@ export function missingFrom(picture: Drawn, { transition, view }: FrameData): re
         ? ['a comparison']
         : []),
     ].map((name) => `no room for ${name}`);
+  });
+}
+
+/** The fetches that are drawn as if they had passed a fault: tied across its sign, or at a broker that they cannot reach. */
+export function crossingsIn(picture: Drawn, { transition }: FrameData): readonly string[] {
+  return shown(picture.fetches).flatMap(({ key, line, reach, isTied, isConsumers }) => {
+    const { message, state } = defined(transition.flights.find((each) => each.key === key));
+    const ends = [message.from, message.to];
+    const sign = picture.links.find(
+      (link) =>
+        ['cut', 'held'].includes(link.state) && ends.includes(link.from) && ends.includes(link.to),
+    );
+    if (sign === undefined || isConsumers) return [];
+    const isBeyond =
+      reach === 1 || (pointAlong(line, reach).x > sign.x && pointAlong(line, 0).y === sign.y);
+    const isKept = state === 'lost' && !isResponse(message);
+    return isBeyond && (isTied || isKept) ? `${key} has passed a fault` : [];
   });
 }
 
