@@ -68,7 +68,8 @@ function titleOf({ title }: CardContent): Line {
 export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const { name, description, selection, subtitle } = content;
   const isSmall = box.height < 80;
-  const padding = box.width >= 175 && !isSmall ? 13 : box.width >= 156 && !isSmall ? 11 : 8;
+  const padding =
+    box.width >= 175 && !isSmall ? 13 : (box.width >= 156 && !isSmall) || box.width >= 200 ? 11 : 8;
   const inner = { x: box.x + padding, width: box.width - 2 * padding };
   const title: Text = {
     ...titleOf(content),

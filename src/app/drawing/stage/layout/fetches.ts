@@ -1,6 +1,6 @@
 /**
  * A fetch is a pull: an open box that stays tied to the one who asks. It goes out empty, waits under the same offset of the
- * leader's log, and is pulled home with a copy of the records. A consumer's waits before the high watermark.
+ * leader's log, and is pulled home with a copy of the records. A consumer's waits at the high watermark.
  */
 import { groups, sort } from 'd3';
 import { isOnSlowLink, stateOf } from '#engine/playback/route';
@@ -64,6 +64,8 @@ interface Resting extends ReturnType<typeof fetchSize> {
   readonly isStranded?: boolean;
 }
 
+const WIRE_CLEARANCE = 8;
+
 /** A fetch rests at either end of its wire, and only travels in between. */
 function isAtBroker(flight: Flight, { view }: Backdrop): boolean {
   const { message, state, progress } = flight;
@@ -125,7 +127,9 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
     layout.stacked && !isInRow
       ? { width: 22, height: 20, beside: 0 }
       : { width: height + 4, height, beside: 0 };
-  const x = boundaryX(columns, fetchOffset(flight, backdrop)) - size.width / 2 - 3;
+  // It stands under the high watermark's line, as far as the followers' wires in the next column leave room.
+  const aside = Math.max(0, (size.width - columns.pitch) / 2 + WIRE_CLEARANCE);
+  const x = boundaryX(columns, fetchOffset(flight, backdrop)) - aside;
   const line = [...route.line, isInside ? { ...port, x } : port];
   const common = { ...size, flight, line, gate: brokerGate(port, backdrop) };
   if (flight.state === 'delivered') return { ...common, reach: 0, point: pointAlong(line, 0) };

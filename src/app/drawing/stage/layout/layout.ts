@@ -404,7 +404,7 @@ function wideSurroundings(
     controller: hasColumn ? { ...column, y: cardY, height: bottomY - cardY } : null,
     comparison: hasColumn
       ? {
-          x: width - (widths.comparison > cardWidth ? margin / 2 + 1 : margin) - comparisonWidth,
+          x: width - (widths.comparison > cardWidth ? margin / 2 : margin) - comparisonWidth,
           y: margin,
           width: comparisonWidth,
           height: cardY - 2 * margin,

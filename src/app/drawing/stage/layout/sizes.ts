@@ -76,7 +76,7 @@ export const CELL = { min: 28, max: 66, unscripted: 50, pitch: 37, phonePitch: 5
 
 /** The heights of the stacked arrangement's parts from top to bottom, where there is little room and where there is more. */
 export const STACK = {
-  clients: { min: 42, max: 58 },
+  clients: { min: 42, max: 60 },
   /** The offsets, and the first row's flag. */
   ruler: 52,
   comparison: 50,
