@@ -15,6 +15,8 @@ const CITED = [
   'https://kafka.apache.org/documentation/',
   'https://cwiki.apache.org/confluence/display/KAFKA/KIP-',
 ];
+/** A hollow hexagon in the colour of an epoch. */
+const EPOCH_ON_RECORD = /z" fill="var\(--surface\)" stroke="var\(--e\d\)"/;
 
 const fileAt = (path: string) => readFileSync(`dist/${path.replace(/(^|\/)$/, '$1index.html')}`);
 const allOf = (html: string, pattern: RegExp) =>
@@ -77,7 +79,7 @@ test('a lesson’s figures have their epochs on a phone too @rest', () => {
   const labelled = COURSE.flatMap((id) =>
     allOf(fileAt(`learn/${id}/`).toString(), /(<figure.*?<\/figure>)/gs).flatMap((figure, at) => {
       const [wide, narrow] = allOf(figure, /(<svg [^>]*class="stage.*?<\/svg>)/gs).map((svg) =>
-        />e\d</.test(svg),
+        EPOCH_ON_RECORD.test(svg),
       );
       return wide === true ? [{ id, at, narrow }] : [];
     }),

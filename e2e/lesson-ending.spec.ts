@@ -23,7 +23,9 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await simulator.open('#/sandbox/cluster');
   await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
   await crash(simulator, 1);
-  await expect(simulator.caption).toContainText('is fenced');
+  await expect(simulator.caption).toContainText('The high watermark stalls');
+  await simulator.caption.getByRole('button', { name: /^Continue/ }).click();
+  await expect(simulator.caption).toContainText('is elected leader');
   await simulator.more('Turn into a lesson');
   await expect(page.getByTestId('timeline-area')).toContainText('Crash');
   await editor.getByRole('button', { name: /Election/ }).click();

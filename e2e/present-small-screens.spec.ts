@@ -90,9 +90,9 @@ test('a presentation works on small screens', async ({ simulator, page }) => {
     await present(simulator, '#/kafka/slow-follower/38');
     const part = simulator.stage.locator('.part');
     await part.evaluate((node) => {
-      node.scrollTop = 80;
+      node.scrollTop = 30;
     });
-    expect(await part.evaluate((node) => node.scrollTop)).toBe(80);
+    expect(await part.evaluate((node) => node.scrollTop)).toBe(30);
     await page.mouse.move(150, 150);
     await page.keyboard.down('l');
     await page.mouse.move(200, 160);

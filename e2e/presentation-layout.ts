@@ -144,9 +144,12 @@ async function walk(
       return row !== null && textsOf(row).length >= 2;
     };
     const isCutOff = (broker: number): boolean => {
-      const bottomOf = (id: string) =>
-        document.querySelector(`main [data-testid="${id}"]`)?.getBoundingClientRect().bottom ?? 0;
-      return bottomOf(`broker-${broker}`) > bottomOf('stage') + 1;
+      const bottomOf = (selector: string) =>
+        document.querySelector(`main ${selector}`)?.getBoundingClientRect().bottom ?? 0;
+      // A low row has an unseen, higher target for a finger.
+      const row = `[data-testid="broker-${broker}"]`;
+      const drawn = document.querySelector(`main ${row} > rect[rx]`) ? `${row} > rect[rx]` : row;
+      return bottomOf(drawn) > bottomOf('[data-testid="stage"]') + 1;
     };
     const problemsAt = (): readonly string[] => {
       const root = document.documentElement;

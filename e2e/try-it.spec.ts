@@ -62,7 +62,9 @@ test('a phone on its side shows the outcome under the slider', async ({ simulato
   await page.setViewportSize({ width: 844, height: 390 });
   await simulator.open('#/kafka/leader-failover/try-4000-9000');
   await expect(page.getByTestId('try-it')).toBeInViewport({ ratio: 1 });
-  await expect(simulator.caption.getByText('Broker 1 wakes up')).toBeInViewport({ ratio: 0.9 });
+  await expect(simulator.caption.getByText('broker 1 is about to wake up')).toBeInViewport({
+    ratio: 0.9,
+  });
 });
 
 test('the editor saves a Try it as it is typed, and keeps the focus', async ({

@@ -12,8 +12,8 @@ const STAYS: readonly RegExp[] = [
   /\b(?:[A-Z]{2,5}-\d[\d.]*|KIP|REPLICAS?|APPEND)\b/g,
   /\b(?:type|acks)=\w+/g,
   /#\/\S+|https?:\S+/g,
-  // What the experiment writes.
-  /\b(?:one|two|stale)\b/g,
+  // What the experiment writes, also as a small record shortens it.
+  /\b(?:one|two|stale)\b|\bsta…/g,
   // Terms, and kinds of requests.
   /\b(?:ISR|ELR|HW|LEO|MBean|KRaft|Apache|Kafka|Safari|isrscope|JSON|GIF|MP4|WebM|URL|OK)\b/g,
   /\b(?:leader|follower|broker|controller|epoch|partition|acks|producer|id|null|all|unclean|preferred|fence|produce|fetch)\b/gi,

@@ -188,6 +188,7 @@
   {@render overlay?.({
     view: frame.view,
     columns: null,
+    flags: [],
     replicasOf: (partition) => scene.columns.find(({ name }) => name === partition)?.replicas ?? [],
   })}
 </svg>

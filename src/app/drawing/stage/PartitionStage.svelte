@@ -105,6 +105,7 @@
     {@render overlay?.({
       view: frame.view,
       columns: scene.columns,
+      flags: picture.watermarks.flatMap(({ flag }) => flag?.box ?? []),
       replicasOf: (name) => (name === frame.partition ? picture.lanes : []),
     })}
   {/snippet}

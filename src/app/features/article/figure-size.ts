@@ -9,12 +9,16 @@ export const WIDE_FIGURES = 'width >= 700px';
 
 export type FigureRun = Pick<RunInfo, 'config' | 'internals' | 'partitions' | 'capabilities'>;
 
-/** In a narrower figure, a record would have no room for its epoch. */
+/** In a smaller figure, a record would have no room for its epoch. */
 export function figureSize(run: FigureRun, form: FigureForm) {
   const { length } = run.config.brokers;
   return form === 'wide'
     ? { width: 880, height: 120 + 88 * Math.max(3, length), scale: 1, phone: false }
-    : { width: 378, height: phoneStageHeight(length, run.internals, run) + 70, phone: true };
+    : {
+        width: 378,
+        height: phoneStageHeight(length, run.internals, run) + 40 * length,
+        phone: true,
+      };
 }
 
 /** How many offsets a frame needs, so that it serves both forms. */

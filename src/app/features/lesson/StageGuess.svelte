@@ -1,8 +1,9 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import type { StagePlaces } from '../../drawing/layout';
+  import { intersects, type StagePlaces } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
+  import { bottomOf, rightOf, type Box } from '../../ui/layout/geometry';
   import type { ProbeValue } from '#lessons/scenario';
   import type { QuestionInfo } from '#worker/protocol/index';
   import GuessTag from './GuessTag.svelte';
@@ -20,6 +21,7 @@
 
   /** A smaller replica has room for a sign, but not for words. */
   const WORDS = { width: 300, height: 50 };
+  const TAG_WIDTH = 120;
   const gesture = $derived(gestureOf(question.about));
   const replicas = $derived(replicasOf(question, places, session.run?.partitions ?? []));
   const scale = $derived(gesture === 'offset' ? offsetScale(question, places, replicas) : null);
@@ -46,6 +48,12 @@
       return hasWords ? t()[gesture === 'isr' ? 'isrOffer' : 'leaderOffer'] : '?';
     if (!isShown || gesture !== 'isr' || !actual.includes(broker)) return null;
     return hasWords ? t().leftOut : '✗';
+  }
+
+  /** A tag stands on the top edge of its replica, or else in the lower corner. */
+  function isUnderFlag(box: Box): boolean {
+    const edge = { x: rightOf(box) - TAG_WIDTH, y: box.y - 16, width: TAG_WIDTH, height: 22 };
+    return places.flags.some((flag) => intersects(flag, edge));
   }
 
   function pick(broker: number): void {
@@ -88,7 +96,7 @@
           <GuessTag
             text={words}
             x={box.x + box.width - 4}
-            y={box.y - 5}
+            y={isUnderFlag(box) ? bottomOf(box) - 20 : box.y - 5}
             align={1}
             isFilled={answer === null && !isChosen}
           />

@@ -71,7 +71,7 @@ const WIDE_MIN_WIDTH = 1100;
 const SIDE_MIN_WIDTH = 860;
 const STACKED_MIN_WIDTH = 390;
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-const CARD = { client: 184, controller: 186, side: 172, stacked: 60, strip: 54 };
+const CARD = { client: 184, controller: 186, side: 172, stacked: 58, strip: 52 };
 const GUTTER = 24;
 const STACKED_MARGIN = { left: { min: 12, max: 18 }, right: 19 };
 /** A row's words begin about this far from its left end. */
@@ -202,7 +202,7 @@ export function gridOf(size: GridSize): Grid {
   const pitch = Math.min(...widths);
   const isTight = rowHeight < 76;
   const heading = headingStyle(names, { pitch, isTight, hasReplicaLists });
-  const y = room.y + heading.height + (isTight ? 13 : 22);
+  const y = room.y + heading.height + (isTight || size.phone === true ? 13 : 22);
   const gap = isTight ? 6 : 10;
   const rowPitch = Math.min(
     arrangement === 'stacked' ? 190 : 136,

@@ -185,7 +185,7 @@ function lastRead({ records }: ConsumerClientView): string {
   const texts = values.map((_, first) => valuesText(values.slice(first)));
   // The newest values that fit beside the row's name, or else all of them on a line of their own.
   return (
-    texts.slice(0, -2).find((text) => text.replaceAll(' ', '').length <= VALUES_READ) ??
+    texts.slice(0, -2).find((text) => text.replaceAll(' ', '').length < VALUES_READ) ??
     texts[0] ??
     cards().nothing
   );

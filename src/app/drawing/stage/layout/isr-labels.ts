@@ -85,11 +85,10 @@ export function isrLabels(
     t().minIsr(minimum),
     t().minIsrShort(minimum),
   ];
-  // Beside the offsets it would seem to belong to them, so it stands there only where it matters.
-  const matters = tone !== 'ink2' || lessonTopics.includes('minIsr') || emphasis.isComplete;
+  // On a narrow stage it stands above the ISR's name, and apart from the offsets.
+  const side = layout.stacked ? 'left' : 'right';
   const least =
-    tag ??
-    (matters ? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) }) : null);
+    tag ?? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) }, side);
   return [
     ...(name === null
       ? []

@@ -70,7 +70,10 @@ function hasLagged(event: SimulationEvent, { partition }: View, broker: BrokerId
   return isAsked && partition.replicas.includes(broker);
 }
 
-function eventNotes(event: SimulationEvent, { view, staging }: FrameData): readonly Note[] {
+function eventNotes(
+  event: SimulationEvent,
+  { view, staging, subject }: FrameData,
+): readonly Note[] {
   // A lesson's caption gives the cause in its own words.
   const namesCause = staging.use === 'free play' && view.controller !== null;
   const notes: Note[] = [];
@@ -114,7 +117,11 @@ function eventNotes(event: SimulationEvent, { view, staging }: FrameData): reado
           ...(namesCause && hasLagged(event, view, id)
             ? [[t().removedShort, t().laggedOver(seconds(view.settings.replicaLagTimeMaxMs))]]
             : []),
-          ...(isExpired(event, view, id) ? [[t().removedShort, cards().silent]] : []),
+          ...([event, ...(namesCause ? subject.events : [])].some((each) =>
+            isExpired(each, view, id),
+          )
+            ? [[t().removedShort, cards().silent]]
+            : []),
           t().removedShort,
           t().removedWord,
         ),

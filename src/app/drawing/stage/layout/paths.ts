@@ -4,12 +4,12 @@ import { type Point } from '../../../ui/layout/geometry';
 const openLine = line<Point>(
   ({ x }) => x,
   ({ y }) => y,
-);
+).digits(1);
 const closedLine = line(openLine.x(), openLine.y()).curve(curveLinearClosed);
 
 /** The SVG path of straight lines through some points. */
 export function linePath(points: readonly Point[]): string {
-  return openLine(points) ?? '';
+  return openLine(pathOf(...points)) ?? '';
 }
 
 /** The same path, closed. */

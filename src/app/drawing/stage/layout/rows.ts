@@ -241,13 +241,12 @@ export function withRows(
     brokerId,
     isMember: view.partition.isr.includes(brokerId),
   }));
+  // A verdict has other places, so it must not close the gap that sets a row apart from the ISR.
+  const keptFor = (wish: Omit<Needs, 'brokerId'>): number =>
+    wish.hasReader ? all.length * 2 * GAP.least : wish.verdict ? 2 * layout.rows.apart : 0;
   for (const [place, [id, wish]] of wishes.entries()) {
     const tried = all.map((each) => (each.brokerId === id ? { ...each, ...wish } : each));
-    if (
-      place === 0 ||
-      spareOf(layout, tried) >= ('hasReader' in wish ? all.length * 2 * GAP.least : 0)
-    )
-      all = tried;
+    if (place === 0 || spareOf(layout, tried) >= keptFor(wish)) all = tried;
   }
   const lanes = placeRows(layout, all);
   // The offsets stay close to the first row.

@@ -24,12 +24,7 @@
   const box = $derived(boxAt({ x: 0, y: 0 }, { width, height }));
 </script>
 
-<g
-  transform="translate({fetch.x} {fetch.y})"
-  opacity={fetch.opacity}
-  display={fetch.counted === 1 ? 'none' : undefined}
-  data-state={status}
->
+<g transform="translate({fetch.x} {fetch.y})" opacity={fetch.opacity} data-state={status}>
   <Selectable {selection} {description} testId="fetch" {box} {tabindex}>
     <path
       d="M{box.x + 1.5} {box.y + 3}V{height / 2 - 7}q0 6 6 6H{width / 2 - 7.5}q6 0 6-6V{box.y + 3}"

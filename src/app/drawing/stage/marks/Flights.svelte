@@ -15,17 +15,16 @@
   const fetchKeys = $derived(fetchKeysOf(fetches.map(({ key }) => key)));
   const requestKeys = $derived(requestKeysOf(requests.map(({ key }) => key)));
   const first = $derived(
-    [...fetches, ...requests].find(({ selection }) => selection !== null)?.key,
+    [...fetches, ...requests].find(({ selection, counted }) => selection !== null && counted < 1)
+      ?.key,
   );
 </script>
 
 <g role="group" aria-label={t().messagesInFlight} data-walk data-in-flight>
-  {#each fetches as fetch, place (fetchKeys[place])}<Fetch
-      {fetch}
-      tabindex={fetch.key === first ? 0 : -1}
-    />{/each}
-  {#each requests as request, place (requestKeys[place])}<Request
-      {request}
-      tabindex={request.key === first ? 0 : -1}
-    />{/each}
+  {#each fetches as fetch, place (fetchKeys[place])}
+    {#if fetch.counted < 1}<Fetch {fetch} tabindex={fetch.key === first ? 0 : -1} />{/if}
+  {/each}
+  {#each requests as request, place (requestKeys[place])}
+    {#if request.counted < 1}<Request {request} tabindex={request.key === first ? 0 : -1} />{/if}
+  {/each}
 </g>

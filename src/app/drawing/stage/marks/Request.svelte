@@ -30,7 +30,6 @@
 <g
   transform="translate({request.x} {request.y})"
   opacity={request.opacity}
-  display={request.counted === 1 ? 'none' : undefined}
   data-state={status}
   data-form={form}
 >

@@ -15,13 +15,26 @@
 <g opacity={wire.opacity} stroke="var(--{tone})" data-testid="wire" data-state={wire.state}>
   <path
     d={linePath(wire.line)}
-    fill="none"
-    stroke-width={hasVerdict ? 3.2 : 2.6}
+    class:verdict={hasVerdict}
     stroke-dasharray={wire.state !== 'open' ? '1 6' : wire.isSilent ? '5 8' : undefined}
-    stroke-linecap="round"
-    stroke-linejoin="round"
   />
   {#each wire.ports ?? [] as port, index (index)}
-    <circle cx={port.x} cy={port.y} r="4.2" fill="var(--surface)" stroke-width="2" />
+    <circle cx={port.x} cy={port.y} r="4.2" />
   {/each}
 </g>
+
+<style>
+  path {
+    fill: none;
+    stroke-width: 2.6;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .verdict {
+    stroke-width: 3.2;
+  }
+  circle {
+    fill: var(--surface);
+    stroke-width: 2;
+  }
+</style>
