@@ -27,9 +27,9 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await simulator.caption.getByRole('button', { name: /^Continue/ }).click();
   await expect(simulator.caption).toContainText('is elected leader');
   await simulator.more('Turn into a lesson');
-  await expect(page.getByTestId('timeline-area')).toContainText('Crash');
+  await expect(editor.getByRole('button', { name: /crashes/ })).toBeVisible();
   await editor.getByRole('button', { name: /Election/ }).click();
-  await expect(editor.getByLabel('Caption')).toHaveValue(/^Broker 1 is fenced/);
+  await expect(editor.getByLabel('Caption')).toHaveValue(/is elected leader in epoch 1/);
 
   await button('Add a prediction').click();
   await button('Add').click();
