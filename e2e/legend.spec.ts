@@ -58,6 +58,17 @@ test('the legend lists only what is on the stage @rest', async ({ simulator, pag
   }
 });
 
+test('the legend does not call a link disconnected that works one way @rest', async ({
+  simulator,
+  page,
+}) => {
+  await simulator.open('#/kafka/lost-alter-partition-response/24');
+  await page.getByRole('button', { name: 'Legend' }).click();
+  const legend = page.getByRole('dialog', { name: 'Legend' });
+  await expect(legend).toContainText('only in the direction');
+  await expect(legend).not.toContainText('A disconnected link');
+});
+
 test('the buttons stay in the corner that the stage keeps free', async ({ simulator, page }) => {
   await simulator.open(LESSON);
   await page.getByRole('button', { name: 'Internals' }).click();

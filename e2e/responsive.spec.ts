@@ -169,7 +169,8 @@ for (const width of [1366, 390]) {
     await simulator.press('Home');
     const before = await boxOf(simulator.stage);
     await simulator.press('b');
-    await scrollToBranches(page);
+    if (width === 390) await scrollToBranches(page);
+    await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
     expect(await boxOf(simulator.stage)).toEqual(before);
   });
 }

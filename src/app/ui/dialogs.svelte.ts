@@ -8,7 +8,7 @@ export interface Report {
 
 export type DialogRequest =
   | { readonly kind: 'keys' }
-  /** The legend of the open run's stage, unless `of` names another. */
+  /** The legend of the page's stage. */
   | { readonly kind: 'marks' }
   /** Exports a video of the open run. */
   | { readonly kind: 'export' }

@@ -3,6 +3,7 @@ import type { legend } from './messages/legend';
 export type MarkName = keyof ReturnType<typeof legend>;
 
 const testId = (name: string): string => `[data-testid^="${name}"]`;
+const bothWays = (name: string): string => `${testId(name)}:not(:has([data-one-way]))`;
 const toned = (tone: string): string => `.${tone}, [fill*="--${tone}"], [stroke*="--${tone}"]`;
 
 /** How each entry of the legend is found in a drawn stage. */
@@ -36,8 +37,8 @@ const SELECTORS: Readonly<Record<MarkName, string>> = {
   lag: testId('ring'),
   message: '[data-form="card"], [data-form="records"]',
   rejection: testId('compared-values'),
-  disconnected: testId('link-cut'),
-  held: `${testId('link-held')}, ${testId('link-slow')}`,
+  disconnected: bothWays('link-cut'),
+  held: `${bothWays('link-held')}, ${testId('link-slow')}`,
   oneWay: '[data-one-way]',
   aside: '[data-form="envelope"]',
   heartbeat: testId('link-heartbeat'),

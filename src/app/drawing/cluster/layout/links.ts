@@ -3,7 +3,7 @@ import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geom
 import { describeFault, faultsOf, type Fault } from '../../stage/layout/faults';
 import type { LinkMark, Wire } from '../../stage/layout/links';
 import { SIGN_RADIUS } from '../../stage/layout/sizes';
-import { bracket, pathOf, type Path } from '../../stage/layout/paths';
+import { angleAt, bracket, pathOf, type Path } from '../../stage/layout/paths';
 import type { View } from '../../stage/layout/replicas';
 import { rowOf, type Grid } from './grid';
 
@@ -57,11 +57,15 @@ function lineOf({ owner, peer }: Fault, place: number, grid: Grid): Path {
 export function linkMarks(view: View, grid: Grid): readonly (LinkMark & Wire)[] {
   const faults = faultsOf(view);
   return faults.map((fault) => {
-    const { from, to, owner, state } = fault;
+    const { from, to, owner, state, oneWay } = fault;
     const states = new Set(faults.flatMap((each) => (each.owner === owner ? each.state : [])));
     const line = lineOf(fault, [...states].indexOf(state), grid);
     const [sign = { x: 0, y: 0 }] = line;
+    // A broker's faults can share a sign, so only a single one shows the direction that works.
+    const isAlone = !faults.some((each) => each !== fault && each.owner === owner);
+    const direction = angleAt(line, sign) + (from === owner ? 180 : 0);
     return {
+      ...(oneWay && isAlone && state !== 'slow' && { direction }),
       key: `${from} ${to}`,
       from,
       to,

@@ -14,7 +14,7 @@ import { centerOf, labelSize, type Label } from '../../stage/layout/labels';
 import { messageWords, type MessageWords } from '../../stage/layout/message-labels';
 import { clientOf, describeFlight, selectionOf, toneOf } from '../../stage/layout/message-words';
 import type { Picture } from '../../stage/layout/picture';
-import { shapesOf } from '../../stage/layout/request-shapes';
+import { requestShapesOf } from '../../stage/layout/request-shapes';
 import { chosenRequests, type RequestMark } from '../../stage/layout/requests';
 import { hasConsumer } from './cards';
 import { FreeSpace } from './free-space';
@@ -99,10 +99,12 @@ export function clusterRequests(
       from,
       pointOf(message.to, flight),
     )(isDelivered || state === 'failed' ? 1 : 0.15 + 0.75 * progress);
-    const forms = shapesOf(flight, { view, emphasis, size, widest: WIDEST_CARD }).map((shape) => ({
-      shape,
-      box: boxAt(point, shape),
-    }));
+    const forms = requestShapesOf(flight, { view, emphasis, size, widest: WIDEST_CARD }).map(
+      (shape) => ({
+        shape,
+        box: boxAt(point, shape),
+      }),
+    );
     const form = isDelivered
       ? forms[0]
       : (space.place(forms.slice(0, 1), {

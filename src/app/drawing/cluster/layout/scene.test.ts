@@ -567,3 +567,20 @@ describe('an open partition', () => {
     );
   });
 });
+
+test('a link that fails in one direction has an arrow, which turns with that direction', async () => {
+  const directions = [];
+  for (const [from, to] of [
+    [1, 'controller'],
+    ['controller', 1],
+  ] as const) {
+    const frames = await clusterFrames({
+      ...SIX,
+      commands: [{ type: 'setLink', from, to, state: 'cut' }],
+    });
+    const { links } = clusterPictureOf(momentAt(frames, (frame) => frame === frames.at(-1)));
+    directions.push(defined(links[0]?.direction));
+  }
+  // The wire runs down from broker 1's sign to the controller.
+  expect(directions).toEqual([270, 90]);
+});

@@ -97,18 +97,18 @@ function stopsOf(pictures: Playback, follower: number) {
 
 describe('a fetch is a pull', () => {
   test.each([
-    ['leader-and-followers', 'a'],
-    ['how-a-record-is-committed', 'a,b'],
-  ])('%s opens with the requests setting out', async (id, records) => {
+    ['leader-and-followers', 'a', ['leader empty']],
+    ['how-a-record-is-committed', 'a,b', ['home empty', 'leader empty']],
+  ])('%s opens with the requests setting out', async (id, records, rest) => {
     const frames = await framesOf(id);
     const first = stillAt(frames, 0);
     expect(fetchOf(first, 2)?.line[0]).toEqual(centerOf(defined(laneOf(first, 2).slot)));
-    expect(stopsOf([{ ...first, ms: 0 }, ...played(frames.slice(0, 13))], 2).slice(0, 5)).toEqual([
+    expect(stopsOf([{ ...first, ms: 0 }, ...played(frames.slice(0, 13))], 2)).toEqual([
       'home empty',
       'leader empty',
       `leader ${records}`,
       `home ${records}`,
-      expect.stringContaining('empty'),
+      ...rest,
     ]);
   });
 
@@ -191,7 +191,7 @@ describe('a fetch is a pull', () => {
     const still = stillAt(await framesOf('retries-and-idempotence'), -1);
     const { line, width, state } = defined(fetchOf(still, 'client'));
     expect(state).toBe('waiting');
-    expect(Math.abs(pointAlong(line, 1).x + width / 2 - lineOf(still).x)).toBeLessThan(10);
+    expect(Math.abs(pointAlong(line, 1).x - lineOf(still).x)).toBeLessThan(width / 2);
   });
 });
 

@@ -12,21 +12,16 @@ export interface Batch extends Cell, Tweened<Cell> {
   readonly isCommitted: boolean;
 }
 
-const WIDEST = 76;
-
 /** Around the origin; null without records. */
 export function batchOf(
   message: MessageView,
-  look: { size: number; emphasis: Emphasis; widest?: number },
+  look: { size: number; emphasis: Emphasis; widest: number },
   /** How many like requests the message stands for. */
-  requests = 1,
+  requests: number,
 ): Batch | null {
   const { records, summary, kind } = message;
-  const {
-    size,
-    widest = WIDEST,
-    emphasis: { coloursEpochs, withheld },
-  } = look;
+  const { size, widest } = look;
+  const { coloursEpochs, withheld } = look.emphasis;
   const [first] = records;
   if (first === undefined) return null;
   const count =

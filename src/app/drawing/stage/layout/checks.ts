@@ -82,7 +82,7 @@ export function brokerGate({ x, y }: Point, { layout }: Backdrop): Gate {
   return { x: x + (layout.stacked ? 1.5 : 0), y, size, isUpright: true };
 }
 
-/** The controller's gate is always there. A broker's appears for a check, and like requests have one. */
+/** The controller's gate is always there. A broker's appears for a check, and requests at one place share it. */
 export function gatesOf(requests: readonly Placed[], backdrop: Backdrop): readonly GateMark[] {
   const gates = new Map<string, GateMark>();
   const add = (key: string, gate: Gate, tone: Tone): void =>
@@ -248,7 +248,7 @@ export function comparisonsOf(
     const own = [...besideGate, ...(row?.forComparison ?? []), rooms.comparison];
     const places = [...own, ...(error === null ? [] : [rooms.clients])];
     const inRow = [...besideGate, ...(row?.forComparison.slice(0, 2) ?? [])];
-    // It gets smaller before it leaves its receiver, and leaves its receiver before it loses its owners.
+    // The comparison gets smaller before it leaves its receiver, and leaves its receiver before it loses its owners.
     const stages = [
       ['large', row && !layout.stacked ? inRow : own],
       ['small', places],
@@ -286,7 +286,7 @@ export function comparisonsOf(
       known && centerOf(textBox(known)),
     ];
     return {
-      // One that changes its form or its place fades out, so that no text leaves its box.
+      // A comparison that changes its form or its place fades out, so that no text leaves its box.
       key: `${key} ${form.width} ${form.height} ${places.indexOf(room)}`,
       box,
       request: { key, box: requestBox },

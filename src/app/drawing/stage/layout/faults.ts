@@ -31,11 +31,11 @@ export function faultsOf({ links }: View): readonly Fault[] {
     if (!oneWay && backAt < index) return [];
     const [owner, peer] = blame(from) > blame(to) ? [from, to] : [to, from];
     const state = link.state === 'open' ? 'slow' : link.state;
-    return [{ from, to, owner, peer, oneWay, state, words: wordsOf(link, oneWay) }];
+    return [{ from, to, owner, peer, oneWay, state, words: linkWords(link, oneWay) }];
   });
 }
 
-function wordsOf({ state, delayMs }: LinkView, oneWay: boolean): string {
+function linkWords({ state, delayMs }: LinkView, oneWay: boolean): string {
   if (state === 'open') return t().delayed(seconds(delayMs ?? 0));
   if (state !== 'cut') return t().messagesHeld;
   return oneWay ? t().messagesLost : t().disconnected;
@@ -76,13 +76,18 @@ export function describeFault({ from, to, oneWay, words }: Fault): string {
   return (oneWay ? t().oneWayLink : t().link)(nodeNamed(from), nodeNamed(to), words);
 }
 
+export function isBetween(
+  { from, to }: Pick<Fault, 'from' | 'to'>,
+  ends: readonly EndPoint[],
+): boolean {
+  return ends.includes(from) && ends.includes(to);
+}
+
 export function hasFault({ links }: View, ends: readonly EndPoint[]): boolean {
-  return links.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+  return links.some((link) => isBetween(link, ends));
 }
 
 /** Whether a fault stops messages between two ends, and does not only delay them. */
 export function isBlocked({ links }: View, ends: readonly EndPoint[]): boolean {
-  return links.some(
-    ({ from, to, state }) => state !== 'open' && ends.includes(from) && ends.includes(to),
-  );
+  return links.some((link) => link.state !== 'open' && isBetween(link, ends));
 }

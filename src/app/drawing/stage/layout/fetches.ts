@@ -2,7 +2,7 @@
  * A fetch is a pull: an open box that stays tied to the one who asks. It goes out empty, waits under the same offset of the
  * leader's log, and is pulled home with a copy of the records. A consumer's waits at the high watermark.
  */
-import { groups, sort } from 'd3';
+import { groups, sort, sum } from 'd3';
 import { isOnSlowLink, stateOf } from '#engine/playback/route';
 import { endsOf, errorIn, isResponse, type Flight } from '#core/flight';
 import type { Offset } from '#core/ids';
@@ -35,7 +35,7 @@ export interface FetchMark extends Point, Size, Tweened<Point & { reach: number 
   readonly line: Path;
   /** Where it is on its line, from 0 at the requester to 1 at the broker. */
   readonly reach: number;
-  /** 1 if it is not drawn, usually because it shares its place with another that counts it. */
+  /** 1 if the fetch is hidden, usually because another one at its place shows their count. */
   readonly counted: number;
   readonly state: Flight['state'];
   readonly tone: Tone;
@@ -61,7 +61,7 @@ interface Resting extends ReturnType<typeof fetchSize> {
   readonly gate: Gate | null;
   readonly isHidden?: boolean;
   /** A fault lies between it and the one who asks. */
-  readonly isStranded?: boolean;
+  readonly isBeyondFault?: boolean;
 }
 
 const WIRE_CLEARANCE = 8;
@@ -90,7 +90,7 @@ function followerRest(flight: Flight, wire: FetchWire, backdrop: Backdrop): Rest
   const isHeldUp =
     isResponse(message) && (state === 'held' || (state === 'moving' && progress > 0));
   const atBroker = (isHeldUp ? beyond : null) ?? end ?? stop;
-  // One that a fault keeps from its broker must not seem to have arrived, even if its row has no room for it.
+  // A fetch that a fault keeps from its broker must not seem to have arrived, even if its row has no room for it.
   const isKept = isBlocked(backdrop.view, [wire.follower, wire.broker]);
   const atFollower = stop ?? (isKept ? home : end);
   const point = isHome ? home : isAtBroker(flight, backdrop) ? atBroker : atFollower;
@@ -102,7 +102,7 @@ function followerRest(flight: Flight, wire: FetchWire, backdrop: Backdrop): Rest
     line,
     point,
     isHidden: !isHome && point === home && stop === null,
-    isStranded: isKept && point !== home && point !== stop,
+    isBeyondFault: isKept && point !== home && point !== stop,
     reach: point === end ? 1 : (point.x - home.x) / lengthOf(line),
     gate: end && {
       x: end.x,
@@ -122,12 +122,12 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
   const port = pointAlong(route.line, 1);
   const isInside = readerOf(lane, backdrop) !== null;
   const isInRow = isInside && flight.check === null && isAtBroker(flight, backdrop);
-  // A stacked stage has only its margin for one on the wire.
+  // A stacked stage has only its margin for a fetch on the wire.
   const size =
     layout.stacked && !isInRow
       ? { width: 22, height: 20, beside: 0 }
       : { width: height + 4, height, beside: 0 };
-  // It stands under the high watermark's line, as far as the followers' wires in the next column leave room.
+  // The fetch stands under the high watermark's line, as far as the followers' wires in the next column leave room.
   const aside = Math.max(0, (size.width - columns.pitch) / 2 + WIRE_CLEARANCE);
   const x = boundaryX(columns, fetchOffset(flight, backdrop)) - aside;
   const line = [...route.line, isInside ? { ...port, x } : port];
@@ -139,7 +139,7 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
     return { ...common, reach: 1, point: port, isHidden: true };
   const rest = restOn(route, { flight, size }, backdrop);
   if (rest === null) {
-    // Without room on its wire, it stays at home, beside the title of the consumer's card.
+    // Without room on its wire, the fetch stays at home, beside the title of the consumer's card.
     const card = cardBox('consumer', backdrop);
     return {
       ...common,
@@ -172,15 +172,16 @@ export function fetchesOf(
       : each;
   });
   const ranked = sort(lowered, ({ flight }) => rankOf(flight, backdrop.emphasis));
-  const placed = groups(ranked, ({ point }) => `${point.x} ${point.y}`).flatMap(([, sharing]) =>
-    sharing.map((each, place) =>
-      fetchAt(each, place === 0 && !each.isHidden ? sharing.length : 0, backdrop),
-    ),
-  );
+  const placed = groups(ranked, ({ point }) => `${point.x} ${point.y}`).flatMap(([, sharing]) => {
+    const count = sum(sharing, ({ flight }) => flight.count ?? 1);
+    return sharing.map((each, place) =>
+      fetchAt(each, place === 0 && !each.isHidden ? count : 0, backdrop),
+    );
+  });
   return sort(placed, ({ mark }) => mark.key);
 }
 
-/** `count` is how many fetches it stands for; 0 if another stands for it. */
+/** `count` is how many fetches the mark stands for; 0 hides it. */
 function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<FetchMark> {
   const { view, layout, columns, emphasis } = backdrop;
   const { flight, line, reach, point, width, height, beside, gate } = resting;
@@ -237,7 +238,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
       texts,
       isRejected: error !== null && epoch !== null && beside === 0,
       isConsumers: requester === 'client',
-      isTied: !resting.isHidden && !resting.isStranded,
+      isTied: !resting.isHidden && !resting.isBeyondFault,
       // Small ones wait too close to each other for a finger.
       selection:
         count === 0 || (state === 'waiting' && layout.stacked) ? null : selectionOf(flight),

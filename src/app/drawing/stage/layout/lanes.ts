@@ -131,7 +131,7 @@ export function laneMark(given: LaneContext): LaneMark {
         : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    // One that another pushes aside fades, and does not fly across the row.
+    // An internal that another pushes aside fades, and does not fly across the row.
     details: (layout.hasConditions && !leads ? [] : flow(details, detailsBox(lane), false)).map(
       (text, place) => ({ ...text, key: `${place} ${Math.round(text.x / 40)}` }),
     ),

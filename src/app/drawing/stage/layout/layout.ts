@@ -1,5 +1,5 @@
 /**
- * Gives each kind of thing its place. The places depend on the stage's size and the run, never on the frame.
+ * Gives each kind of thing its place. The places depend on the stage's size and the run, and `rows.ts` adjusts the rows to a state.
  *
  *   wide                                                                       stacked (phones, small embeds)
  *                              offset 0  1  2                                  [Producer] [Consumer]
@@ -159,7 +159,7 @@ function stackedRest(contents: Contents): number {
     comparisonHeight(contents) +
     STACK.ruler +
     EDGE.bottom +
-    (hasThirdCard(contents) ? STACK.controller.min : 0) +
+    (hasThirdCard(contents) ? STACK.controller : 0) +
     contents.pinnedTiles * TILE_ROW
   );
 }
@@ -246,16 +246,14 @@ export function stageLayout(size: StageSize): StageLayout {
   // Lines of internals take their width from all other places.
   const widths = stacked
     ? STACKED
-    : {
-        ...widthsAt(
-          area.width +
-            (contents.hasClients
-              ? -(details === DETAILS.many && isComplete(contents.internals)
-                  ? details.width
-                  : (details?.least ?? 0) / 2)
-              : WITHOUT_CLIENTS),
-        ),
-      };
+    : widthsAt(
+        area.width +
+          (contents.hasClients
+            ? -(details === DETAILS.many && isComplete(contents.internals)
+                ? details.width
+                : (details?.least ?? 0) / 2)
+            : WITHOUT_CLIENTS),
+      );
   const hasCorner = !stacked && size.scale === undefined && contents.hasClients;
   const cornerHeight = hasCorner ? CORNER.height : 0;
   const around = stacked
@@ -430,7 +428,7 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
   const spare = Math.max(0, height - stackedRest(contents) - needed);
   const lines = Math.min(Math.floor(spare / CARD_LINE), 1 + Math.min(internals.length, 5));
   const moreLines = hasCard && (internals.length > 0 || !contents.phone) ? lines : 0;
-  const card = hasCard ? STACK.controller.min + moreLines * CARD_LINE : 0;
+  const card = hasCard ? STACK.controller + moreLines * CARD_LINE : 0;
   const isHigh = spare >= (moreLines + 1) * CARD_LINE;
   const clients = hasClients ? STACK.clients[isHigh ? 'max' : 'min'] : 0;
   const tiles = hasCards ? pinnedTiles * TILE_ROW : 0;
@@ -450,7 +448,7 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
     cluster: contents.isPlain ? grow({ x: 0, y: 0, ...area }, -14) : cluster,
     rulerY: top - 30,
     producer,
-    consumer: { ...producer, x: consumerX, width: rightOf({ ...producer, ...whole }) - consumerX },
+    consumer: { ...producer, x: consumerX, width: width - margin - consumerX },
     controller: hasCard ? controller : null,
     comparison:
       comparison > 0 ? { ...whole, y: controller.y - comparison, height: comparison - 2 } : null,

@@ -9,7 +9,7 @@ import type { CardName } from '#worker/protocol/index';
 import { bottomOf, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
 import type { Backdrop } from './backdrop';
-import { describeFault, faultsOf, hasFault, type Fault } from './faults';
+import { describeFault, faultsOf, hasFault, isBetween, type Fault } from './faults';
 import type { FetchWire } from './fetch-wires';
 import type { Tone } from './labels';
 import { laneOf } from './regions';
@@ -54,10 +54,6 @@ const PORT_ROOM = 8;
 
 function isStranded({ state, message }: Flight): boolean {
   return state === 'waiting' || (state === 'held' && isResponse(message));
-}
-
-function isBetween({ from, to }: Pick<Fault, 'from' | 'to'>, ends: readonly EndPoint[]): boolean {
-  return ends.includes(from) && ends.includes(to);
 }
 
 /** Each card's wires to the brokers that it uses, and those that a request or a fault adds. */

@@ -34,6 +34,8 @@ const WIRE_STUB = 10;
 export function messageWords(
   requests: readonly Named[],
   { view, emphasis }: Pick<Backdrop, 'view' | 'emphasis'>,
+  /** False if a rejection's comparison had no room, so that a label has to name the error. */
+  hasComparison = true,
 ): readonly MessageWords[] {
   const { isFocused, isLeadIn, isComplete, selected } = emphasis;
   // A step of a story has the topics of its whole chain, and names only the requests of the first.
@@ -61,7 +63,12 @@ export function messageWords(
       (isFocused &&
         ((isOnSubject(flight, main) && (state !== 'held' || emphasis.isNamed)) ||
           (isComplete && state !== 'waiting')));
-    if (state === 'delivered' || state === 'checking' || check?.comparison) return [];
+    if (
+      state === 'delivered' ||
+      state === 'checking' ||
+      (check?.comparison && (hasComparison || error === null))
+    )
+      return [];
     if (error === null && (!isNamed || mark.form === 'card')) return [];
     const words =
       state === 'waiting'
@@ -123,7 +130,7 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
         if (placed === null) continue;
         const isNear =
           label.testId !== 'rejection-error' && gapBetween(placed.box, request.box) <= LINE_MAX;
-        // One that changes its room fades out, so that it does not cross the stage.
+        // A label that changes its room fades out, so that it does not cross the stage.
         const key = `${label.key} ${room.name}`;
         return { ...label, ...placed, key, ...(isNear && { owner: centerOf(request.box) }) };
       }
@@ -148,7 +155,10 @@ export function quietLabels(
   const named = (key: string, texts: readonly string[], boxOf: (size: Size) => Box, room: Box) =>
     texts
       .map((text): Label => ({
-        ...{ key: `${key} ${text}`, testId: 'quiet-label', tone: 'ink2', tooltip: text },
+        key: `${key} ${text}`,
+        testId: 'quiet-label',
+        tone: 'ink2',
+        tooltip: text,
         look: key === 'reader' ? 'plate' : 'plain',
         box: boxOf({ width: widthOf({ text }) + 8, height: LINE_HEIGHT }),
         lines: [{ text, tone: 'ink2' }],

@@ -11,10 +11,10 @@ export interface Note {
   /** Ways to say it, the longest first. Each is one or more lines. */
   readonly wordings: readonly (readonly string[])[];
   /**
-   * When it is shown while its topic is not the subject. `moving`: during playback. `quiet`: also in a still whose
-   * subject no author has named. `always`: in any picture.
+   * When it is shown while its topic is not the subject. `quiet`: unless an author has named the subject.
+   * `always`: in any picture.
    */
-  readonly lasts?: 'moving' | 'quiet' | 'always';
+  readonly lasts?: 'quiet' | 'always';
   /** How full its ring is, from 0 to 1. */
   readonly ring?: number;
   /** What a ring says in one short line, under another note's words. */

@@ -230,7 +230,7 @@ function unsentProposals(view: View): readonly Note[] {
 /** `isAnnounced`: the picture shows the request or its response. */
 function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
-  const pending = { testId: 'isr-pending', topic: 'isr', tone: 'warn', lasts: 'moving' } as const;
+  const pending = { testId: 'isr-pending', topic: 'isr', tone: 'warn', lasts: 'quiet' } as const;
   const moved = {
     testId: 'reassignment',
     topic: 'operator',

@@ -6,6 +6,7 @@ import { choose, ENGLISH } from '#i18n/messages';
 import { IS_FULL } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
 import type { Command } from '#core/command';
+import type { Flight } from '#core/flight';
 import { defined } from '#core/testing/defined';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { boundaryX } from './columns';
@@ -225,4 +226,17 @@ test('lesson 7’s proposal stays a card, and its comparison stands at the contr
       expect.arrayContaining(['broker 1', 'controller']),
     );
   }
+});
+
+test.each([
+  ['Fetch', 'fetches'],
+  ['Produce', 'requests'],
+  ['ProduceReply', 'requests'],
+] as const)('one %s that stands for three shows that count', async (kind, list) => {
+  const frames = await framesOf('retries-and-idempotence');
+  const isOne = ({ message, state }: Flight) => message.kind === kind && state === 'moving';
+  const frame = defined(frames.find(({ transition }) => transition.flights.some(isOne)));
+  const flights = [{ ...defined(frame.transition.flights.find(isOne)), count: 3 }];
+  const picture = stillOf({ ...frame, transition: { ...frame.transition, flights } });
+  expect(picture[list].flatMap(({ texts }) => texts.map(({ text }) => text))).toContain('×3');
 });

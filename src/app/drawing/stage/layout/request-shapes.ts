@@ -26,7 +26,8 @@ interface Look {
 }
 
 export const ENVELOPE: RequestShape = {
-  ...{ width: 22, height: 16 },
+  width: 22,
+  height: 16,
   form: 'envelope',
   batch: null,
   texts: [],
@@ -80,7 +81,7 @@ function cardOf(
 }
 
 /** The shapes of a request, the fullest first. `count` is how many requests it stands for. */
-export function shapesOf(
+export function requestShapesOf(
   flight: Flight,
   look: Look,
   count = flight.count ?? 1,
@@ -91,7 +92,9 @@ export function shapesOf(
   const stamp = (type: number): Text | null =>
     epoch === null ? null : epochText(epoch, { x: 0, y: 0 }, type);
   const last = count > 1 ? countShape(count) : ENVELOPE;
-  if (message.kind === 'ProduceReply' && check === null)
+  const isSign = message.kind === 'ProduceReply' && check === null;
+  if (isSign && count > 1) return [last];
+  if (isSign)
     return [Math.min(30, size - 4), SMALLEST].map((side) => ({
       ...ENVELOPE,
       form: 'sign',

@@ -1,5 +1,5 @@
 /** Every request but a fetch is one object that travels on its wire to its receiver, and returns as the response. */
-import { sort } from 'd3';
+import { sort, sum } from 'd3';
 import { endsOf, errorIn, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
 import { topicOfMessage } from '#core/subject';
@@ -14,7 +14,7 @@ import { centerOf, LINE_HEIGHT, type Tone } from './labels';
 import { laneOf } from './regions';
 import { describeFlight, isOnSubject, rankOf, selectionOf, toneOf } from './message-words';
 import { lengthOf, pointAlong, type Path } from './paths';
-import { countShape, shapesOf, type RequestShape } from './request-shapes';
+import { countShape, requestShapesOf, type RequestShape } from './request-shapes';
 import { isBounced, nearestTo, restOn, routeOf, type Rest, type Route } from './routes';
 import type { Tweened } from './tween';
 
@@ -24,7 +24,7 @@ export interface RequestMark
   /** Its way, and how far along that it is. In the cluster view it has none, and travels straight. */
   readonly line?: Path;
   readonly reach?: number;
-  /** 1 if it shares its place with another, which counts it. */
+  /** 1 if the request is hidden, because another one at its place shows their count. */
   readonly counted: number;
   readonly state: Flight['state'];
   readonly tone: Tone;
@@ -111,7 +111,7 @@ export function requestsOf(
   for (const flight of flights) {
     const route = routeOf(flight, backdrop);
     if (route === null) continue;
-    const shapes = shapesOf(flight, lookOn(route));
+    const shapes = requestShapesOf(flight, lookOn(route));
     const sizeOf = ({ width, height }: Size): Size => ({
       width,
       height: height + (isTilted(flight, backdrop) ? TILT : 0),
@@ -133,7 +133,7 @@ export function requestsOf(
   return all.map((resting) => {
     const guests = all.filter(({ host }) => host === resting);
     const { flight, route, box, shape } = resting;
-    const count = guests.length + (flight.count ?? 1);
+    const count = sum([resting, ...guests], (each) => each.flight.count ?? 1);
     const isAlike = guests.every((each) => each.flight.message.kind === flight.message.kind);
     // The subject keeps its own shape beside other kinds of request.
     const isOwn =
@@ -142,7 +142,7 @@ export function requestsOf(
       flight.message.id === emphasis.selected;
     const fits = (each: Size): boolean =>
       each.width <= box.width + 0.01 && each.height <= box.height + 0.01;
-    const alike = isAlike ? shapesOf(flight, lookOn(route), count).find(fits) : undefined;
+    const alike = isAlike ? requestShapesOf(flight, lookOn(route), count).find(fits) : undefined;
     const tag = { ...countShape(count), height: Math.min(box.height, countShape(count).height) };
     const counting =
       guests.length === 0 ? shape : (alike ?? (isOwn && shape.form !== 'envelope' ? shape : tag));

@@ -1,4 +1,4 @@
-/** A place for labels. Each takes its share from one side, and one that does not fit gets shorter. Nothing looks for room elsewhere. */
+/** A place for labels. Each takes its share from one side, and one that does not fit gets shorter. */
 import { series } from '#i18n/words';
 import { bottomOf, clamp, rightOf, type Box, type Size } from '../../../ui/layout/geometry';
 import { intersects, LINE_HEIGHT, widthOf, wrapped, type Label, type Line } from './labels';

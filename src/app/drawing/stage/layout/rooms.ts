@@ -7,7 +7,7 @@ import type { RowUse } from './fetch-wires';
 import { intersects, textBox } from './labels';
 import type { Wire } from './links';
 import { Room } from './room';
-import { controllerPort, gateRoom } from './routes';
+import { controllerPort } from './routes';
 import { ROW, SIDE_LINK, STACK } from './sizes';
 
 interface RowRooms {
@@ -16,7 +16,7 @@ interface RowRooms {
   readonly verdict: Room | null;
   /** Beside the fetches under a leader's log; null in other rows. */
   readonly progress: Room | null;
-  /** Both of those as one, then with the epoch's place, and then with the room that the wires beside the row leave. */
+  /** The note's and the progress's rooms as one, then with the epoch's place, and then with the room that the wires beside the row leave. */
   readonly forComparison: readonly Room[];
 }
 
@@ -147,10 +147,7 @@ function wideRooms({ layout, cards }: Backdrop): Omit<Rooms, 'row'> {
 function stackedRooms(backdrop: Backdrop & { readonly taken: readonly Box[] }): Omit<Rooms, 'row'> {
   const { layout, taken } = backdrop;
   const box = layout.comparison ?? NOWHERE;
-  const wires =
-    layout.hasThirdCard && gateRoom(backdrop).length > 0
-      ? controllerPort(backdrop).x - 2 * SPACING
-      : Infinity;
+  const wires = layout.hasThirdCard ? controllerPort(backdrop).x - 2 * SPACING : Infinity;
   const others = taken
     .filter((other) => intersects(other, box))
     .map(({ x }) => x - (box.height > STACK.comparison ? 2 * SPACING : INSET));

@@ -37,6 +37,8 @@ export interface Route {
   readonly line: Path;
   /** The place for the sign of a fault. */
   readonly sign: Point;
+  /** How far along the line that is, from 0 to 1. */
+  readonly signReach: number;
   /** What rests on the line stays within the last of these that it is in, or else within the first. */
   readonly rooms: readonly [Box, ...Box[]];
   /** How far along the line a rejected request bounces back to. */
@@ -100,6 +102,7 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
     ends: ['client', lane.brokerId],
     line,
     sign,
+    signReach: 1 - SIGN_RADIUS / lengthOf(line),
     rooms: [
       stacked
         ? span(MARGIN.focus, edge + 2, backdrop)
@@ -110,7 +113,7 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
 }
 
 /** The stacked layout's room for a request at the controller's gate. */
-export function gateRoom({ layout: { comparison, width } }: Backdrop): Box[] {
+function gateRoom({ layout: { comparison, width } }: Backdrop): Box[] {
   if (comparison === null) return [];
   const x = width - STACK.request;
   return [{ ...comparison, x, width: STACK.request - MARGIN.focus, height: comparison.height - 1 }];
@@ -140,6 +143,7 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
       ...common,
       line,
       sign: pointAlong(line, SIGN_SHARE),
+      signReach: SIGN_SHARE,
       rooms,
       bounce: Math.max(0, 1 - (isFree ? BOUNCE.far : BOUNCE.controller) / lengthOf(line)),
     };
@@ -150,6 +154,7 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
     ...common,
     line,
     sign: { ...port, x: edge + SIGN_RADIUS - 4 },
+    signReach: SIGN_RADIUS / lengthOf(line),
     rooms: [span(edge - 2, width - MARGIN.focus, backdrop), ...gateRoom(backdrop)],
     bounce: 1 - BOUNCE.stacked / lengthOf(line),
   };
@@ -167,11 +172,13 @@ export function operatorRoute(backdrop: Backdrop): Route {
     [start, stacked ? { ...gate, y: start.y } : { ...gate, x: start.x }, gate],
     24,
   );
+  const signReach = stacked ? 0.9 : 0.2;
   return {
     key: 'operator',
     ends: ['client', 'controller'],
     line,
-    sign: pointAlong(line, stacked ? 0.9 : 0.2),
+    sign: pointAlong(line, signReach),
+    signReach,
     rooms: [
       stacked
         ? (comparison ?? span(0, 0, backdrop))
@@ -227,10 +234,9 @@ export function restOn(
   { flight, size }: { flight: Flight; size: Size },
   backdrop: Backdrop & { readonly taken: readonly Box[] },
 ): Rest | null {
-  const { line, rooms, sign } = route;
+  const { line, rooms, sign, signReach } = route;
   const wanted = shareOf(flight, route, backdrop);
   const isStopped = hasFault(backdrop.view, route.ends);
-  const signReach = route.ends[0] === 'client' ? 1 - SIGN_RADIUS / lengthOf(line) : SIGN_SHARE;
   const stops = sort(range(-QUEUE.length, (isBounced(flight) ? 1 : QUEUE.length) + 1), Math.abs)
     .map((place) => wanted + (place * QUEUE.step) / lengthOf(line))
     // What a fault holds up must not seem to have passed its sign. It stands above or below that instead.

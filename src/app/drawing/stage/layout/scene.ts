@@ -145,7 +145,11 @@ export function sceneOf(
   const conditions = conditionsOf(keyframe, layout);
   const rooms = roomsOf({ uses, wires, conditions }, backdrop);
   const comparisons = comparisonsOf(all, rooms, backdrop);
-  const words = messageWords(all, backdrop);
+  const words = messageWords(
+    all,
+    backdrop,
+    comparisons.some(({ isQuiet }) => !isQuiet),
+  );
   const errors = messageLabels(
     words.filter(({ testId }) => testId === 'rejection-error'),
     rooms,

@@ -23,7 +23,7 @@ const NARROW = {
 
 export type Widths = typeof NARROW;
 
-/** The same on a laptop. */
+/** The widths on a laptop. */
 const ROOMY: Widths = {
   margin: 14,
   clients: 172,
@@ -39,10 +39,9 @@ const ROOMY: Widths = {
   comparison: 202,
 };
 
-/** The same where the cards are above and below the rows, and the wires run in the margins. */
+/** The widths where the cards are above and below the rows, and the wires run in the margins. */
 export const STACKED: Widths = {
   ...NARROW,
-  margin: 6,
   clientWires: 28,
   isrPadding: 3,
   head: 110,
@@ -51,8 +50,12 @@ export const STACKED: Widths = {
   controllerWires: 28,
 };
 
-/** The widths for a wide stage of a given width. */
-export const widthsAt = scaleLinear([900, 1366], [NARROW, ROOMY]).clamp(true);
+const widths = scaleLinear([900, 1366], [NARROW, ROOMY]).clamp(true);
+
+/** The widths for a wide stage of a given width. They are a copy, because d3 reuses its result. */
+export function widthsAt(width: number): Widths {
+  return { ...widths(width) };
+}
 
 /** The least width of each arrangement. A narrower stage shrinks as a whole. */
 export const LEAST_WIDTH = { wide: 880, stacked: 470, phone: 378 };
@@ -80,7 +83,7 @@ export const STACK = {
   /** The offsets, and the first row's flag. */
   ruler: 52,
   comparison: 50,
-  controller: { min: 26, max: 44 },
+  controller: 26,
   /** Beside the comparison, the width for a request at the controller's gate. */
   request: 114,
 };
@@ -90,5 +93,5 @@ export const COMPARISON_HEIGHT = 108;
 
 export const SIGN_RADIUS = 9;
 
-/** How far before the epochs' place the link of two brokers runs that do not fetch from each other. */
+/** The distance from the epochs' place to the link between two brokers that do not fetch from each other. */
 export const SIDE_LINK = 5;

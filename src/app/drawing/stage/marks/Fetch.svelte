@@ -31,6 +31,7 @@
       fill="var(--surface)"
       stroke="var(--{tone})"
       stroke-width={height > 24 && status !== 'waiting' ? 2.6 : 2.2}
+      stroke-dasharray={status === 'lost' ? '2 5' : undefined}
       stroke-linecap="round"
     />
     <Texts {texts} />

@@ -25,7 +25,7 @@ export const legend = messages('legend', {
     'A hexagon is the leader epoch that a broker knows or a request carries. A circle is a broker’s number.',
   wire: 'A network link. Requests travel on it. It is dashed while a process at its end does not run.',
   fetch:
-    'A fetch. A follower or a consumer sends it. It waits at the leader, and carries the records back. A red one was lost or rejected.',
+    'A fetch. A follower or a consumer sends it. It waits at the leader, and carries the records back. A dotted one was lost, and one with a cross was rejected.',
   watermarkResponse: 'A fetch response that brings only the high watermark',
   flag: 'The leader’s high watermark, at the end of the shortest bar that counts. A follower’s is a thin line.',
   progress:

@@ -22,7 +22,7 @@ export const legend: Translation<typeof english> = {
   leaderEpoch: '六边形是 broker 所知或请求所带的 leader epoch。圆圈是 broker 的编号。',
   wire: '网络链路。请求沿着它传送。一端的进程没有运行时，它是虚线。',
   fetch:
-    '拉取请求。它从 follower 或消费者空着出发，在 leader 处等待，再把记录带回。红色表示它已丢失或被拒绝。',
+    '拉取请求。它从 follower 或消费者空着出发，在 leader 处等待，再把记录带回。虚线表示它已丢失，带叉表示它被拒绝。',
   watermarkResponse: '只带回高水位的拉取响应',
   flag: 'Leader 的高水位，位于计入的最短进度条的末端。Follower 的高水位是一条细线。',
   progress: 'Leader 所知的这个 follower 的进度。下一个拉取请求到达时，进度条变长。',

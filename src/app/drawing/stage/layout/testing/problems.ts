@@ -1,5 +1,6 @@
 /** What makes a picture hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
-import { endsOf, isFetch, isResponse } from '#core/flight';
+import { endsOf, isFetch, isResponse, type Flight } from '#core/flight';
+import { topicOfMessage } from '#core/subject';
 import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
 import { boxAt, grow, square, type Box, type Point } from '../../../../ui/layout/geometry';
@@ -196,32 +197,52 @@ export function wordsOn(picture: Drawn): readonly string[] {
     .filter((word) => /\p{L}/u.test(word) && !values.has(word));
 }
 
-/** The fetches, proposals and parts of a rejection that a frame has, and that are neither drawn nor counted. A fetch may be left out if its follower is down or has moved on, if a fault's sign stands for it, or if a consumer only waits. */
-export function missingFrom(picture: Drawn, { transition, view }: FrameData): readonly string[] {
+/**
+ * The fetches, proposals and parts of a rejection that are neither drawn nor counted, and the subject of a step if none of its requests is drawn.
+ * A fetch may be left out if its follower is down or has moved on, if a fault's sign stands for it, or if a consumer only waits.
+ */
+export function missingFrom(
+  picture: Drawn,
+  { transition, view, subject }: FrameData,
+): readonly string[] {
   const isCounted = ({ x, y }: Point): boolean =>
     shown(picture.fetches).some((other) => other.x === x && other.y === y);
   const drawn = [...picture.fetches.filter(isCounted), ...picture.requests];
   const errors = errorsIn(picture);
-  return transition.flights.flatMap(({ key, message, check, state }) => {
-    const isDown = view.brokers.some(
-      ({ brokerId, state }) =>
-        brokerId === endsOf(message).requester && (state === 'crashed' || state === 'stopped'),
-    );
+  const isSubject = ({ message }: Flight): boolean =>
+    subject.isNamed && topicOfMessage(message) === subject.topics[0];
+  const needed = transition.flights.filter((flight) => {
+    const { message, check, state } = flight;
     const { requester, receiver } = endsOf(message);
     const follower = view.brokers.find(({ brokerId }) => brokerId === requester);
-    const isGivenUp = state === 'waiting' && follower && follower.believes?.leader !== receiver;
-    const isRoutine = state === 'waiting' && requester === 'client';
-    const hasSign = follower && check === null && isBlocked(view, [requester, receiver]);
-    if (isFetch(message) && (isDown || isGivenUp || isRoutine || hasSign)) return [];
-    const matters = isFetch(message) || message.kind.startsWith('AlterPartition') || check !== null;
-    return [
-      ...(matters && !drawn.some((mark) => mark.key === key) ? [key] : []),
-      ...(check?.error && !errors.includes(check.error) ? [check.error] : []),
-      ...(check?.error && check.comparison && picture.comparisons.length === 0
-        ? ['a comparison']
-        : []),
-    ].map((name) => `no room for ${name}`);
+    if (!isFetch(message)) return true;
+    if (follower === undefined) return state !== 'waiting' || isSubject(flight);
+    const isDown = follower.state === 'crashed' || follower.state === 'stopped';
+    const isGivenUp = state === 'waiting' && follower.believes?.leader !== receiver;
+    const hasSign =
+      check === null &&
+      isBlocked(view, [requester, receiver]) &&
+      picture.links.some(({ state: own }) => own === 'cut' || own === 'held');
+    return !isDown && !isGivenUp && !hasSign;
   });
+  const ofSubject = needed.filter((each) => isSubject(each) && each.state !== 'delivered');
+  const showsSubject = shown([...picture.fetches, ...picture.requests]).some((mark) =>
+    ofSubject.some(({ key }) => key === mark.key),
+  );
+  return [
+    ...(ofSubject.length > 0 && !showsSubject ? [`the subject ${ofSubject[0]?.key}`] : []),
+    ...needed.flatMap(({ key, message, check }) => {
+      const matters =
+        isFetch(message) || message.kind.startsWith('AlterPartition') || check !== null;
+      return [
+        ...(matters && !drawn.some((mark) => mark.key === key) ? [key] : []),
+        ...(check?.error && !errors.includes(check.error) ? [check.error] : []),
+        ...(check?.error && check.comparison && picture.comparisons.length === 0
+          ? ['a comparison']
+          : []),
+      ];
+    }),
+  ].map((name) => `no room for ${name}`);
 }
 
 /** The fetches that are drawn as if they had passed a fault: tied across its sign, or at a broker that they cannot reach. */
