@@ -234,9 +234,14 @@ test.each([
   ['ProduceReply', 'requests'],
 ] as const)('one %s that stands for three shows that count', async (kind, list) => {
   const frames = await framesOf('retries-and-idempotence');
-  const isOne = ({ message, state }: Flight) => message.kind === kind && state === 'moving';
-  const frame = defined(frames.find(({ transition }) => transition.flights.some(isOne)));
-  const flights = [{ ...defined(frame.transition.flights.find(isOne)), count: 3 }];
+  const flightIn = ({ transition }: FrameData) =>
+    transition.phases
+      .flatMap(({ flights }) => flights)
+      .find(({ message }) => message.kind === kind);
+  const frame = defined(frames.find(flightIn));
+  const flights: Flight[] = [
+    { ...defined(flightIn(frame)), state: 'moving', progress: 0.5, check: null, count: 3 },
+  ];
   const picture = stillOf({ ...frame, transition: { ...frame.transition, flights } });
   expect(picture[list].flatMap(({ texts }) => texts.map(({ text }) => text))).toContain('×3');
 });
