@@ -1,4 +1,3 @@
-import { pairs } from 'd3';
 import type { Point } from '#app/ui/layout/geometry';
 
 /**
@@ -45,8 +44,11 @@ function withFewerPoints(line: string): string {
     if (!before || !after || distanceFromLine(point, before, after) > 0.4) kept.push(point);
   }
   const rounded = kept.map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y) }));
-  const steps = pairs(rounded, (from, to) => `${to.x - from.x},${to.y - from.y}`);
-  return `${rounded[0]?.x},${rounded[0]?.y}l${steps.join(' ')}`;
+  const [start, ...steps] = rounded.map(({ x, y }, index) => {
+    const from = rounded[index - 1] ?? { x: 0, y: 0 };
+    return `${x - from.x},${y - from.y}`;
+  });
+  return `${start}l${steps.join(' ')}`;
 }
 
 function distanceFromLine(point: Point, from: Point, to: Point): number {

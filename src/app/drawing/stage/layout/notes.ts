@@ -99,7 +99,7 @@ function eventNotes(
     const kind = { testId: 'session-expired', topic: 'heartbeats', tone: 'warn' } as const;
     if (!isExpired(event, view, brokerId) || isr.includes(brokerId)) continue;
     const words = namesCause
-      ? t().silentFor(seconds(view.controller?.sessionTimeoutMs ?? 0))
+      ? t().silentFor(seconds(view.controller.sessionTimeoutMs))
       : t().sessionExpired;
     notes.push(note(brokerId, kind, [words, t().soRemoved], words, t().sessionExpired));
   }

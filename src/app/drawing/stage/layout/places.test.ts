@@ -142,7 +142,7 @@ test('a proposal that a cut link keeps at home is a note in its leader’s row',
   const commands = [wait(1_000), { type: 'disconnect', node: 1 } as const, write, wait(60_000)];
   const frames = await framesOf('slow-follower', { commands, isFreePlay: true });
   const { labels } = stillOf(
-    defined(frames.find(({ event }) => event?.type === 'IsrChangeProposed')),
+    defined(frames.find(({ event }) => event.type === 'IsrChangeProposed')),
   );
   expect(labels.find(({ key }) => key === 'unsent-proposal 1')?.tooltip).toBe(
     'Proposes ISR {1}, but cannot send it',
