@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { COURSE } from '#content/course/order';
 import { present } from './presentation';
 import { expect, test } from './simulator-page';
@@ -27,17 +27,6 @@ for (const width of [1024, 1100, 1280]) {
     for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
     await expect(simulator.timeline).toBeInViewport({ ratio: 1 });
   });
-}
-
-/** The caption of a new branch arrives after the list, and scrolls back to its top. */
-async function scrollToBranches(page: Page): Promise<void> {
-  const runs = page.getByLabel('Branches of this run');
-  await expect(async () => {
-    await runs.evaluate((node) => {
-      node.scrollIntoView({ block: 'center' });
-    });
-    await expect(runs).toBeInViewport({ ratio: 1, timeout: 500 });
-  }).toPass();
 }
 
 test('on a phone the stage, the menu and the branches fit @rest', async ({ simulator, page }) => {
@@ -81,7 +70,9 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
   await test.step('on a phone a branch has its list of runs in the row, and nothing scrolls sideways', async () => {
     await simulator.open('#/minikafka/shrink-recover-fence/4');
     await simulator.press('b');
-    await scrollToBranches(page);
+    const runs = page.getByLabel('Branches of this run');
+    await runs.focus();
+    await expect(runs).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   });
 });
@@ -169,7 +160,7 @@ for (const width of [1366, 390]) {
     await simulator.press('Home');
     const before = await boxOf(simulator.stage);
     await simulator.press('b');
-    if (width === 390) await scrollToBranches(page);
+    if (width === 390) await page.getByLabel('Branches of this run').focus();
     await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
     expect(await boxOf(simulator.stage)).toEqual(before);
   });

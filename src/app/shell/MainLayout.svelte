@@ -612,7 +612,8 @@
     .pinning .below {
       --covered: calc(var(--pinned) + 1px);
     }
-    .pinning .timeline {
+    /* The browser cannot scroll to a list in the part that a pinned timeline keeps below the screen. */
+    .pinning .timeline:not(:has(:global(select:focus))) {
       position: sticky;
       bottom: calc(var(--pinned) - var(--timeline-height));
     }
