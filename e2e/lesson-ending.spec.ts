@@ -21,7 +21,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
 
   await page.setViewportSize({ width: 1366, height: 768 });
   await simulator.open('#/sandbox/cluster');
-  await expect.poll(() => simulator.frame()).toBeGreaterThan(8);
+  await expect(simulator.caption).toContainText('is committed');
   await crash(simulator, 1);
   await expect(simulator.caption).toContainText('The high watermark stalls');
   await simulator.caption.getByRole('button', { name: /^Continue/ }).click();
@@ -48,7 +48,8 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   expect(await violationsInBothThemes(page)).toEqual([]);
   await button('Details').click();
   const file = await savedFile(page, () => button('Download as a file').click());
-  expect(JSON.parse(file)).toMatchObject({ conclusion: { challenge: { from: 'start' } } });
+  // The challenge starts at the last step before the crash, which is the first commit.
+  expect(JSON.parse(file)).toMatchObject({ conclusion: { challenge: { from: 'step-1' } } });
   const link = await sharedLink(page);
 
   const learner = new SimulatorPage(await browser.newPage());
