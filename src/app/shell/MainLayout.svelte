@@ -124,7 +124,7 @@
       hasSlider: tryIt !== null,
       hasLongCaption:
         run?.isOwn === false &&
-        (run.beats[0]?.code !== undefined ||
+        (hasCode ||
           session.overview?.marks.some(({ mark }) => mark === 'lost' || mark === 'truncated') ===
             true),
     }),
@@ -248,7 +248,7 @@
   class:sideways={isSideways}
   class:crowded={hasSidePanel && mainWidth < THREE_COLUMNS_WIDTH}
   class:pinning={pinsTimeline && !hasSidePanel}
-  class:exercising={task !== null || run?.beats[0]?.code !== undefined || ending.part !== null}
+  class:exercising={task !== null || hasCode || ending.part !== null}
   class:asking={prompts.current === 'question'}
   class:debriefing={debriefing.shown !== null}
   {@attach observeSize((size) => ({ width: mainWidth, height: mainHeight } = size))}

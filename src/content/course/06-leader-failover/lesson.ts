@@ -34,7 +34,7 @@ export const scenario = defineScenario({
       beat: {
         label: 'healthy',
         name: 'All replicas store “a”',
-        text: 'The producer sends “a”, and all three replicas store it. Each record carries the epoch in which it was written. The small hexagon shows that it is 0.',
+        text: 'The producer sends “a”, and all three replicas store it. Each record carries the epoch in which it was written, shown in a small hexagon.',
         subject: { topics: ['producer', 'leaderEpoch'] },
       },
     },

@@ -12,7 +12,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     },
     healthy: {
       name: '所有副本都存下“a”',
-      text: '生产者发送“a”，三个副本都存下了它。每条记录都带有写入时的 epoch，小六边形显示它是 0。',
+      text: '生产者发送“a”，三个副本都存下了它。每条记录都带有写入时的 epoch，显示在小六边形里。',
     },
     crash: {
       name: 'leader 崩溃',

@@ -42,7 +42,7 @@ export interface FetchMark extends Point, Size, Tweened<Point & { reach: number 
   /** It has its epoch inside, so its cross stands on its corner. */
   readonly isRejected: boolean;
   readonly isConsumers: boolean;
-  /** Whether its line is drawn. It is not across a fault. */
+  /** Whether its line is drawn. No line crosses a fault. */
   readonly isTied: boolean;
   /** These are placed around its middle. */
   readonly batch: Batch | null;
@@ -60,7 +60,7 @@ interface Resting extends ReturnType<typeof fetchSize> {
   readonly point: Point;
   readonly gate: Gate | null;
   readonly isHidden?: boolean;
-  /** A fault lies between it and the one who asks. */
+  /** A fault lies between the fetch and its follower. */
   readonly isBeyondFault?: boolean;
 }
 

@@ -85,7 +85,7 @@ export function isrLabels(
     t().minIsr(minimum),
     t().minIsrShort(minimum),
   ];
-  // On a narrow stage it stands above the ISR's name, and apart from the offsets.
+  // On a narrow stage the minimum stands above the ISR's name, and apart from the offsets.
   const side = layout.stacked ? 'left' : 'right';
   const least =
     tag ?? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) }, side);

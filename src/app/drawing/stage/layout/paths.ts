@@ -9,7 +9,7 @@ const closedLine = line(openLine.x(), openLine.y()).curve(curveLinearClosed);
 
 /** The SVG path of straight lines through some points. */
 export function linePath(points: readonly Point[]): string {
-  return openLine(pathOf(...points)) ?? '';
+  return openLine(points) ?? '';
 }
 
 /** The same path, closed. */
