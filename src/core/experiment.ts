@@ -1,37 +1,51 @@
-import type { Capabilities } from './capabilities';
+import type { BrokerId } from './ids';
 import { brokerOf, type ClusterView } from './view';
 
-/** The sandbox's ready-made faults, in the order in which it offers them. */
+/** The ready-made faults of a model with a network, in the order in which the sandbox offers them. */
 export const EXPERIMENTS = [
   'worstMomentCrash',
-  'isolatedLeader',
-  'slowFollower',
   'lostDisk',
   'fullDisk',
+  'slowFollower',
   'slowDisk',
   'rollingRestart',
 ] as const;
 
 export type Experiment = (typeof EXPERIMENTS)[number];
 
-/** The experiments that a model can express. Without a network, no process can be isolated or restarted by itself. */
-export function experimentsOf({ network }: Capabilities): readonly Experiment[] {
-  return network ? EXPERIMENTS : ['worstMomentCrash', 'slowFollower'];
+/** What each happens to. A follower must be in the ISR. */
+export const SUBJECTS: Readonly<Record<Experiment, 'leader' | 'follower' | 'cluster'>> = {
+  worstMomentCrash: 'leader',
+  lostDisk: 'leader',
+  fullDisk: 'leader',
+  slowFollower: 'follower',
+  slowDisk: 'follower',
+  rollingRestart: 'cluster',
+};
+
+/** The brokers that an experiment can happen to. */
+export function subjectsOf(
+  experiment: Experiment,
+  { partition: { leader, isr } }: ClusterView<unknown>,
+): readonly BrokerId[] {
+  return isr.filter((id) => (id === leader) !== (SUBJECTS[experiment] === 'follower'));
 }
 
 type Obstacle = 'needsLeader' | 'needsFollower' | 'needsWrites' | 'needsFullIsr';
 
-/** What keeps an experiment from starting in this cluster; null if nothing does. */
-export function obstacleTo(experiment: Experiment, view: ClusterView<unknown>): Obstacle | null {
+/** What keeps an experiment from starting in this cluster, or with this broker; null if nothing does. */
+export function obstacleTo(
+  experiment: Experiment,
+  view: ClusterView<unknown>,
+  broker?: BrokerId,
+): Obstacle | null {
   const { leader, isr, replicas } = view.partition;
-  const isRunning = (broker: typeof leader): boolean => brokerOf(view, broker)?.state === 'running';
+  const isRunning = (id: typeof leader): boolean => brokerOf(view, id)?.state === 'running';
   if (!isRunning(leader)) return 'needsLeader';
-  if (!view.capabilities.network) return isr.length < 2 ? 'needsFollower' : null;
-  if ((experiment === 'slowFollower' || experiment === 'slowDisk') && isr.length < 2)
-    return 'needsFollower';
-  if (experiment === 'rollingRestart') {
+  if (SUBJECTS[experiment] === 'cluster')
     return replicas.every((id) => isr.includes(id) && isRunning(id)) ? null : 'needsFullIsr';
-  }
+  if (!subjectsOf(experiment, view).some((id) => id === (broker ?? id)))
+    return SUBJECTS[experiment] === 'leader' ? 'needsLeader' : 'needsFollower';
   const writes = view.clients?.producers.some(({ intervalMs }) => intervalMs > 0) ?? false;
   return (experiment === 'worstMomentCrash' || experiment === 'slowDisk') && !writes
     ? 'needsWrites'

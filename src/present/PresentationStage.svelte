@@ -1,7 +1,15 @@
 <script lang="ts">
   import { brokerZoom, PROJECTOR_STAGE, readableHeight } from './layout/audience-view';
   import { Stage } from '#app/drawing/index';
-  import { contentsOf, phoneStageHeight, stageColumns } from '#app/drawing/layout';
+  import {
+    contentsOf,
+    phoneStageHeight,
+    stageColumns,
+    type ControlPlace,
+  } from '#app/drawing/layout';
+  import ControlLayer from '#app/features/sandbox/controls/ControlLayer.svelte';
+  import { stageControls } from '#app/features/sandbox/controls/stage-controls';
+  import type { Selection } from '#core/model';
   import { figureWording } from './figure-wording';
   import { unanswered } from './unanswered';
   import type { StagePoint } from './window-messages';
@@ -28,7 +36,8 @@
     scale: number;
     onpoint: (at: StagePoint | null) => void;
   } = $props();
-  const { session, detail, opening } = getRunContext();
+  const context = getRunContext();
+  const { session, detail, opening } = context;
   const { moment } = $derived(opening.picture);
   const { question } = $derived(presentation.navigation);
   const wording = $derived(figureWording(session.run?.scenarioId ?? null));
@@ -45,7 +54,23 @@
   const contents = $derived(
     moment === null ? { brokers: [] } : contentsOf(moment.frame, detail.internals),
   );
-  const visible = $derived({ width, height, scale, keepsScale, phone, ...contents });
+  /** A speaker's own run can be changed in front of the audience, unless it is a part of a talk. */
+  const controls = $derived(
+    session.run?.isOwn === true &&
+      !session.run.whatIf &&
+      presentation.navigation.state().following === null
+      ? stageControls(context, layer, phone)
+      : undefined,
+  );
+  const visible = $derived({
+    width,
+    height,
+    scale,
+    keepsScale,
+    phone,
+    controls: controls?.needs ?? null,
+    ...contents,
+  });
   /** The view of a whole cluster fits itself into any room. */
   const stageHeight = $derived(
     phone && moment?.frame.cluster === undefined
@@ -78,6 +103,12 @@
     return { x: (event.clientX - box.x) / box.width, y: (event.clientY - box.y) / box.height };
   }
 </script>
+
+{#snippet layer(places: readonly ControlPlace[], unit: number)}
+  {#if session.run !== null && controls !== undefined}
+    <ControlLayer run={session.run} needs={controls.needs} {places} scale={unit} hasMenus={false} />
+  {/if}
+{/snippet}
 
 <!-- The handler only keeps a click from moving the focus, so no key needs to do the same. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
@@ -130,7 +161,10 @@
           {phone}
           internals={detail.internals}
           selection={session.selection}
-          onselect={presentation.select}
+          {controls}
+          onselect={(selection: Selection) => {
+            if (!context.controls.toggleFor(selection)) presentation.select(selection);
+          }}
           onpartition={presentation.openPartition}
         />
       </div>
@@ -165,6 +199,7 @@
     touch-action: pan-y;
   }
   .picture {
+    position: relative;
     transform-origin: 0 0;
     transition: transform 300ms ease-out;
   }

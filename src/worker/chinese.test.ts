@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import type { Scenario } from '#lessons/scenario';
 import type { Selection } from '#core/model';
-import { changedNumbers } from '#models/common/changes';
 import { labelText } from '#models/kafka/narration/message-label';
 import { upcomingSentence } from '#models/kafka/narration/timers';
 import { openTrack } from '#models/load';
@@ -90,7 +89,6 @@ function* textsOfRun(explainer: TrackExplainer): Generator<string> {
     if (reason !== null) yield* textsOf(reason);
     yield* after.view.messages.map(({ summary }) => labelText(summary));
     if (index % EVERY !== 0) continue;
-    yield* changedNumbers(before.view, after.view);
     yield* after.view.timers.map((timer) => upcomingSentence(timer, after.view).sentence);
     for (const selection of selectionsOf(frame)) {
       const answer = explainSelection(explainer, index, selection);

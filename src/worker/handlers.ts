@@ -124,6 +124,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),
   experiment: investigating((code) => opening(code.runExperiment)),
+  demonstration: investigating((code) => query(code.demonstrationResponse)),
   debrief: investigating((code) => query(code.debriefResponse)),
   challengeClock: investigating((code) =>
     queued((context, { runId }) => {
@@ -191,7 +192,6 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   explainState: investigating((code) => partitionQuery(code.explainStateResponse)),
   metricChanges: partitionQuery(metricChangesResponse),
   preview: investigating((code) => whenIdle(query(code.previewResponse))),
-  outcome: investigating((code) => query(code.outcomeResponse)),
   nextEvent: investigating((code) => query(code.nextEventResponse)),
   comparisons: queued(async (context) => (await context.loadComparisons()).list()),
   openComparison: queued(async (context, params) => (await context.loadComparisons()).open(params)),

@@ -13,9 +13,9 @@ import type { FrameRange } from './protocol';
 import { checkFrame } from './validation/check-frame';
 
 export { debriefResponse } from './debrief/request';
-export { nextEventResponse, outcomeResponse } from './frames/outcome';
+export { nextEventResponse } from './frames/next-event';
 export { previewResponse } from './frames/preview';
-export { runExperiment } from './runs/sandbox-requests';
+export { demonstrationResponse, runExperiment } from './runs/sandbox-requests';
 export { clockAfterAction } from './scenarios/attempt';
 export { verdictOf } from './scenarios/verdict';
 

@@ -12,3 +12,4 @@ export { default as Tracks } from './timeline/Tracks.svelte';
 export { default as Transport } from './timeline/Transport.svelte';
 export { isMark, scrub } from './timeline/scrub';
 export { default as StepCode } from './caption/StepCode.svelte';
+export type { StageControls } from './stage/stage-props';

@@ -19,3 +19,9 @@ export { GLYPHS } from './timeline/layout/glyphs';
 export { clockText, runningClockText } from './timeline/layout/clock';
 export { timeline as timelineMessages } from './timeline/messages/timeline';
 export type { StagePlaces } from './stage/layout/places';
+export {
+  CONTROL,
+  controlSize,
+  type ControlNeeds,
+  type ControlPlace,
+} from './stage/layout/controls';

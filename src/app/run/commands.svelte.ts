@@ -1,11 +1,12 @@
 import type { Command, CommandType } from '#core/command';
 import type { Experiment } from '#core/experiment';
+import type { BrokerId } from '#core/ids';
 import type { RunCondition } from '#models/kafka/commands/time';
 import { basicsOf } from '#models/basics';
 import type { ClusterConfig } from '#core/model';
 import type { Debriefing } from './debriefing.svelte';
 import { run as t } from './messages/run';
-import type { Outcome, Preview } from '#worker/protocol/index';
+import type { Preview } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 import { actionQueue, type Interrupted } from './action-queue';
@@ -95,7 +96,7 @@ export class Commands {
     });
   };
 
-  /** Runs a command from the bar if it has no inputs, and otherwise opens its form. Null opens the list. */
+  /** Runs a command if it has no inputs, and otherwise opens its form. Null opens the list. */
   readonly choose = (
     type: CommandType | null,
     values: Readonly<Record<string, string>> = {},
@@ -143,11 +144,11 @@ export class Commands {
   };
 
   /** Gives the commands of an experiment at the frame shown, or after one that is under way, and plays them up to its debrief. */
-  readonly runExperiment = (experiment: Experiment): void => {
+  readonly runExperiment = (experiment: Experiment, broker?: BrokerId): void => {
     void this.enqueue(async () => {
       const { index, lastFrame } = this.session;
       const after = this.debriefing.experimentPhase === null ? index : lastFrame;
-      if (!(await this.session.open({ type: 'experiment', experiment, after }))) return;
+      if (!(await this.session.open({ type: 'experiment', experiment, broker, after }))) return;
       await this.debriefing.expect(after);
       this.player.playOn();
     });
@@ -206,12 +207,6 @@ export class Commands {
     });
     // In live play, that frame will have passed by the time the command is given.
     return this.player.isLive ? { ...preview, notBefore: null } : preview;
-  };
-
-  /** A summary of what the step of a frame did. */
-  readonly outcome = async (at: number): Promise<Outcome> => {
-    await Promise.resolve();
-    return await this.session.request({ type: 'outcome', at });
   };
 
   readonly create = (config: ClusterConfig, scenarioId: string | null, title: string): void => {

@@ -3,6 +3,7 @@ import type { UiContext } from '../ui/context';
 import type { Report } from '../ui/dialogs.svelte';
 import type { ToastAction } from '../ui/toast.svelte';
 import { Commands } from './commands.svelte';
+import { Controls } from './controls.svelte';
 import { Debriefing } from './debriefing.svelte';
 import { Detail } from './detail.svelte';
 import { Discovery } from './discovery.svelte';
@@ -26,6 +27,7 @@ export interface RunContext {
   readonly session: Session;
   readonly player: RunPlayer;
   readonly commands: Commands;
+  readonly controls: Controls;
   readonly debriefing: Debriefing;
   readonly selector: Selector;
   readonly story: StoryPlayer;
@@ -107,7 +109,8 @@ export function createRunContext(options: RunOptions): RunContext {
     ui.toast.show(text, action);
   };
   const commands = new Commands(session, player, debriefing, ui, notify);
-  const selector = new Selector(session, player, () => commands.isInChallenge, onselect);
+  const controls = new Controls(session, commands);
+  const selector = new Selector(session, player, { commands, controls }, onselect);
   return {
     simulator,
     session,
@@ -117,6 +120,7 @@ export function createRunContext(options: RunOptions): RunContext {
     caption,
     debriefing,
     commands,
+    controls,
     selector,
     predictions,
     opening,

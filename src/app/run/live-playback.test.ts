@@ -272,7 +272,7 @@ test('an experiment reaches its debrief even if playback has to skip frames @ful
   const { session, player, commands } = await playing(busyKafka(20));
   player.setSpeed(5);
   await pass(1_000);
-  commands.runExperiment('isolatedLeader');
+  commands.runExperiment('lostDisk');
   await pass(1_000);
   expect(player.playing).toBe(true);
   await pass(30_000);

@@ -14,6 +14,7 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'explainState',
   'metricChanges',
   'experiment',
+  'demonstration',
 ] as const);
 
 /** The requests that mean something only in the run that was on screen when they were made. */
@@ -23,7 +24,6 @@ const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   'verdict',
   'challengeClock',
   'preview',
-  'outcome',
   'nextEvent',
   'skipAhead',
   'perform',

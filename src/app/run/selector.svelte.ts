@@ -1,6 +1,8 @@
 import type { Selection } from '#core/model';
 import type { Answer } from '#worker/protocol/index';
 import type { Anchor } from '../ui/layout/geometry';
+import type { Commands } from './commands.svelte';
+import type { Controls } from './controls.svelte';
 import { shownFrame } from './motion';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
@@ -22,7 +24,10 @@ export class Selector {
   constructor(
     private readonly session: Session,
     private readonly player: RunPlayer,
-    private readonly isInChallenge: () => boolean,
+    private readonly sandbox: {
+      readonly commands: Pick<Commands, 'isInChallenge'>;
+      readonly controls: Pick<Controls, 'toggleFor'>;
+    },
     private readonly onselect?: () => void,
   ) {}
 
@@ -36,7 +41,7 @@ export class Selector {
     return this.menuTarget === null ? (this.session.selectedAnswer ?? null) : this.menuAnswer;
   }
 
-  /** Handles a click on a stage that has an ActionMenu: opens the menu if the thing has actions, or else selects it. */
+  /** Handles a click on a stage that has an ActionMenu: shows the thing's hidden controls, or its menu, or else selects it. */
   readonly activate = (selection: Selection, anchor?: Anchor): void => {
     const { session } = this;
     // The course says "click the producer", and its requests cover most of that card.
@@ -49,10 +54,15 @@ export class Selector {
       return;
     }
     // A challenge says "click a broker", and on a phone its records cover the middle of its row.
-    if (selection.kind === 'record' && anchor !== undefined && this.isInChallenge()) {
+    if (
+      selection.kind === 'record' &&
+      anchor !== undefined &&
+      this.sandbox.commands.isInChallenge
+    ) {
       this.activate({ kind: 'broker', broker: selection.broker }, anchor);
       return;
     }
+    if (anchor !== undefined && this.sandbox.controls.toggleFor(selection)) return;
     // Without a network, the messages on the stage only illustrate the frame's event.
     if (selection.kind === 'message' && session.moment?.frame.view.capabilities.network !== true) {
       this.inspect({ kind: 'frame' });
@@ -60,11 +70,13 @@ export class Selector {
     else if (selection.kind === 'message') {
       if (this.catchMessage(selection.message)) void this.openMenu({ selection, anchor });
       else this.inspect(selection);
-    } else {
-      if (!this.keepsPlaying && this.player.waitedMs === null) this.player.stop();
-      void this.openMenu({ selection, anchor });
-    }
+    } else this.openMenuOf(selection, anchor);
   };
+
+  openMenuOf(selection: Selection, anchor: Anchor): void {
+    if (!this.keepsPlaying && this.player.waitedMs === null) this.player.stop();
+    void this.openMenu({ selection, anchor });
+  }
 
   readonly closeMenu = (): void => {
     this.menuTarget = null;

@@ -16,6 +16,8 @@ interface Stop {
   /** The frame of the user's last command. */
   readonly commandedAt: number | undefined;
   readonly hasArrived: boolean;
+  /** Whether the user came back to this step from the end of the run, to which Continue returns. */
+  readonly isRevisited?: boolean;
 }
 
 /** Where live play waits for the user: at the first consequence of each kind, and after a skip. */
@@ -74,15 +76,33 @@ export class StoryPlayer {
   readonly replay = (): void => {
     const { awaited } = this;
     if (awaited === null) return;
-    this.waitAt(awaited);
+    this.stop &&= { ...this.stop, hasArrived: true };
     this.play(awaited);
   };
+
+  /** Plays the step that a frame belongs to, and waits there. */
+  async revisit(frame: number): Promise<void> {
+    const { session } = this;
+    this.player().stop();
+    await session.settled();
+    const step = session.run?.beats.find((each) => each.firstFrame <= frame && frame <= each.frame);
+    // Only the newest steps are listed.
+    if (step === undefined) {
+      this.player().seek(frame);
+      return;
+    }
+    this.waitAt(step);
+    this.stop &&= { ...this.stop, isRevisited: true };
+    this.play(step);
+  }
 
   readonly resume = (): void => {
     const { awaited } = this;
     const player = this.player();
+    const isRevisited = this.stop?.isRevisited === true;
     this.stop = null;
-    player.seek(awaited?.automatic?.shownAt ?? this.session.wanted);
+    const { lastFrame, wanted } = this.session;
+    player.seek(isRevisited ? lastFrame : (awaited?.automatic?.shownAt ?? wanted));
     player.toggle();
   };
 

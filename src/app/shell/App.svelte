@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import DropAndPaste from '../features/open-files/DropAndPaste.svelte';
   import { openFiles } from '../features/open-files/open';
+  import { isContinued, rememberSandbox } from '../features/sandbox/last-sandbox';
   import type { PlaylistPosition } from '#lessons/playlist';
   import { markHistoryEntry, wasPresenting } from '#present/mode.svelte.ts';
   import { isOwnLessonId } from '#lessons/user-lesson';
@@ -95,6 +96,12 @@
     const { isOwn = false, isEphemeral = false, scenarioId } = session.run ?? {};
     const isWork = (isOwn && !isEphemeral) || isOwnLessonId(scenarioId ?? '');
     if (isWork && !presentation.active) requestPersistentStorage();
+  });
+  const continuedId = $derived(
+    session.run !== null && isContinued(session.run) && session.run.runId,
+  );
+  $effect(() => {
+    if (continuedId !== false) untrack(() => session.run && rememberSandbox(session.run));
   });
   // The presenter's window has its own worker, which can only open a stored run.
   const mustKeepRun = $derived(

@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { innerHeight as screenHeight } from 'svelte/reactivity/window';
+  import { showsScoreboard } from '#core/scoreboard-of';
   import { Caption, RunTimeline } from '../drawing';
   import { stageColumns, phoneRowsHeight, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
@@ -15,6 +16,7 @@
   import { isLiveSandbox } from '../features/sandbox/new-sandbox';
   import type { TourState } from '../features/tour/tour-state.svelte';
   import { getRunContext } from '../run/context';
+  import { shownFrame } from '../run/motion';
   import { pageTools } from '../run/page-tool';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
   import { getUiContext } from '../ui/context';
@@ -83,7 +85,12 @@
   const isPredicting = $derived(prompts.current !== null && prompts.current !== 'problem');
   const hasPrompt = $derived(isPredicting || task !== null || ending.part !== null);
   const isLive = $derived(run !== null && isLiveSandbox(run));
+  const inSandbox = $derived(run?.isOwn === true && run.scenarioId === null);
   const tryIt = $derived(run?.tryIt ?? null);
+  const hasControls = $derived(
+    tryIt === null &&
+      (ending.part === null ? run?.isOwn === true || task !== null : ending.part === 'challenge'),
+  );
   const parts = $derived(investigate.module);
   const hasFrame = $derived(moment !== null);
 
@@ -104,12 +111,16 @@
       debriefing.shown !== null ||
       hasSidePanel,
   );
-  /** A caption with code takes this much of the screen before the brokers get their half, in px. */
+  /** A caption with code, and the sandbox's goals, take this much of the screen before the brokers get their half, in px. */
   const CODE_HEIGHT = 200;
+  const GOALS_HEIGHT = 150;
   const hasCode = $derived(run?.beats[0]?.code !== undefined);
   const rows = $derived(
     hasPhoneStage && !needsRoom
-      ? phoneRowsHeight(brokers, (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : 0))
+      ? phoneRowsHeight(
+          brokers,
+          (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : inSandbox ? GOALS_HEIGHT : 0),
+        )
       : 0,
   );
   const { scale, stageHeight, pinned } = $derived(
@@ -129,7 +140,7 @@
             true),
     }),
   );
-  /** The timeline may cover the sandbox's controls, but it makes way for any text that is there to be read. */
+  /** The timeline may cover the sandbox's scoreboard and buttons, but it makes way for any text that is there to be read. */
   const pinsTimeline = $derived(run?.isOwn === true && !hasPrompt && debriefing.shown === null);
 
   /** A timeline that the inspector hides keeps its share, so that the stage keeps its size. */
@@ -159,8 +170,8 @@
     node.scrollTop = 0;
   }
 
-  /** The sandbox has its primary button above the stage, and a lesson in its caption. */
-  const startsAtTop = $derived(isLive && !stacked.current);
+  /** The sandbox begins with its goals above the stage, and a lesson with its caption. */
+  const startsAtTop = $derived(isLive);
 
   /** Tab leads on from this part, instead of through the top bar and the stage. */
   function startTabbing(part: HTMLElement): void {
@@ -195,12 +206,11 @@
   {/if}
 {/snippet}
 
-{#snippet sandbox()}
-  {#if run !== null && (ending.part === null ? run.isOwn || task !== null : ending.offersAllCommands)}
-    <div class="sandbox">
-      {#if parts !== null}<parts.SandboxControls {run} />{/if}
-    </div>
-  {/if}
+{#snippet scoreboard()}
+  {@const frame = moment && shownFrame(moment)}
+  {#if parts !== null && frame !== null && showsScoreboard(frame.view)}<parts.Scoreboard
+      {frame}
+    />{/if}
 {/snippet}
 
 {#snippet viewSwitch()}
@@ -234,8 +244,8 @@
 
 {#snippet captionNotice()}
   {#if !stacked.current}{@render branchNotice()}{/if}
-  {#if isLive && run?.isEphemeral === true && parts !== null}<p class="invitation">
-      {t().clickToAct}
+  {#if isPhone && inSandbox && run?.isEphemeral === true}<p class="invitation">
+      {t().tapToAct}
     </p>{/if}
 {/snippet}
 
@@ -267,7 +277,18 @@
     {@attach observeSize((size) => (topHeight = size.height))}
   >
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
-    {#if !stacked.current}{@render sandbox()}{/if}
+    {#if run !== null && inSandbox && task === null}
+      <div class="goals">
+        {#if parts !== null}
+          <parts.GoalBar
+            {run}
+            met={progress.metGoals}
+            children={stacked.current ? undefined : scoreboard}
+          />
+          <parts.FullNotice {run} />
+        {/if}
+      </div>
+    {/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stageHeight}px">
     <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
@@ -279,6 +300,7 @@
           {height}
           phone={isPhone}
           scale={isPhone ? scale : undefined}
+          controls={hasControls ? (stacked.current ? 'large' : 'usual') : 'none'}
           isOverview={ending.part !== null && !run.isOwn}
           onshown={(next: typeof shown) => {
             shown = next;
@@ -331,7 +353,13 @@
           />
         {/if}
       </div>
-      {#if stacked.current}{@render sandbox()}
+      {#if stacked.current}
+        {#if run !== null && inSandbox}
+          <div class="sandbox inline">
+            {@render scoreboard()}
+            {#if parts !== null}<parts.RunButtons {run} />{/if}
+          </div>
+        {/if}
         <div class="notice">{@render branchNotice()}</div>{/if}
       <section
         class="timeline"
@@ -421,8 +449,8 @@
     padding: var(--space-6);
     color: var(--ink2);
   }
-  .sandbox {
-    /* The stage does not move when the controls arrive. */
+  .goals {
+    /* The stage does not move when the goals arrive. */
     min-height: calc(var(--row-height) + 13px);
     padding: 6px var(--space-5);
     background: var(--surface);
@@ -579,12 +607,14 @@
       flex: 1 0 auto;
       grid-template-rows: auto;
     }
+    .goals {
+      min-height: calc(var(--row-height) + 5px);
+      padding: 2px var(--space-2);
+    }
     .sandbox {
-      display: grid;
-      grid-template-columns: 100%;
-      padding-inline: 14px;
+      gap: var(--space-1);
+      padding: 6px 14px;
       border-top: 1px solid var(--line);
-      border-bottom: 0;
     }
     .switch {
       align-self: flex-end;
@@ -604,7 +634,7 @@
     }
     /* The editor has its own buttons for the playhead. */
     main:has(.editor:not([hidden])) .below,
-    .inspecting :is(.sandbox, .notice, .timeline, .switch) {
+    .inspecting :is(.goals, .sandbox, .notice, .timeline, .switch) {
       display: none;
     }
   }

@@ -1,12 +1,13 @@
 <script lang="ts">
-  import type { StagePlaces } from '../drawing/layout';
+  import type { ControlPlace, StagePlaces } from '../drawing/layout';
   import StageGuess from '../features/lesson/StageGuess.svelte';
+  import { stageControls } from '../features/sandbox/controls/stage-controls';
   import type { Moment } from '../run/moment';
   import { Stage } from '../drawing';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import { spaceTimeView } from './chunks';
+  import { investigate, spaceTimeView } from './chunks';
 
   interface Props {
     readonly run: RunInfo;
@@ -16,11 +17,26 @@
     readonly phone: boolean;
     readonly scale?: number | undefined;
     readonly isOverview?: boolean;
+    /** Whether the stage has its controls, and whether they are for a finger in any case. */
+    readonly controls?: 'none' | 'usual' | 'large';
     readonly onshown: (shown: { readonly from: number; readonly to: number } | null) => void;
   }
-  const { run, moment, width, height, phone, scale, isOverview = false, onshown }: Props = $props();
-  const { session, selector, view, detail, player, opening, predictions, prompts } =
-    getRunContext();
+  const {
+    run,
+    moment,
+    width,
+    height,
+    phone,
+    scale,
+    isOverview = false,
+    controls: size = 'none',
+    onshown,
+  }: Props = $props();
+  const context = getRunContext();
+  const { session, selector, view, detail, player, opening, predictions, prompts } = context;
+  const controls = $derived(
+    size === 'none' ? undefined : stageControls(context, layer, size === 'large'),
+  );
   const guess = $derived(
     prompts.current === 'question' && predictions.question !== null
       ? { question: predictions.question, answer: null }
@@ -33,6 +49,12 @@
     selector.activate(...selected);
   };
 </script>
+
+{#snippet layer(places: readonly ControlPlace[], unit: number)}
+  {#if investigate.module !== null && controls !== undefined}
+    <investigate.module.ControlLayer {run} needs={controls.needs} {places} scale={unit} hasMenus />
+  {/if}
+{/snippet}
 
 {#if view.current === 'space-time'}
   <ChunkOutlet chunk={spaceTimeView}>
@@ -48,6 +70,7 @@
     {phone}
     {scale}
     {isOverview}
+    {controls}
     internals={detail.internals}
     isStepping={!player.playing && !player.isPaused && !opening.isRewinding}
     selection={selector.highlighted}

@@ -20,7 +20,7 @@
     readonly inSandbox: boolean;
     /** The top bar has no button for it in the sandbox, or on a phone. */
     readonly picture: Item;
-    /** The top bar's other buttons, which move into the menu on a phone. */
+    /** The other buttons for which the top bar has no room. */
     readonly runActions: readonly Item[];
     readonly ontour: () => void;
   }
@@ -49,13 +49,16 @@
   const runItems: readonly Item[] = $derived([
     ...historyItems,
     ...(phone.current || inSandbox ? [picture] : []),
-    ...(phone.current ? runActions : []),
+    ...runActions,
     {
       name: view.current === 'stage' ? t().showSpaceTime : t().showStage,
       key: 's',
       perform: view.toggle,
     },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
+    ...(context.session.run?.commandTypes.includes('runUntil') === true
+      ? [{ name: t().runUntil, key: 'u', perform: commands.runUntil.bind(null, null) }]
+      : []),
     { name: t().branchHere, key: 'b', perform: commands.branch },
     { name: t().compareWith, perform: dialogs.open.bind(null, { kind: 'compare' }) },
     { name: editActionName(context.session.run), perform: () => void startEditing(context) },

@@ -47,7 +47,7 @@
   }
   @media (width >= 1024px) {
     .message {
-      inset: 7px 308px auto auto;
+      inset: 7px min(560px, 100vw - 580px) auto auto;
       max-width: 560px;
     }
   }

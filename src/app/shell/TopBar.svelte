@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
+  import { innerWidth } from 'svelte/reactivity/window';
   import { COURSE } from '#content/course/order';
   import { basicsOf } from '#models/basics';
   import { shareRun } from '../features/share/share';
@@ -11,6 +13,7 @@
   import type { PresentationMode } from '#present/mode.svelte.ts';
   import { shell as t } from './messages/shell';
   import Bar from './Bar.svelte';
+  import { investigate } from './chunks';
   import MoreMenu from './MoreMenu.svelte';
   import type { Router } from './router.svelte';
 
@@ -24,8 +27,14 @@
   const ui = getUiContext();
   const { run } = $derived(context.session);
   const page = $derived(router.content?.page ?? null);
+  const stacked = new MediaQuery('width < 1024px');
   const showsRun = $derived(page === null);
   const inSandbox = $derived(showsRun && run?.scenarioId === null);
+  /** In a narrower window, the sandbox's own buttons leave no room for Share and Present. In px. */
+  const ALL_BUTTONS_WIDTH = 1_200;
+  const foldsActions = $derived(
+    (innerWidth.current ?? 0) < (inSandbox && !stacked.current ? ALL_BUTTONS_WIDTH : 700),
+  );
   const section = $derived(page === null ? (inSandbox ? 'sandbox' : 'library') : sectionOf(page));
   /** Its rules are not Kafka's, so its name stays in view on any screen. */
   const isTeachingModel = $derived(run?.modelId === 'minikafka');
@@ -84,6 +93,24 @@
     {/if}
   </div>
   <div class="inline">
+    {#if showsRun && run?.isOwn === true}
+      {@const name = run.undo === null ? t().undo : t().undoCommand(run.undo)}
+      <button
+        type="button"
+        aria-label={name}
+        aria-disabled={run.undo === null}
+        aria-keyshortcuts="Control+Z"
+        title={name}
+        onclick={() => {
+          if (run.undo !== null) context.commands.undoOrRedo('undo');
+        }}
+      >
+        {t().undo}
+      </button>
+      {#if inSandbox && !stacked.current && investigate.module !== null}
+        <investigate.module.RunButtons {run} />
+      {/if}
+    {/if}
     {#if showsRun && !inSandbox}
       <button
         type="button"
@@ -105,12 +132,18 @@
         </svg>
       </button>
     {/if}
-    {#if showsRun}
+    {#if showsRun && !foldsActions}
       {#each runActions as { name, perform }, index (index)}
         <button type="button" class="run-action" onclick={perform}>{name}</button>
       {/each}
     {/if}
-    <MoreMenu {showsRun} {inSandbox} {picture} {runActions} {ontour} />
+    <MoreMenu
+      {showsRun}
+      {inSandbox}
+      {picture}
+      runActions={foldsActions ? runActions : []}
+      {ontour}
+    />
   </div>
 </Bar>
 

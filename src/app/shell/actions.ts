@@ -1,3 +1,4 @@
+import { lastSandboxId } from '../features/sandbox/last-sandbox';
 import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbox/new-sandbox';
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
@@ -21,13 +22,14 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   await session.changeLanguage(next);
 }
 
-/** Runs the sandbox that is open, or else a new one, which is not stored until the user acts. `isCluster` asks for several partitions. */
+/** Runs the sandbox that is open, or else the last one, or else a new one, which is not stored until the user acts. `isCluster` asks for several partitions. */
 export async function openSandbox(context: RunContext, { isCluster = false } = {}): Promise<void> {
   const { session, player, commands, runs } = context;
   const { run } = session;
-  if (run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0)) {
-    if (await runs.takeOver(run.runId)) player.goLive();
-  } else {
+  const isOpen = run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
+  const runId = isOpen ? run.runId : await lastSandboxId(session, isCluster);
+  if (runId !== undefined && (await runs.takeOver(runId))) player.goLive();
+  else if (!isOpen) {
     const { modelId, config, title } = isCluster ? newClusterSandbox() : newSandbox();
     await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }

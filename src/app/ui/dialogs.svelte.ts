@@ -17,6 +17,8 @@ export type DialogRequest =
   /** A link that the browser did not let the page copy. */
   | { readonly kind: 'link'; readonly url: string; readonly canEmbed: boolean }
   | { readonly kind: 'compare' }
+  /** The user's stored runs. */
+  | { readonly kind: 'runs' }
   | ({ readonly kind: 'report' } & Report)
   /** A null `type` lists the commands. `values` fill the form, by field name. */
   | {

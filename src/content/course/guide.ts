@@ -1,5 +1,6 @@
 /** What the course knows about a lesson beyond the lesson format, which therefore stays as it was released. */
 import type { Command } from '#core/command';
+import type { ControlKind } from '#core/control';
 
 export interface LessonGuide {
   /** The label of the step whose picture shows the problem, which is the lesson's first sentence. It must answer no question. */
@@ -8,6 +9,8 @@ export interface LessonGuide {
   readonly withoutFigure?: readonly string[];
   /** In the order of the challenge's goal. */
   readonly challenge: readonly PartGuide[];
+  /** The controls that its challenge shows: those that the task allows, and that the course has introduced. */
+  readonly controls: readonly ControlKind[];
   /** What leads from the end of its article to the next lesson. */
   readonly transition: string;
 }

@@ -11,6 +11,10 @@ export function guidesOf(scenarioId: string): LessonGuide['challenge'] {
   return guides.get(scenarioId)?.().challenge ?? [];
 }
 
+export function challengeControlsOf(scenarioId: string): LessonGuide['controls'] | null {
+  return guides.get(scenarioId)?.().controls ?? null;
+}
+
 export function transitionOf(scenarioId: string): string | undefined {
   return guides.get(scenarioId)?.().transition;
 }

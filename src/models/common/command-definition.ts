@@ -17,8 +17,6 @@ export interface CommandDefinition<Schema extends CommandSchema = CommandSchema>
   form?(context: FormContext): FormHints<keyof Schema['entries'] & string>;
   /** Rejects in the form what is well-formed but pointless. Files and stored runs are not held to it. */
   checkForm?(command: v.InferOutput<Schema>): FieldProblem | null;
-  /** The sandbox bar lists it by name. */
-  readonly quick?: true;
   /** Only recordings and files may hold it; the page does not offer it. */
   readonly hidden?: true;
 }

@@ -43,7 +43,6 @@ export const produce = defineCommand({
     ];
     return t().produce(records, fields.join(''), broker ?? null);
   },
-  quick: true,
 });
 
 /** Offered in turn, so that records can be told apart. */

@@ -25,7 +25,6 @@ export const COMMANDS = [
     }),
     name: () => t().fetchFollowersName,
     describe: ({ only }) => (only === undefined ? t().fetchAll : t().fetchSome(brokersNamed(only))),
-    quick: true,
   }),
 
   defineCommand({
@@ -33,12 +32,11 @@ export const COMMANDS = [
     schema: v.strictObject({ type: v.literal('refreshIsr') }),
     name: () => t().refreshIsrName,
     describe: () => t().refreshIsr,
-    quick: true,
   }),
 
-  defineCommand({ ...common.read, form: () => common.rangeInputs(), quick: true }),
+  defineCommand({ ...common.read, form: () => common.rangeInputs() }),
 
-  defineCommand({ ...common.advanceClock, form: () => common.durationInput(), quick: true }),
+  defineCommand({ ...common.advanceClock, form: () => common.durationInput() }),
 
   defineCommand({
     // Makes an in-sync replica the leader.
@@ -52,7 +50,6 @@ export const COMMANDS = [
     describe: ({ broker, persist }) =>
       persist === false ? t().promoteUnsaved(broker) : t().promote(broker),
     form: common.brokerInput,
-    quick: true,
   }),
 
   defineCommand({

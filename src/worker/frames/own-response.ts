@@ -1,9 +1,9 @@
 import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
+import type { StepNumber } from '#core/ids';
 import type { PreviewedEvent } from '#engine/preview';
 import { quoted } from '#i18n/words';
 import { preview as t } from '../messages/preview';
-import { isAnswer } from './outcome';
 
 /** The event that ends the request of a command, whose own events come first; undefined while it has no outcome. */
 export function responseTo(
@@ -48,4 +48,17 @@ export function responseClause(event: SimulationEvent): string | null {
         ? event.values
         : [];
   return read.length === 0 ? null : t().reads(quoted(read.slice(0, 1)));
+}
+
+/** Whether an event belongs to the request that the command of step `request` made. */
+function isAnswer(event: SimulationEvent, command: Command, request: StepNumber): boolean {
+  if ('request' in event) return event.request === request;
+  if (command.type === 'alterConfig') {
+    return event.type === 'ConfigChanged' && event.node === 'controller';
+  }
+  return (
+    command.type === 'unregisterBroker' &&
+    event.type === 'BrokerRegistrationChanged' &&
+    event.change === 'unregistered'
+  );
 }

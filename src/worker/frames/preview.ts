@@ -34,7 +34,7 @@ import {
   type HandMade,
 } from './consequences';
 import { errorOf } from './frame-answer';
-import { LOOK_AHEAD_MS } from './outcome';
+import { LOOK_AHEAD_MS } from './next-event';
 import { responseClause, responseTo } from './own-response';
 import { newStalls, partitionEffects, stallsAnew } from './partition-effects';
 import {

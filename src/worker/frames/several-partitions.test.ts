@@ -9,7 +9,6 @@ import { kafkaDefinition } from '#models/kafka/definition';
 import { openTrack } from '#models/load';
 import { explainerOf } from '#models/explainers';
 import { frameData } from './frame-data';
-import { outcomeResponse } from './outcome';
 import { previewResponse } from './preview';
 import { metricChangesResponse } from './queries';
 
@@ -68,12 +67,6 @@ test('a preview and an outcome name the partition that changes', async () => {
   expect(summary).toBe(
     'a-0: Broker 2 becomes the leader. Writes with acks=all are rejected in a-0, a-1 and a-2.',
   );
-  const fenced = await after(...FENCING);
-  const { changes } = outcomeResponse(fenced, { at: last(fenced) });
-  expect(changes.filter((change) => change.includes(': leader goes from 3'))).toEqual([
-    expect.stringMatching(/^a-2: /),
-    expect.stringMatching(/^b-0: /),
-  ]);
 });
 
 test('an open partition has only its own consumers and metadata records', async () => {

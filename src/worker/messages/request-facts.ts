@@ -26,5 +26,4 @@ export const requestFacts = messages('request-facts', {
   leaderDecides: '“the leader’s log is the source of truth”',
   oneCopy:
     'With acks=1, the leader responds after its own append, even if no follower has the record.',
-  writeFails: (error: Value) => `a write fails with ${error}`,
 });

@@ -26,5 +26,4 @@ export const requestFacts: Translation<typeof english> = {
     `${values} 的写入曾在偏移量 ${offset} 处得到确认，一度丢失，现在又回来了：最新的 leader（broker ${leader}）有它。`,
   leaderDecides: '“以 leader 的日志为准”',
   oneCopy: 'acks=1 时，broker 自己追加后就应答，不管别的 broker 有没有副本。',
-  writeFails: (error) => `一次写入以 ${error} 结束`,
 };

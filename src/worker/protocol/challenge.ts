@@ -1,3 +1,4 @@
+import type { ControlKind } from '#core/control';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { WhyNot } from '#core/why-not';
 import type { ConclusionTexts } from '#i18n/lesson-texts';
@@ -6,6 +7,8 @@ import type { ConclusionTexts } from '#i18n/lesson-texts';
 export interface ConclusionInfo extends ConclusionTexts {
   /** False if there is only a takeaway. The challenge's texts and parts are then empty. */
   readonly hasChallenge: boolean;
+  /** The controls that the stage shows during the challenge; null for all. */
+  readonly controls: readonly ControlKind[] | null;
   /** Whether the challenge comes with its moves, as one from the editor does. */
   readonly hasSolution: boolean;
   /** The ids of scenarios that go deeper. */

@@ -5,7 +5,8 @@ import type { Shown } from '#content/essay/figures';
 import type { Outcome as DayOutcome } from '#content/essay/outcome';
 import type { Command } from '#core/command';
 import type { Experiment } from '#core/experiment';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { SandboxGoal } from '#core/sandbox-goal';
+import type { BrokerId, FrameIndex, Ms, StepNumber } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
@@ -44,7 +45,6 @@ import type {
   LiveMoment,
   NewRunOptions,
   Opened,
-  Outcome,
   Overview,
   Preview,
   RunInfo,
@@ -184,7 +184,16 @@ export interface SimulatorRequests {
   >;
 
   /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
-  experiment: Call<OfPartition & { experiment: Experiment; after: FrameIndex }, Opened>;
+  experiment: Call<
+    OfPartition & { experiment: Experiment; broker?: BrokerId | undefined; after: FrameIndex },
+    Opened
+  >;
+
+  /** The commands that would meet one of the sandbox's goals after frame `after`; null if no controls can. */
+  demonstration: Call<
+    OfPartition & { goal: SandboxGoal; after: FrameIndex },
+    Tagged<'demonstration', { commands: readonly Command[] | null }>
+  >;
 
   /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `goesOn`. */
   debrief: Call<OfRun & { query: DebriefQuery; goesOn: boolean }, Tagged<'debrief', DebriefReport>>;
@@ -287,9 +296,6 @@ export interface SimulatorRequests {
     OfRun & CommandAt & { withinMs?: number | undefined },
     Tagged<'previewed', Preview>
   >;
-
-  /** A summary of what the step of frame `at` did. */
-  outcome: Call<OfRun & { at: FrameIndex }, Tagged<'outcome', Outcome>>;
 
   /** How long the clock must run after frame `after` until the next event that has a frame. */
   nextEvent: Call<OfRun & { after: FrameIndex }, Tagged<'nextEvent', { ms: Ms | null }>>;

@@ -5,6 +5,7 @@ import type { SimulationEvent } from '#core/event';
 import type { History } from '#core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '#core/ids';
 import type { ClusterConfig, Explanation } from '#core/model';
+import type { MetGoals } from '#core/sandbox-goal';
 import type { ClusterView, LogWindow } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
@@ -91,17 +92,6 @@ export interface Preview {
   readonly sentences: readonly string[];
   /** How many events are left out before the last. */
   readonly omitted: number;
-}
-
-/** What one step did. */
-export interface Outcome {
-  readonly step: StepNumber;
-  /** The command as an imperative sentence; null for the opening. */
-  readonly command: string | null;
-  /** The event that sums the step up. */
-  readonly sentence: string;
-  readonly error: string | null;
-  readonly changes: readonly string[];
 }
 
 /** What can be opened. */
@@ -205,6 +195,8 @@ export interface RunInfo {
   /** The user's newest commands, apart from live play. Each is labelled with its type, and has no text. */
   readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
+  /** Empty unless the run is the user's and belongs to no scenario. */
+  readonly goals: MetGoals;
   /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
   readonly conclusion: ConclusionInfo | null;
   /** Null unless the run is one position of a lesson's Try it. */

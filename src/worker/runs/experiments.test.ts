@@ -72,7 +72,7 @@ describe('experiments', () => {
   it('does not start without a running leader', async () => {
     const track = await runningCluster('all');
     track.perform({ type: 'crash', node: 1 });
-    expect(experimentCommands(track, 2, 'isolatedLeader')).toBeNull();
+    expect(experimentCommands(track, 2, 'lostDisk')).toBeNull();
   });
 });
 

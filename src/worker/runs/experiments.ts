@@ -1,99 +1,21 @@
-import type { ProducedRecordState } from '#core/clients-view';
 import type { Command } from '#core/command';
-import { experimentsOf, obstacleTo, type Experiment } from '#core/experiment';
-import type { BrokerId, Ms } from '#core/ids';
+import { obstacleTo, subjectsOf, type Experiment } from '#core/experiment';
+import type { BrokerId } from '#core/ids';
 import type { PossibleFault } from '#core/fault';
 import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
-import { KAFKA_FAULTS as faults, MINIKAFKA_FAULTS } from '#models/index';
+import { KAFKA_FAULTS as faults } from '#models/index';
+import { LOOK_AHEAD_MS, Script } from './script';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
 
-/** How far to look ahead for a condition. Near at first, since that is cheap. */
-const LOOK_AHEAD_MS = [1_000, 4_000, 16_000, 64_000];
 /** Long enough for a write or two, so that each stage of an experiment can be seen. */
 const HOLD_MS = 3_000;
 /** How long a cluster that does not recover is watched: longer than it takes to fence a broker. */
 const UNRECOVERED_MS = 12_000;
 const SLOW_LINK_MS = 2_000;
 const SLOW_FOR_MS = 12_000;
-const FINISHED: readonly ProducedRecordState[] = ['acknowledged', 'failed', 'lost'];
-
-/** Gives commands to a copy of a run. */
-class Script {
-  constructor(private readonly track: TrackHandle) {}
-
-  get view(): ClusterView {
-    return this.track.end.view;
-  }
-
-  give(...commands: readonly Command[]): void {
-    for (const command of commands) this.track.perform(command);
-  }
-
-  cause(fault: PossibleFault): PossibleFault {
-    this.give(fault.command);
-    return fault;
-  }
-
-  wait(ms: Ms): void {
-    this.give({ type: 'advanceClock', ms });
-  }
-
-  /** Runs the clock to the first moment at which a condition holds. If none is in sight, the clock stays. */
-  waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = LOOK_AHEAD_MS): boolean {
-    if (holds(this.view)) return true;
-    const found = this.firstAhead(holds, horizonsMs);
-    if (found !== undefined) this.wait(found.nowMs - this.view.nowMs);
-    return found !== undefined;
-  }
-
-  private firstAhead(
-    holds: (view: ClusterView) => boolean,
-    horizonsMs: readonly Ms[],
-  ): ClusterView | undefined {
-    for (const ms of horizonsMs) {
-      const events = this.track.preview(this.track.commands.length, { type: 'advanceClock', ms });
-      const found = events.find(({ after }) => holds(after));
-      if (found !== undefined) return found.after;
-    }
-    return undefined;
-  }
-
-  /** Whether a producer keeps writing to the partition. Its topic or its keys may lead it only to others. */
-  expectsWrites(): boolean {
-    const { partition } = this.track;
-    const writersOf = ({ clients }: ClusterView) =>
-      clients?.producers.filter(({ intervalMs }) => intervalMs > 0) ?? [];
-    if (writersOf(this.view).length === 0) return false;
-    const isWriting = (view: ClusterView): boolean =>
-      writersOf(view).some(({ records }) => {
-        const newest = records.at(-1);
-        return newest?.partition === partition && !FINISHED.includes(newest.state);
-      });
-    return (
-      partition === null ||
-      isWriting(this.view) ||
-      this.firstAhead(isWriting, LOOK_AHEAD_MS) !== undefined
-    );
-  }
-
-  /** The brokers that hold a replica of any partition. */
-  get holders(): readonly BrokerId[] {
-    const partitions = eachPartition(this.track);
-    return [...new Set(partitions.flatMap(({ end }) => end.view.partition.replicas))];
-  }
-
-  /** Runs the clock until a broker is in the ISR of every partition of which it holds a replica. */
-  waitUntilInSync(broker: BrokerId): boolean {
-    return eachPartition(this.track).every((track) =>
-      new Script(track).waitUntil(
-        ({ partition }) => partition.isr.includes(broker) || !partition.replicas.includes(broker),
-      ),
-    );
-  }
-}
 
 /** Lets the writes in flight finish, because a producer takes up a changed setting only then. A stuck write stays. */
 function finishWrites(script: Script): void {
@@ -146,26 +68,8 @@ function diskOf({ view }: Script, broker: BrokerId) {
   return { broker, ...(dir !== undefined && { dir }) };
 }
 
-/** The experiments of a model without a network, whose every call is a command. `follower` is in the ISR. */
-const CALL_SCRIPTS: Partial<Record<Experiment, (script: Script, follower: BrokerId) => void>> = {
-  worstMomentCrash(script, follower) {
-    script.give(
-      { type: 'produce', acks: '1', values: ['x'] },
-      MINIKAFKA_FAULTS.promotion(script.view, follower).command,
-    );
-  },
-
-  slowFollower(script, follower) {
-    const { partition, settings } = script.view;
-    const only = partition.replicas.filter((id) => id !== follower && id !== partition.leader);
-    script.give({ type: 'produce', acks: 'all', values: ['x'] });
-    script.wait(settings.replicaLagTimeMaxMs + 1);
-    script.give({ type: 'fetchFollowers', only }, { type: 'fetchFollowers' });
-  },
-};
-
 /** Each returns false if the cluster never reaches a state that it needs. */
-const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean> = {
+const SCRIPTS: Record<Experiment, (script: Script, subject: BrokerId) => boolean> = {
   worstMomentCrash(script, leader) {
     const endOf = (view: ClusterView): number => brokerOf(view, leader)?.log.endOffset ?? 0;
     const start = endOf(script.view);
@@ -194,17 +98,12 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     });
   },
 
-  slowFollower(script, leader) {
-    const follower = script.view.partition.isr.findLast((broker) => broker !== leader);
-    if (follower === undefined) return false;
+  slowFollower(script, follower) {
+    const { leader } = script.view.partition;
+    if (leader === null) return false;
     const { repair } = script.cause(faults.slowLink(leader, follower, SLOW_LINK_MS));
     script.wait(SLOW_FOR_MS);
     script.give(...repair);
-    return true;
-  },
-
-  isolatedLeader(script, leader) {
-    repairAfterFailover(script, leader, script.cause(faults.isolation(script.view, leader)));
     return true;
   },
 
@@ -233,9 +132,7 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
     return true;
   },
 
-  slowDisk(script, leader) {
-    const follower = script.view.partition.isr.findLast((broker) => broker !== leader);
-    if (follower === undefined) return false;
+  slowDisk(script, follower) {
     const slow = faults.slowDisk(script.view, diskOf(script, follower));
     if (slow.obstacle !== null) return false;
     script.cause(slow);
@@ -248,24 +145,26 @@ const SCRIPTS: Record<Experiment, (script: Script, leader: BrokerId) => boolean>
 };
 
 /**
- * The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. The
- * leader is that of the partition which it shows, or else of the first.
+ * The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. It
+ * concerns the partition which `track` shows, or else the first in which `broker` has the role that it needs.
  */
 export function experimentCommands(
   track: TrackHandle,
   step: number,
   experiment: Experiment,
+  broker?: BrokerId,
 ): readonly Command[] | null {
-  const copy = track.upTo(step).inPartition(track.partition ?? 0);
+  const whole = track.upTo(step);
+  const fitting = eachPartition(whole).findIndex(
+    ({ end }) => obstacleTo(experiment, end.view, broker) === null,
+  );
+  const copy = whole.inPartition(track.partition ?? Math.max(0, fitting));
   const script = new Script(copy);
+  if (!script.view.capabilities.network) return null;
   finishWrites(script);
-  const { view } = script;
-  const { leader, isr } = view.partition;
-  const isOffered = experimentsOf(view.capabilities).includes(experiment);
-  if (leader === null || !isOffered || obstacleTo(experiment, view) !== null) return null;
-  if (view.capabilities.network) {
-    if (!SCRIPTS[experiment](script, leader)) return null;
-    awaitRecovery(script);
-  } else CALL_SCRIPTS[experiment]?.(script, isr.findLast((id) => id !== leader) ?? leader);
+  const subject = broker ?? subjectsOf(experiment, script.view).at(-1);
+  if (subject === undefined || obstacleTo(experiment, script.view, subject) !== null) return null;
+  if (!SCRIPTS[experiment](script, subject)) return null;
+  awaitRecovery(script);
   return copy.commands.slice(step);
 }

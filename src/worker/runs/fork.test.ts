@@ -68,8 +68,8 @@ test('of two replies that are due in one ms, the second stays on its way', async
   expect(run.forkedFrom?.frame).toBe(6);
   expect(run.undo).toBeNull();
   expect((await tab.ask({ type: 'nextEvent', after: frame })).ms).toBe(0);
-  const { changes } = await tab.ask({ type: 'outcome', at: frame });
-  expect(changes.filter((change) => change.includes('log end offset'))).toHaveLength(2);
+  const { frames } = await tab.ask({ type: 'frames', from: frame, to: frame + 1, columns: 8 });
+  expect(frames[0]?.view.brokers.map(({ log }) => log.endOffset)).toEqual([1, 1, 0]);
 });
 
 test('a branch inside the clock is stored, exported and taken back like any other', async () => {

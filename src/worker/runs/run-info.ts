@@ -1,5 +1,6 @@
 import { symptomFrame } from '#content/course/guides';
 import { captionOfEvents } from '#engine/story/caption';
+import { metGoalsOf } from '#engine/story/goals';
 import type { Grader } from '#lessons/grading';
 import type { StepNumber } from '#core/ids';
 import { last as newest } from '#core/vector';
@@ -62,6 +63,7 @@ export function runInfo(
       const way = { from: previous + 1, to: question.askedAt + 1 };
       return { ...question, leadUp: way.from < way.to ? captionOfEvents(track, way).text : null };
     }),
+    goals: run.kind === 'own' && run.scenarioId === null ? metGoalsOf(track.story) : {},
     conclusion: conclusionOf(taught, track),
     otherSettings: otherSettingsOf(track),
     tryIt: null,

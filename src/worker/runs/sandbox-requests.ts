@@ -1,3 +1,5 @@
+import type { TrackHandle } from '#engine/track-handle';
+import { demonstrationOf } from './demonstrations';
 import { experimentCommands } from './experiments';
 import { forkAt } from '#engine/fork';
 import type { ActiveRun } from './open-run';
@@ -12,13 +14,13 @@ import { LimitError } from '#core/model';
 /** Gives the commands of an experiment after frame `after`, and leaves the playhead there. */
 export async function runExperiment(
   { loader, runs }: RunContext,
-  { runId, after, experiment, partition }: Requests['experiment']['params'],
+  { runId, after, experiment, broker, partition }: Requests['experiment']['params'],
 ): Promise<ActiveRun> {
   const source = runs.get(runId);
   const { track } = source.open;
   const fork = forkAt(track, checkFrame(track, after, 'after'));
   const [first, ...rest] =
-    experimentCommands(partitionNamed(fork.track, partition), fork.step, experiment) ?? [];
+    experimentCommands(partitionNamed(fork.track, partition), fork.step, experiment, broker) ?? [];
   if (first === undefined) {
     throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
       reason: t.experimentNotPossible,
@@ -34,4 +36,13 @@ export async function runExperiment(
   }
   active.open.playhead = after;
   return active;
+}
+
+export function demonstrationResponse(
+  track: TrackHandle,
+  { goal, after, partition }: Requests['demonstration']['params'],
+): Requests['demonstration']['result'] {
+  const fork = forkAt(track, checkFrame(track, after, 'after'));
+  const commands = demonstrationOf(partitionNamed(fork.track, partition), fork.step, goal);
+  return { type: 'demonstration', commands };
 }

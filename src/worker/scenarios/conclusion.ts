@@ -1,4 +1,4 @@
-import { guidesOf } from '#content/course/guides';
+import { challengeControlsOf, guidesOf } from '#content/course/guides';
 import type { FrameIndex, StepNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import { lessonStepsOf, stepOfLabel } from '#lessons/check';
@@ -16,6 +16,7 @@ import type { ConclusionInfo } from '../protocol';
 const NO_CHALLENGE = {
   hasChallenge: false,
   hasSolution: false,
+  controls: null,
   task: '',
   hint: '',
   success: '',
@@ -107,6 +108,7 @@ export function conclusionOf(scenario: Scenario | null, track: TrackHandle): Con
     ...(!hasTakeaway && { takeaway: lessonStepsOf(scenario).at(-1)?.beat.text ?? '' }),
     hasChallenge: true,
     hasSolution: challenge.solution !== undefined,
+    controls: challengeControlsOf(id),
     parts,
     ...(progress.solvedReleased === true && { success: t().solvedReleased, parts: [] }),
     related,

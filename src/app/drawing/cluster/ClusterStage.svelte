@@ -40,6 +40,7 @@
     isOverview = false,
     clusterMarks,
     overlay,
+    controls,
     onswitch,
     focused,
   }: StageProps & PartitionSwitch = $props();
@@ -55,6 +56,9 @@
     get select() {
       return onselect;
     },
+    get toggleLink() {
+      return needs?.hasLinks === true ? controls?.onlink : undefined;
+    },
   });
 
   /** What has not changed stays the same object, so its nodes are not touched. */
@@ -63,7 +67,8 @@
   const frame = $derived(moment.frame);
   const before = $derived(moment.before?.cluster === undefined ? null : moment.before);
   const contents = $derived(keep('contents', gridContents(frame)));
-  const grid = $derived(gridOf({ width, height, scale, phone, ...contents }));
+  const needs = $derived(keep('needs', controls?.needs ?? null));
+  const grid = $derived(gridOf({ width, height, scale, phone, controls: needs, ...contents }));
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
   // Remembered scenes have words, so they last only as long as the language.
   const attention = $derived(
@@ -113,6 +118,7 @@
   const sliding = $derived(keep('sliding', slidingOf(slide, change)));
 </script>
 
+{@render controls?.layer(scene.controls, grid.scale)}
 <svg
   {id}
   class="stage"
@@ -182,7 +188,7 @@
   </g>
   {@render clusterMarks?.(scene.cards)}
   {#each scene.links as link (link.key)}<Wire wire={link} />{/each}
-  {#each scene.links as link (link.key)}<Link {link} />{/each}
+  {#each scene.links as link (link.key)}<Link {link} wires={[link]} />{/each}
   {#each labels as label, index (index)}<Label {label} />{/each}
   <Flights fetches={[]} {requests} />
   {@render overlay?.({

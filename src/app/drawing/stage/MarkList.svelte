@@ -261,7 +261,7 @@
             }}
             <Wire
               wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }}
-            /><Link {link} />
+            /><Link {link} wires={[]} />
           {/if}
         </svg>
       </span>

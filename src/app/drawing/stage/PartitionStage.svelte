@@ -30,6 +30,7 @@
     wording,
     marks,
     overlay,
+    controls,
     onswitch,
     focused,
     opened,
@@ -40,7 +41,10 @@
 
   const frame = $derived(moment.frame);
   const contents = $derived(keep('contents', contentsOf(frame, internals)));
-  const layout = $derived(stageLayout({ width, height, scale, keepsScale, phone, ...contents }));
+  const needs = $derived(keep('needs', controls?.needs ?? null));
+  const layout = $derived(
+    stageLayout({ width, height, scale, keepsScale, phone, controls: needs, ...contents }),
+  );
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
   // Remembered scenes have words, so they last only as long as the language.
   const attention = $derived(
@@ -75,6 +79,7 @@
   const trails = $derived(hasTrails ? trailsTo(moment, layout) : []);
 </script>
 
+{@render controls?.layer(picture.controls, layout.scale)}
 <StageDrawing
   {layout}
   {picture}
@@ -86,6 +91,7 @@
   {selection}
   {onselect}
   {onwindow}
+  onlink={needs?.hasLinks === true ? controls?.onlink : undefined}
 >
   {#if scene.bar !== null}
     <PartitionBar

@@ -9,7 +9,7 @@
   import type { Picture } from './layout/picture';
   import { rowRadius } from './layout/rows';
   import Condition from './marks/Condition.svelte';
-  import { setStage } from './marks/context';
+  import { setStage, type StageContext } from './marks/context';
   import Card from './marks/Card.svelte';
   import Comparison from './marks/Comparison.svelte';
   import FetchLine from './marks/FetchLine.svelte';
@@ -44,6 +44,7 @@
     /** Without it, nothing can be selected. */
     readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
     readonly onwindow?: ((offset?: number) => void) | undefined;
+    readonly onlink?: StageContext['toggleLink'];
     /** More marks, drawn on the lanes and under the labels. */
     readonly children?: Snippet;
     /** More marks, drawn over everything else. */
@@ -60,6 +61,7 @@
     selection = { kind: 'frame' },
     onselect,
     onwindow,
+    onlink,
     children,
     above,
   }: Props = $props();
@@ -77,6 +79,9 @@
     },
     get select() {
       return onselect;
+    },
+    get toggleLink() {
+      return onlink;
     },
   });
 
@@ -155,7 +160,7 @@
   {/each}
   {#each progress as each, index (index)}<FollowerProgress progress={each} />{/each}
   {#each watermarks as watermark, place (watermarkKeys[place])}<Watermark {watermark} />{/each}
-  {#each links as link (link.key)}<Link {link} />{/each}
+  {#each links as link (link.key)}<Link {link} wires={picture.wires} />{/each}
   {#each labels as label, index (index)}
     {#if label.key === 'isr'}
       <Selectable

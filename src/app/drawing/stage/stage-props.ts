@@ -1,9 +1,11 @@
 import type { Snippet } from 'svelte';
+import type { EndPoint } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { Selection } from '#core/model';
 import type { Moment } from '../../run/moment';
-import type { Box, Point } from '../../ui/layout/geometry';
+import type { Anchor, Box, Point } from '../../ui/layout/geometry';
 import type { Card } from './layout/cards';
+import type { ControlNeeds, ControlPlace } from './layout/controls';
 import type { StagePlaces } from './layout/places';
 import type { Scene } from './layout/scene';
 import type { Wording } from './layout/wording';
@@ -31,6 +33,8 @@ export interface StageProps {
   readonly clusterMarks?: Snippet<[readonly Card[]]>;
   /** More marks in either view, drawn over everything else. */
   readonly overlay?: Snippet<[StagePlaces]>;
+  /** The page's controls: what the stage keeps room for, and the layer that puts them there. */
+  readonly controls?: StageControls | undefined;
   readonly selection?: Selection;
   /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. Without it, the stage is a picture. */
   readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
@@ -38,6 +42,14 @@ export interface StageProps {
   readonly onwindow?: (offset?: number) => void;
   /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */
   readonly onpartition?: (name: string | null) => void;
+}
+
+export interface StageControls {
+  readonly needs: ControlNeeds;
+  /** HTML over the stage. It gets the places, and the pixels for each of their units. */
+  readonly layer: Snippet<[places: readonly ControlPlace[], scale: number]>;
+  /** Called for a click on a wire, if links have controls. */
+  readonly onlink: (link: Record<'from' | 'to', EndPoint>, anchor: Anchor) => void;
 }
 
 /** Where a column of the cluster view lies, in shares of the stage's width. */

@@ -1,7 +1,7 @@
 /** What the page stores, apart from talks. The worker has the runs and the lessons. */
 import { pageTools } from '../../run/page-tool';
 import type { WorkKind } from '../../run/work-kind';
-import { ANSWERS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
+import { ANSWERS_KEY, GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { mergeOf } from '../../ui/saved-work/migration';
 import { fieldsOf } from '../../ui/saved-work/parse';
 import { allWork as t } from './messages/all-work';
@@ -9,6 +9,11 @@ import { allWork as t } from './messages/all-work';
 const fields = {
   isValid: (text: string) => Object.keys(fieldsOf(text)).length > 0,
   itemsOf: (text: string) => Object.entries(fieldsOf(text)).map((field) => JSON.stringify(field)),
+};
+
+const words = {
+  isValid: (text: string) => /^[\w -]+$/.test(text),
+  itemsOf: (text: string) => text.split(' '),
 };
 
 /** Two browsers combine these as two releases do. */
@@ -20,12 +25,8 @@ function kindAt(key: string): Pick<WorkKind, 'keys' | 'combine'> {
 export const OWN_KINDS: readonly WorkKind[] = [
   { ...kindAt(PROGRESS_KEY), ...fields, label: (count) => t().progress(count) },
   { ...kindAt(ANSWERS_KEY), ...fields, label: (count) => t().answers(count) },
-  {
-    ...kindAt(SOLVED_KEY),
-    isValid: (text) => /^[\w -]+$/.test(text),
-    itemsOf: (text) => text.split(' '),
-    label: (count) => t().challenges(count),
-  },
+  { ...kindAt(SOLVED_KEY), ...words, label: (count) => t().challenges(count) },
+  { ...kindAt(GOALS_KEY), ...words, label: (count) => t().goals(count) },
 ];
 
 /** Including those of the tools. */

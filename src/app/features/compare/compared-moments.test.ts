@@ -15,7 +15,7 @@ test('where one log lacks a record that is just arriving, that run is a still wi
     await session.perform(command);
     await session.seek(session.lastFrame);
   }
-  await session.open({ type: 'experiment', experiment: 'isolatedLeader', after: session.index });
+  await session.open({ type: 'experiment', experiment: 'lostDisk', after: session.index });
   const run = defined(session.run).runId;
   const source = { kind: 'changes', run, changes: { 'producer.acks': 'all' } } as const;
   const { comparison: info } = await session.request({ type: 'openComparison', source });

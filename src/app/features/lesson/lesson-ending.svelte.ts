@@ -43,10 +43,6 @@ export class LessonEnding {
     return last?.frame === session.lastFrame && !['advanceClock', 'runUntil'].includes(last.label);
   });
 
-  /** An author's solution can use commands that the stage's menus do not have. */
-  readonly offersAllCommands: boolean = $derived(
-    this.part === 'challenge' && this.conclusion?.hasSolution === true,
-  );
   /** Those of MiniKafka's chapter that start from this lesson. */
   readonly exercises: readonly ExerciseSummary[] = $derived.by(() => {
     const { run, catalogue } = this.context.session;

@@ -214,15 +214,7 @@
         {#each REFERENCE as page (page)}<li><a href="#/{page}">{contentTitle(page)}</a></li>{/each}
       </ul>
       <section class="card flush divided">
-        <RunList
-          runs={catalogue.runs}
-          openId={run?.runId ?? null}
-          onrun={runs.openRun}
-          onexport={runs.exportRun}
-          ondelete={(runId: string) => {
-            dialogs.open({ kind: 'confirm-delete', runId });
-          }}
-        />
+        <RunList />
       </section>
       <AllWork />
     </div>

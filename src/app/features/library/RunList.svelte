@@ -1,21 +1,15 @@
 <script lang="ts">
   import { library as t } from './messages/library';
   import type { RunSummary } from '#worker/protocol/index';
+  import { getRunContext } from '../../run/context';
+  import { getUiContext } from '../../ui/context';
   import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
 
-  const {
-    runs,
-    openId,
-    onrun,
-    onexport,
-    ondelete,
-  }: {
-    runs: readonly RunSummary[];
-    openId: string | null;
-    onrun: (runId: string) => void;
-    onexport: (runId: string) => void;
-    ondelete: (runId: string) => void;
-  } = $props();
+  /** The user's stored runs. Alone in a dialog, the list has that dialog's title and does not fold. */
+  const { isAlone = false }: { isAlone?: boolean } = $props();
+  const { session, runs: actions } = getRunContext();
+  const { dialogs } = getUiContext();
+  const runs = $derived(session.catalogue?.runs ?? []);
   const openFiles = getFileOpener();
   const saved = $derived(runs.filter(({ isAttempt }) => !isAttempt));
   const attempts = $derived(runs.filter(({ isAttempt }) => isAttempt));
@@ -28,10 +22,10 @@
         <button
           type="button"
           class="item"
-          aria-current={openId === own.runId ? 'true' : undefined}
+          aria-current={session.run?.runId === own.runId ? 'true' : undefined}
           title={own.problem ?? t().commandCount(own.steps)}
           onclick={() => {
-            onrun(own.runId);
+            actions.openRun(own.runId);
           }}
         >
           {#if own.problem !== null}<b class="error" aria-hidden="true">!</b>{/if}
@@ -43,7 +37,7 @@
           aria-label={t().saveRun(own.title)}
           title={t().saveTooltip}
           onclick={() => {
-            onexport(own.runId);
+            actions.exportRun(own.runId);
           }}
         >
           ↓
@@ -54,7 +48,7 @@
           aria-label={t().deleteRun(own.title)}
           title={t().deleteTooltip}
           onclick={() => {
-            ondelete(own.runId);
+            dialogs.open({ kind: 'confirm-delete', runId: own.runId });
           }}
         >
           ×
@@ -67,7 +61,7 @@
 {/snippet}
 
 <details open>
-  <summary><b>{t().myRuns}</b> <span class="badge">{saved.length}</span></summary>
+  <summary hidden={isAlone}><b>{t().myRuns}</b> <span class="badge">{saved.length}</span></summary>
   {@render list(saved)}
   <label class="field muted">
     <span>{t().openFile}</span>
@@ -91,7 +85,7 @@
 <style>
   .own {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 28px 28px;
+    grid-template-columns: minmax(0, 1fr) var(--row-height) var(--row-height);
   }
   summary,
   .muted {

@@ -1,14 +1,22 @@
+import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
 import type { RunInfo } from '#worker/protocol/index';
-import { PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
+import { GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { fieldsOf, joinWords } from '../../ui/saved-work/parse';
 import { savedWork } from '../../ui/saved-work/store.svelte';
 
 /** How far a scenario was taken: never opened, begun, seen to its end. */
 export type Progress = 'new' | 'begun' | 'finished';
 
-/** How far the user has got in each scenario. Progress shows once it is stored. */
+/** How far the user has got in each scenario, and with the sandbox's goals. Progress shows once it is stored. */
 export class LessonProgress {
   private readonly progress = $derived.by(() => fieldsOf(this.work.readSettled(PROGRESS_KEY)));
+
+  /** The sandbox's goals that any run has met, in the order of their meeting. */
+  readonly metGoals: readonly SandboxGoal[] = $derived.by(() =>
+    (this.work.read(GOALS_KEY)?.split(' ') ?? []).flatMap((id) =>
+      SANDBOX_GOALS.filter((goal) => goal === id),
+    ),
+  );
 
   constructor(private readonly work = savedWork) {}
 
@@ -21,8 +29,12 @@ export class LessonProgress {
     return this.work.readSettled(SOLVED_KEY)?.split(' ').includes(scenarioId) ?? false;
   }
 
-  /** Notes that frame `index` of a scenario's run was seen. */
+  /** Notes that frame `index` of a run was seen. */
   readonly saw = (run: RunInfo | null, index: number): void => {
+    const goals = SANDBOX_GOALS.filter(
+      (goal) => index >= (run?.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
+    );
+    if (goals.length > 0) this.work.update(GOALS_KEY, (met) => joinWords(met, ...goals));
     const scenarioId = run?.scenarioId ?? null;
     if (run === null || scenarioId === null) return;
     if (index >= (run.conclusion?.solvedAt ?? Infinity))

@@ -4,12 +4,14 @@
   import { getRunContext } from '../../run/context';
   import { shownFrame } from '../../run/motion';
   import CommandMenu from './CommandMenu.svelte';
+  import { experimentMenus } from './experiment-menu';
   import { inClusterView, menuOf } from './menu';
   import { callItem } from './menu-item';
   import { actionMenu as t } from './messages/action-menu';
 
   /** The menu of what the user clicked on the stage. `Selector.activate` opens it. */
-  const { session, selector } = getRunContext();
+  const context = getRunContext();
+  const { session, selector } = context;
   /** The distance between the click and the menu, in px. A message's label must stay in view. */
   const CLEARANCE = { x: 10, y: 10 };
   const MESSAGE_CLEARANCE = { x: 170, y: 60 };
@@ -36,6 +38,7 @@
     {title}
     items={[
       ...(frame.cluster === undefined ? items : inClusterView(items)),
+      ...(session.run?.scenarioId === null ? experimentMenus(selection, frame, context) : []),
       callItem(t().inspect, inspect),
     ]}
     anchor={{

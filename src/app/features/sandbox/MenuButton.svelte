@@ -7,15 +7,16 @@
     readonly title: string;
     /** Called only while the menu is open. */
     readonly items: () => readonly MenuItem[];
-    readonly isPrimary?: boolean;
+    /** The label alone would not say what the menu is. */
+    readonly isNamedByTitle?: boolean;
   }
-  const { label, title, items, isPrimary = false }: Props = $props();
+  const { label, title, items, isNamedByTitle = false }: Props = $props();
   let anchor = $state.raw<DOMRect | null>(null);
 </script>
 
 <button
   type="button"
-  class:primary={isPrimary}
+  aria-label={isNamedByTitle ? title : undefined}
   aria-haspopup="menu"
   aria-expanded={anchor !== null}
   onclick={({ currentTarget }) => {

@@ -1,5 +1,5 @@
 import type { CommandType } from '#core/command';
-import { commandName, modelOf, offeredCommand, offeredTypes } from '#models/index';
+import { commandName, modelOf, offeredTypes } from '#models/index';
 import { typeOf } from '#models/common/command-definition';
 
 /** The offered commands whose name contains `filter`, in the model's groups. Empty groups are left out. */
@@ -17,9 +17,4 @@ export function groupsOf(
       types: matching.filter((type) => group.commands.some((command) => typeOf(command) === type)),
     }))
     .filter(({ types }) => types.length > 0);
-}
-
-/** The commands that the sandbox bar lists by name, in order. */
-export function quickCommands(modelId: string): readonly CommandType[] {
-  return offeredTypes(modelId).filter((type) => offeredCommand(modelId, type).quick);
 }

@@ -1,4 +1,5 @@
-import type { CommandType } from '#core/command';
+import type { ProducerClientView } from '#core/clients-view';
+import type { Command, CommandType } from '#core/command';
 import type { BrokerId, EndPoint, NodeId } from '#core/ids';
 import type { Selection } from '#core/model';
 import {
@@ -288,21 +289,27 @@ function producerItems(value: string, { clients }: View): readonly MenuItem[] {
   const handMade = produceItems(value);
   const producers = clients?.producers ?? [];
   if (producers.length === 0) return handMade;
-  // A record's id counts within its partition, so with several the producers' totals take its place.
-  const sentToAll = producers.reduce((sum, { sent = 0 }) => sum + sent, 0);
   return [
-    ...producers.map(({ name: client, intervalMs, records }) =>
-      commandItem(producers.length === 1 ? t().sendRecord : t().sendRecordFrom(client), {
-        type: 'send',
-        client,
-        // A lesson names its records itself, so the producer's own names would start at “a” again.
-        ...(intervalMs === 0 && {
-          value: nextRecordValue(Math.max(sentToAll, (records.at(-1)?.id ?? -1) + 1), {}),
-        }),
-      }),
+    ...producers.map((producer) =>
+      commandItem(
+        producers.length === 1 ? t().sendRecord : t().sendRecordFrom(producer.name),
+        sendCommand(producer, producers),
+      ),
     ),
     submenu(t().requestWithoutRetries, handMade),
   ];
+}
+
+export function sendCommand(
+  { name: client, intervalMs, records }: ProducerClientView,
+  all: readonly ProducerClientView[],
+): Command {
+  if (intervalMs > 0) return { type: 'send', client };
+  // A record's id counts within its partition, so with several the producers' totals take its place.
+  const sentToAll = all.reduce((sum, { sent = 0 }) => sum + sent, 0);
+  // A lesson names its records itself, so the producer's own names would start at “a” again.
+  const value = nextRecordValue(Math.max(sentToAll, (records.at(-1)?.id ?? -1) + 1), {});
+  return { type: 'send', client, value };
 }
 
 function consumerItems({ capabilities, partition }: View): readonly MenuItem[] {

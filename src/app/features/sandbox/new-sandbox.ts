@@ -14,13 +14,19 @@ interface Sandbox {
 
 /** What a sandbox of a model starts with. MiniKafka has no clients, and makes its own calls in live play. */
 export function newSandbox(modelId = 'kafka'): Sandbox {
-  const { name, defaultConfig, capabilities } = basicsOf(modelId);
+  const { defaultConfig, capabilities } = basicsOf(modelId);
   const clients = {
     producers: [{ client: 'producer', intervalMs: SEND_INTERVAL_MS }],
     consumers: [{ client: 'consumer', config: { 'auto.offset.reset': 'earliest' }, polling: true }],
   };
   const config = capabilities.network ? { ...defaultConfig, clients } : defaultConfig;
-  return { modelId, config, title: t().newRunTitle(name) };
+  return { modelId, config, title: sandboxTitle(modelId, config) };
+}
+
+export function sandboxTitle(modelId: string, config: ClusterConfig): string {
+  const { name, partitions } = basicsOf(modelId);
+  const isCluster = (partitions?.keysFor(config).length ?? 0) > 1;
+  return isCluster ? t().newClusterTitle : t().newRunTitle(name);
 }
 
 /** A Kafka sandbox with several partitions. */

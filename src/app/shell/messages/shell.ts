@@ -39,6 +39,8 @@ export const shell = messages('shell', {
   mainNavigation: 'Main',
   showSpaceTime: 'Space-time view',
   showStage: 'Stage view',
+  undo: 'Undo',
+  runUntil: 'Run the clock until…',
   undoCommand: (name: string) => `Undo: ${name}`,
   redoCommand: (name: string) => `Redo: ${name}`,
   runCommand: 'Run a command…',
@@ -54,7 +56,7 @@ export const shell = messages('shell', {
   frameNumber: (index: Value) => `Frame ${index}.`,
   languageItem: 'Switch to Chinese',
   otherLanguageName: '中文',
-  clickToAct: 'Click a broker to crash, pause or disconnect it.',
+  tapToAct: 'Tap a broker, the producer, the ISR or a wire.',
   search: 'Search',
   sections: 'Sections of the site',
   languageNotLoaded:

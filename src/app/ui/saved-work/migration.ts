@@ -8,7 +8,7 @@
 import { shortHash } from '#core/short-hash';
 import { readSaved, savedNames, writeSaved } from '../local-storage';
 import type { Texts } from './database';
-import { ANSWERS_KEY, PLAYLIST_START, PROGRESS_KEY, SOLVED_KEY } from './keys';
+import { ANSWERS_KEY, GOALS_KEY, PLAYLIST_START, PROGRESS_KEY, SOLVED_KEY } from './keys';
 import { fieldsOf, joinWords } from './parse';
 
 /** The playlists that were copied. This list tells a playlist that an old tab deleted from a cleared localStorage. */
@@ -26,6 +26,7 @@ const MERGES = Object.entries<Merge>({
   [ANSWERS_KEY]: (stored, original) =>
     JSON.stringify({ ...fieldsOf(original), ...fieldsOf(stored) }),
   [SOLVED_KEY]: joinWords,
+  [GOALS_KEY]: joinWords,
   'isrscope.exercise-homework ': joinWords,
   'isrscope.drill/1 ': (stored, original) =>
     (fieldsOf(stored)['solution'] ?? null) === null ? original : stored,

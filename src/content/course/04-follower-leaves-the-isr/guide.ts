@@ -4,6 +4,7 @@ import { texts as t } from './messages/follower-leaves-the-isr';
 export const guide = (): LessonGuide => ({
   symptom: 'lagging',
   withoutFigure: ['healthy'],
+  controls: ['link', 'send'],
   challenge: [
     {
       nudge: t().removedByLeaderNudge,

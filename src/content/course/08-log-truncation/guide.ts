@@ -4,6 +4,7 @@ import { texts as t } from './messages/log-truncation';
 export const guide = (): LessonGuide => ({
   symptom: 'isolated',
   withoutFigure: ['healthy'],
+  controls: ['crash', 'restart', 'pause', 'link', 'send', 'acks'],
   challenge: [
     {
       nudge: t().truncateNudge,

@@ -4,6 +4,7 @@ import { texts as t } from './messages/restarting-a-cluster';
 export const guide = (): LessonGuide => ({
   symptom: 'starting',
   withoutFigure: ['writes'],
+  controls: ['restart'],
   challenge: [
     { label: t().firstStoppedLabel, nudge: t().firstStoppedNudge, moves: [shutDown(1)] },
     { label: t().firstBackLabel, nudge: t().firstBackNudge, moves: [start(1)] },

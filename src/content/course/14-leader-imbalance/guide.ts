@@ -3,6 +3,7 @@ import { texts as t } from './messages/leader-imbalance';
 
 export const guide = (): LessonGuide => ({
   symptom: 'shutdown',
+  controls: ['restart'],
   challenge: [
     {
       nudge: t().preferredLeadersNudge,

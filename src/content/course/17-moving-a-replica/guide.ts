@@ -3,6 +3,7 @@ import { texts as t } from './messages/moving-a-replica';
 
 export const guide = (): LessonGuide => ({
   symptom: 'data',
+  controls: [],
   challenge: [
     {
       label: t().movedLabel,

@@ -34,7 +34,6 @@ export const NETWORK_COMMANDS = [
       holds: holdsInput(),
     }),
     checkForm: differentEnds,
-    quick: true,
   }),
 
   defineCommand({

@@ -29,7 +29,6 @@ export const PROCESS_COMMANDS = [
       keep: { label: t().keepLabel, hint: t().keepHint, min: 0 },
     }),
     checkForm: (command) => onlyForBrokers(command, ['keep']),
-    quick: true,
   }),
 
   defineCommand({
@@ -76,7 +75,6 @@ export const PROCESS_COMMANDS = [
       unfenceMs: { label: t().unfenceLabel, hint: t().unfenceHint },
     }),
     checkForm: (command) => onlyForBrokers(command, ['registerMs', 'unfenceMs']),
-    quick: true,
   }),
 
   defineCommand({

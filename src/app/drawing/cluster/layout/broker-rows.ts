@@ -1,8 +1,10 @@
 /** A broker's row: its name, its state, its disks, its faults, and the load of the partitions that it leads. */
+import { thingOf } from '#core/control';
 import type { BrokerId } from '#core/ids';
 import { hasHalted } from '#core/log-dir-view';
 import type { FrameData, PartitionSummary } from '#worker/protocol/index';
-import type { Box } from '../../../ui/layout/geometry';
+import { middleOf, type Box } from '../../../ui/layout/geometry';
+import { widthTakenBy, type ControlPlace } from '../../stage/layout/controls';
 import { faultWordings } from '../../stage/layout/faults';
 import {
   headIn,
@@ -26,6 +28,7 @@ export interface RowMark {
   /** Of its process, its disks or its links. */
   readonly hasFault: boolean;
   readonly head: Head;
+  readonly controls: ControlPlace;
   /** The name of its load. */
   readonly texts: readonly Text[];
   readonly disks: readonly DiskMark[];
@@ -52,7 +55,8 @@ export function rowMark(
   const { frame, partitions, grid, box } = given;
   const { view, staging } = frame;
   const { brokerId, state } = broker;
-  const { headWidth: width } = grid;
+  const { headWidth, rowControls } = grid;
+  const width = headWidth - widthTakenBy(rowControls);
   const status = processStatus(frame, broker);
   const wordings = faultWordings(view, brokerId).map((words) => words.join(' '));
   const leads = partitions.filter(({ leader }) => leader === brokerId).length;
@@ -83,7 +87,7 @@ export function rowMark(
       : [{ text: t().leads(leads), tone: 'ink2' } as const]),
   ];
   const shelf = {
-    x: box.x + width,
+    x: box.x + headWidth,
     y: box.y + 2,
     width: grid.diskStrip - 4,
     height: box.height - 4,
@@ -92,6 +96,13 @@ export function rowMark(
     brokerId,
     box,
     state,
+    controls: {
+      key: thingOf(brokerId),
+      isFree: rowControls !== null,
+      box: rowControls
+        ? { x: box.x + width, y: middleOf(box) - rowControls.height / 2, ...rowControls }
+        : box,
+    },
     hasFault: hasFault || state !== 'running',
     head: headIn(words, {
       ...broker,

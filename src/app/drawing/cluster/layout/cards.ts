@@ -16,6 +16,7 @@ import {
 } from '../../stage/layout/cards';
 import { consumerContent, plainRow, producerContent } from '../../stage/layout/clients';
 import { controllerContent } from '../../stage/layout/controller';
+import { linesHeight } from '../../stage/layout/controls';
 import { describeControllerState } from '../../stage/layout/describe';
 import type { Line } from '../../stage/layout/labels';
 import { isDown, seconds, type View } from '../../stage/layout/replicas';
@@ -135,6 +136,7 @@ function producerCard(frame: FrameData, { partitions, grid, isAtRest }: CardsCon
   const content = {
     ...named,
     subtitle: staging.use === 'lesson' ? null : named.subtitle,
+    controlsHeight: linesHeight(grid.controls, grid.scale, grid.controls?.producer ?? 0),
     rows: named.priority === undefined ? (settingRows(view, partitions) ?? rows) : rows,
   };
   if (routes.size === 0) return placed(content, box);
@@ -278,6 +280,7 @@ function controllerOf(frame: FrameData, partitions: Partitions, grid: Grid): Car
     ]),
     rows: isStrip && throttle.length + countdowns.length > 0 ? urgent : all,
     priority: byPriority.map(({ key }) => key),
+    controlsHeight: linesHeight(grid.controls, grid.scale, grid.controls?.controller ?? 0),
   };
 }
 

@@ -12,7 +12,13 @@
  */
 import { sum } from 'd3';
 import type { BrokerId } from '#core/ids';
-import { bottomOf, clamp, rightOf, type Box } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, rightOf, type Box, type Size } from '../../../ui/layout/geometry';
+import {
+  linesHeight,
+  rowControlSizes,
+  widthTakenBy,
+  type ControlNeeds,
+} from '../../stage/layout/controls';
 import { widthOf } from '../../stage/layout/labels';
 import { READABLE_SCALE, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
 import { stage } from '../../stage/messages/stage';
@@ -20,7 +26,7 @@ import { headingStyle, type HeadingStyle } from './headings';
 
 export interface GridSize extends Pick<
   StageSize,
-  'width' | 'height' | 'scale' | 'phone' | 'brokers'
+  'width' | 'height' | 'scale' | 'phone' | 'brokers' | 'controls'
 > {
   /** The partitions, by index. */
   readonly names: readonly string[];
@@ -54,6 +60,9 @@ export interface Grid extends Record<'producer' | 'consumer' | 'controller', Box
   readonly heading: HeadingStyle;
   /** The room for a broker's name and state, at the left end of its row. */
   readonly headWidth: number;
+  readonly controls: ControlNeeds | null;
+  /** The room for a broker's controls, at the end of its head; null if there is none. */
+  readonly rowControls: Size | null;
   /** The widths of the zones' names before the rows, and of the disks after each head; 0 if they have no room. */
   readonly zoneStrip: number;
   readonly diskStrip: number;
@@ -193,11 +202,25 @@ export function gridOf(size: GridSize): Grid {
   const rowHeight = (room.height - LEAST.heading) / brokers.length;
   const { zoneStrip, diskStrip } = stripsOf(size, { width: room.width, rowHeight: rowHeight + 2 });
   const shared = room.width - zoneStrip - diskStrip;
-  const headWidth = headWidthOf(names.length, {
-    width: shared,
-    rowHeight,
-    namesZone: zones.length > 0 && zoneStrip === 0,
-  });
+  const { controls = null } = size;
+  const isBeside = arrangement === 'wide' || arrangement === 'side';
+  const sizes = controls !== null && isBeside ? rowControlSizes(controls, scale) : [];
+  const [rowControls = null] = [PITCH.roomy, PITCH.log].flatMap((least) =>
+    sizes.filter(
+      (own) =>
+        !own.isBelow &&
+        own.height <= rowHeight - 6 &&
+        shared - own.width - HEAD.plain >= names.length * least,
+    ),
+  );
+  const controlsWidth = widthTakenBy(rowControls);
+  const headWidth =
+    controlsWidth +
+    headWidthOf(names.length, {
+      width: shared - controlsWidth,
+      rowHeight,
+      namesZone: zones.length > 0 && zoneStrip === 0,
+    });
   const widths = columnWidths(size, shared - headWidth);
   const pitch = Math.min(...widths);
   const isTight = rowHeight < 76;
@@ -209,7 +232,6 @@ export function gridOf(size: GridSize): Grid {
     (bottomOf(room) - y + gap) / brokers.length,
   );
   const area = { ...room, y, height: brokers.length * rowPitch - gap };
-  const isBeside = arrangement === 'wide' || arrangement === 'side';
   return {
     scale,
     width,
@@ -234,6 +256,8 @@ export function gridOf(size: GridSize): Grid {
     })),
     heading,
     headWidth,
+    controls,
+    rowControls,
     zoneStrip,
     diskStrip,
     ...replicaOf(pitch, rowPitch),
@@ -247,14 +271,14 @@ export function gridOf(size: GridSize): Grid {
         : 0,
     ...cardPlaces(
       { arrangement, width, height: height - (arrangement === 'wide' ? corner : 0), area },
-      size.hasConsumer,
+      { ...size, producerControls: linesHeight(controls, scale, controls?.producer ?? 0) },
     ),
   };
 }
 
 function cardPlaces(
   { arrangement, width, height, area }: Pick<Grid, 'arrangement' | 'width' | 'height' | 'area'>,
-  hasConsumer: boolean,
+  { hasConsumer, producerControls }: { hasConsumer: boolean; producerControls: number },
 ): Pick<Grid, 'producer' | 'consumer' | 'controller'> {
   const under = (box: Box, own: number): Box => ({ ...box, y: bottomOf(box) + 8, height: own });
   switch (arrangement) {
@@ -263,7 +287,10 @@ function cardPlaces(
       const clients = { x: GUTTER, y: area.y, width: CARD.client };
       const producer = {
         ...clients,
-        height: Math.min(hasConsumer ? 216 : 300, down - (hasConsumer ? 112 : 0)),
+        height: Math.min(
+          (hasConsumer ? 216 : 300) + producerControls,
+          down - (hasConsumer ? 112 : 0),
+        ),
       };
       return {
         producer,

@@ -67,6 +67,7 @@ export function linkMarks(view: View, grid: Grid): readonly (LinkMark & Wire)[] 
     return {
       ...(oneWay && isAlone && state !== 'slow' && { direction }),
       key: `${from} ${to}`,
+      ends: [from, to],
       from,
       to,
       state,

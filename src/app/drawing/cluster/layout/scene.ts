@@ -4,6 +4,12 @@ import type { BrokerId } from '#core/ids';
 import type { FrameData, PartitionSummary, WholeCluster } from '#worker/protocol/index';
 import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
 import type { Card } from '../../stage/layout/cards';
+import {
+  cardControlPlaces,
+  CONTROL,
+  controlSize,
+  type ControlPlace,
+} from '../../stage/layout/controls';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { widthOf, type Text } from '../../stage/layout/labels';
 import type { LinkMark, Wire } from '../../stage/layout/links';
@@ -47,6 +53,7 @@ export interface ClusterScene {
   readonly links: readonly (LinkMark & Wire)[];
   /** Says that columns can be opened, where there is room for it. */
   readonly hint: readonly Text[];
+  readonly controls: readonly ControlPlace[];
 }
 
 interface SceneLook {
@@ -155,11 +162,12 @@ export function clusterScene(frame: FrameData, grid: Grid, emphasis: Emphasis): 
   const { partitions } = clusterOf(frame);
   const cards = cardsOf(withAllClients(frame), { partitions, grid, isAtRest: emphasis.isStop });
   const names = partitions.map(({ name }) => name);
+  const rows = view.brokers.flatMap((broker) => {
+    const row = rowOf(grid, broker.brokerId);
+    return row === undefined ? [] : rowMark(broker, { frame, partitions, grid, box: row.box });
+  });
   return {
-    rows: view.brokers.flatMap((broker) => {
-      const row = rowOf(grid, broker.brokerId);
-      return row === undefined ? [] : rowMark(broker, { frame, partitions, grid, box: row.box });
-    }),
+    rows,
     topics: grid.heading.nameSize === null ? topicHeadings(names, grid.columns) : [],
     columns: columnsOf(frame, grid, look),
     zones: zoneBands(view, grid),
@@ -167,7 +175,24 @@ export function clusterScene(frame: FrameData, grid: Grid, emphasis: Emphasis): 
     cards,
     links: linkMarks(view, grid),
     hint: hintOf(grid, cards),
+    controls: [
+      ...cardControlPlaces(cards),
+      ...minimumPlace(grid),
+      ...rows.map((row) => row.controls),
+    ],
   };
+}
+
+/** The minimum's buttons stand under the key to the ISR, where there is room for them. */
+function minimumPlace(grid: Grid): readonly ControlPlace[] {
+  const { controls, scale, area, headWidth } = grid;
+  if (controls?.hasMinimum !== true) return [];
+  const height = controlSize(controls, scale);
+  const key = isrKeyOf(grid).box;
+  const box = { x: key.x, y: bottomOf(key) + 6, width: 2 * height + CONTROL.minimum, height };
+  return box.width <= headWidth && bottomOf(box) < area.y
+    ? [{ key: 'isr', box, isFree: true }]
+    : [];
 }
 
 function isrKeyOf({ area, columns: [first = area] }: Grid): ClusterScene['isrKey'] {

@@ -43,6 +43,8 @@ export interface CardContent {
   readonly priority?: readonly string[];
   /** The card stays high enough for this many rows. */
   readonly leastRows?: number;
+  /** The height to keep free under the title for the page's controls, if a row still fits then. */
+  readonly controlsHeight?: number;
 }
 
 export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'>, Tweened {
@@ -58,7 +60,11 @@ export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tw
   readonly box: Box;
   readonly heading: readonly Text[];
   readonly rows: readonly PlacedRow[];
+  readonly controls?: Box;
 }
+
+/** The height of a title and one row. */
+const LEAST_WITHOUT_CONTROLS = 63;
 
 function titleOf({ title }: CardContent): Line {
   return { text: title, bold: true };
@@ -79,7 +85,12 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   };
   const heading = [title];
   let y = title.y + (isSmall ? 9 : 15);
-  if (subtitle !== null) {
+  const { controlsHeight = 0 } = content;
+  const hasControls = controlsHeight > 0 && box.height >= LEAST_WITHOUT_CONTROLS + controlsHeight;
+  const controls = hasControls && { ...inner, y: y + 2, height: controlsHeight };
+  if (hasControls) y += controlsHeight + 2;
+  // The producer's controls show its acks and its rate.
+  if (subtitle !== null && !(hasControls && name === 'producer')) {
     if (widthOf(title) + widthOf(subtitle) + 8 <= inner.width) {
       heading.push({ ...subtitle, x: inner.x + inner.width, y: title.y + 1, anchor: 'end' });
     } else if (!isSmall) {
@@ -140,7 +151,8 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     ? Math.min(box.height, y + (rows.length === 0 ? 7 : 10) - box.y)
     : box.height;
   const own = { ...box, height };
-  return { key: name, name, description, selection, box: own, heading, rows, holdsWords: true };
+  const card = { key: name, name, description, selection, box: own, heading, rows };
+  return { ...card, holdsWords: true, ...(controls && { controls }) };
 }
 
 function extraHeight({ bar, value }: Row): number {

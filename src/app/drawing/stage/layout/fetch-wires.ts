@@ -44,6 +44,8 @@ export interface FetchWire {
   readonly end: Point | null;
   /** The place for the sign of a fault. */
   readonly sign: Point | null;
+  /** The place for the handle of a healthy link: at its corner, or where it leaves the follower's row. */
+  readonly handle: Point;
 }
 
 /** How much of a row the fetches leave to its labels: where its log's level and its progress are free from, and its notes end. */
@@ -220,6 +222,10 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
         line: rounded([home, corner, { ...target, x }, target]),
         link: rounded([home, corner, edge]),
         sign: isCutOff ? edge : pair.sign,
+        handle:
+          x - home.x > columns.cellWidth / 2
+            ? corner
+            : { x, y: isBelow ? from.box.y - 2 : bottomOf(from.box) },
       };
     });
   });

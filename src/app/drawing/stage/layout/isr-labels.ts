@@ -5,6 +5,7 @@ import { braces, series } from '#i18n/words';
 import { rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
+import { CONTROL, controlSize, type ControlPlace } from './controls';
 import { describeIsr } from './describe';
 import type { Emphasis } from './emphasis';
 import { labelSize, type Label } from './labels';
@@ -40,11 +41,34 @@ export function rulerRoom(
   );
 }
 
+/** The place of the minimum's buttons: on the enclosure's edge beyond the flag's reach, or else in the line of the offsets. */
+export function minimumPlace(view: View, layout: StageLayout, rulerX: number): ControlPlace | null {
+  const { controls, stacked, scale } = layout;
+  if (controls?.hasMinimum !== true || stacked) return null;
+  const height = controlSize(controls, scale);
+  const size = { width: 2 * height + CONTROL.minimum, height };
+  const end = rightOf(layout.cluster) - layout.isrPadding;
+  const isClear = end - size.width >= layout.log.x + layout.log.width + FLAG_OVERHANG;
+  const box = isClear
+    ? edgeRoom(view, layout, end).take(size, 'right')
+    : rulerRoom(layout, rulerX).take(size);
+  return {
+    key: 'isr',
+    box: isClear ? { ...box, y: box.y - (height - layout.rows.labelledGap) / 2 } : box,
+    isFree: true,
+  };
+}
+
+function edgeRoom({ partition: { isr } }: View, layout: StageLayout, right: number): Room {
+  const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
+  return isrRoom(layout, first, right);
+}
+
 /** `rulerX` is where the line of the offsets is free up to. */
 export function isrLabels(
   view: View,
   layout: StageLayout,
-  { emphasis, rulerX }: { emphasis: Emphasis; rulerX: number },
+  { emphasis, rulerX, hasControl }: { emphasis: Emphasis; rulerX: number; hasControl: boolean },
 ): readonly Label[] {
   const { withheld, lessonTopics, added } = emphasis;
   const { isr } = view.partition;
@@ -52,10 +76,9 @@ export function isrLabels(
   const isShort = view.open && isr.length < minimum;
   // The full name would be in the way of the sliding flag.
   const isSpelledOut = withheld.includes('highWatermark');
-  const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
-  const room = isrRoom(
+  const room = edgeRoom(
+    view,
     layout,
-    first,
     isSpelledOut ? layout.epochX : layout.log.x - FLAG_OVERHANG - 4,
   );
   // The minimum keeps one place in a run. A lesson about it gives its full name, in the line of the offsets.
@@ -101,7 +124,7 @@ export function isrLabels(
             tooltip: describeIsr(view),
           } as const,
         ]),
-    ...(least === null || withheld.includes('minIsr')
+    ...(least === null || withheld.includes('minIsr') || hasControl
       ? []
       : [
           {

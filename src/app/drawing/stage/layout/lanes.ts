@@ -1,13 +1,15 @@
 import { range } from 'd3';
+import { thingOf } from '#core/control';
 import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
 import type { LogRecord, RecordValue } from '#core/log';
 import type { FrameData } from '#worker/protocol/index';
-import { grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
 import { cellBox, hasBoundary, isInWindow, type Columns } from './columns';
 import { capturedLines } from './conditions';
+import { CONTROL, widthTakenBy, type ControlPlace } from './controls';
 import { describeBroker } from './describe';
 import { brokerDetails } from './details';
 import { isAbout, type Emphasis } from './emphasis';
@@ -263,9 +265,26 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
 }
 
 /** The room for a row's head. */
-export function headBox({ box, middleY, progress }: Lane, { log }: StageLayout): Box {
+export function headBox({ box, middleY, progress }: Lane, { log, rowControls }: StageLayout): Box {
   const height = 2 * Math.min(middleY - box.y, (progress?.y ?? Infinity) + 2 - middleY);
-  return { x: box.x, y: middleY - height / 2, width: log.x - box.x - EDGE_WIDTH, height };
+  const width = log.x - box.x - EDGE_WIDTH - widthTakenBy(rowControls);
+  const top = middleY - height / 2;
+  if (rowControls?.isBelow !== true) return { x: box.x, y: top, width, height };
+  // The name and the controls are centred together, under the crown.
+  const y = middleY - (CONTROL.head + rowControls.height) / 2 + CONTROL.gap;
+  return { x: box.x, y, width, height: CONTROL.head };
+}
+
+export function rowControlPlace(lane: Lane, layout: StageLayout): ControlPlace {
+  const { rowControls } = layout;
+  const key = thingOf(lane.brokerId);
+  if (rowControls === null) return { key, box: lane.box, isFree: false };
+  const { width, height, isBelow } = rowControls;
+  const head = headBox(lane, layout);
+  const corner = isBelow
+    ? { x: rightOf(head) - width - CONTROL.gap, y: bottomOf(head) - CONTROL.gap }
+    : { x: rightOf(head) + CONTROL.gap / 2, y: lane.middleY - height / 2 };
+  return { key, box: { ...corner, width, height }, isFree: true };
 }
 
 function headOf(given: LaneContext): Pick<LaneMark, 'head' | 'crown'> {

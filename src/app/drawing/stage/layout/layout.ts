@@ -12,6 +12,14 @@ import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { RunInfo } from '#worker/protocol/index';
 import { bottomOf, clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
+import {
+  CONTROL,
+  linesHeight,
+  rowControlSizes,
+  widthTakenBy,
+  type ControlNeeds,
+  type RowControls,
+} from './controls';
 import { isComplete } from './emphasis';
 import { headSizeFor } from './head';
 import type { StageLayout, Surroundings } from './regions';
@@ -56,6 +64,7 @@ export interface StageSize {
   readonly isPlain?: boolean;
   /** The cards are left out before the type shrinks. */
   readonly keepsScale?: boolean | undefined;
+  readonly controls?: ControlNeeds | null;
 }
 
 type Area = Pick<Box, 'width' | 'height'>;
@@ -86,6 +95,8 @@ const CARD_HEIGHT = {
   controller: 124,
   withMetrics: 310,
 };
+/** The log's width beside a broker's controls, in narrow records: what it would like to keep, and what it must. */
+const LOG_BESIDE_CONTROLS = [5, 3];
 /** More internals than this need all the room that there is. */
 const FEW_INTERNALS = 3;
 
@@ -135,6 +146,7 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
     hasPartitionBar: false,
     isPlain: false,
     phone: false,
+    controls: null,
     ...size,
   };
 }
@@ -257,12 +269,13 @@ export function stageLayout(size: StageSize): StageLayout {
   const hasCorner = !stacked && size.scale === undefined && contents.hasClients;
   const cornerHeight = hasCorner ? CORNER.height : 0;
   const around = stacked
-    ? stackedSurroundings(area, contents, hasCards)
-    : wideSurroundings(area, contents, { widths, cornerHeight });
+    ? stackedSurroundings(area, contents, { hasCards, scale })
+    : wideSurroundings(area, contents, { widths, cornerHeight, scale });
   const places = {
     ...area,
     ...around,
-    ...placesInRow(around.cluster, contents, widths),
+    ...placesWithControls(around.cluster, contents, { widths, scale }),
+    controls: contents.controls,
     scale,
     stacked,
     hasCards,
@@ -285,8 +298,35 @@ export function stageLayout(size: StageSize): StageLayout {
   };
 }
 
+/** The places in a row, with the best room for a broker's controls that leaves its log enough. A stacked stage has none. */
+function placesWithControls(
+  cluster: Box,
+  contents: Contents,
+  { widths, scale }: { widths: Widths; scale: number },
+) {
+  const { controls } = contents;
+  const sizes = controls === null || widths === STACKED ? [] : rowControlSizes(controls, scale);
+  const fitting = sizes
+    .map((size) => ({ size, places: placesInRow(cluster, contents, widths, size) }))
+    .filter(({ size, places }) =>
+      size.isBelow
+        ? size.height + CONTROL.head <= places.rows.logHeight &&
+          size.width + 2 * (places.head.padding + places.head.radius) <= widths.head
+        : size.height <= places.rows.logHeight,
+    );
+  const [best] = LOG_BESIDE_CONTROLS.flatMap((records) =>
+    fitting.filter(({ places }) => places.log.width >= records * CELL.pitch),
+  );
+  return best?.places ?? placesInRow(cluster, contents, widths, null);
+}
+
 /** Divides a row from left to right. The notes go under the log where their column would leave the records too narrow. */
-function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
+function placesInRow(
+  cluster: Box,
+  contents: Contents,
+  widths: Widths,
+  rowControls: RowControls | null,
+) {
   const { brokers, longestLog, isPlain, hasClients, hasEpochs, hasController } = contents;
   const details = detailsOf(contents);
   const columns = longestLog === null ? (widths === STACKED ? 5 : 4) : Math.min(6, longestLog + 1);
@@ -295,7 +335,7 @@ function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
   const fetches = leaders === 0 ? 0 : widths.fetches;
   const digits = Math.min(4, Math.max(1, ...brokers.map((id) => `${id}`.length)));
   const logX = cluster.x + (isPlain ? widthsAt(2.4 * cluster.width).head : widths.head);
-  const x = logX + 9 * (digits - 1);
+  const x = logX + 9 * (digits - 1) + widthTakenBy(rowControls);
   const shared = epochX - fetches - x;
   const leastNotes = isPlain ? 0 : (details?.least ?? widths.notes);
   const given = { count: brokers.length, leaders, isrPadding: widths.isrPadding };
@@ -334,6 +374,7 @@ function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
   return {
     rows,
     head: headSizeFor({ width: logX - cluster.x, height: rows.logHeight }),
+    rowControls,
     log,
     fetchesEnd: x + log.width + fetches,
     epochX,
@@ -344,7 +385,7 @@ function placesInRow(cluster: Box, contents: Contents, widths: Widths) {
 function wideSurroundings(
   { width, height }: Area,
   contents: Contents,
-  { widths, cornerHeight }: { widths: Widths; cornerHeight: number },
+  { widths, cornerHeight, scale }: { widths: Widths; cornerHeight: number; scale: number },
 ): Surroundings {
   const { brokers, internals, pinnedTiles, longestLog, hasTiles, hasClients } = contents;
   const { margin } = widths;
@@ -371,12 +412,14 @@ function wideSurroundings(
   const isRoomy = height >= 2 * leastRowsHeight(brokers.length, 0) + EDGE.roomyTop;
   const hasMargins = isRoomy && widths.isrPadding > 7;
   const top = hasMargins ? EDGE.roomyTop : EDGE.top + widths.isrPadding - widthsAt(0).isrPadding;
+  const callsWidth = width - x - (cornerHeight > 0 ? CORNER.width : margin);
+  const callsHeight = callsHeightIn(callsWidth, contents, scale);
   const bottom =
     (hasMargins
       ? EDGE.roomyBottom
       : EDGE.bottom +
         (brokers.length < 6 ? widths.isrPadding : widths.isrPadding - widthsAt(0).isrPadding)) +
-    (hasColumn || isBesideCorner ? 0 : Math.max(0, cornerHeight - EDGE.bottom));
+    Math.max(callsHeight, hasColumn || isBesideCorner ? 0 : cornerHeight - EDGE.bottom);
   const cluster = { x, y: top, width: end - x, height: height - top - bottom };
 
   const clients = { x: margin, width: widths.clients };
@@ -385,7 +428,9 @@ function wideSurroundings(
     y: height - EDGE.bottom - CARD_HEIGHT.consumer - (isRoomy ? 2 * CARD_LINE : widths.isrPadding),
   };
   const isCrowded = internals.length > FEW_INTERNALS;
-  const producerHeight = isCrowded ? CARD_HEIGHT.crowdedProducer : CARD_HEIGHT.producer;
+  const producerHeight =
+    CARD_HEIGHT[isCrowded ? 'crowdedProducer' : 'producer'] +
+    linesHeight(contents.controls, scale, contents.controls?.producer ?? 0);
   const column = { x: width - margin - cardWidth, width: cardWidth };
   const comparisonWidth = Math.max(widths.comparison, cardWidth);
   const least = margin + COMPARISON_HEIGHT;
@@ -409,10 +454,23 @@ function wideSurroundings(
         }
       : null,
     tiles: null,
+    calls:
+      callsHeight === 0
+        ? null
+        : { x, y: height - callsHeight - CONTROL.gap, width: callsWidth, height: callsHeight },
   };
 }
 
-function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean): Surroundings {
+function callsHeightIn(width: number, { controls }: Contents, scale: number): number {
+  if (controls?.brokers !== 'calls') return 0;
+  return linesHeight(controls, scale, width >= CONTROL.calls / Math.min(1, scale) ? 1 : 2);
+}
+
+function stackedSurroundings(
+  area: Area,
+  contents: Contents,
+  { hasCards, scale }: { hasCards: boolean; scale: number },
+): Surroundings {
   const { width, height } = area;
   const { brokers, internals, pinnedTiles } = contents;
   const { margin, clientWires, controllerWires } = STACKED;
@@ -425,7 +483,8 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
   const needed =
     leastRowsHeight(brokers.length, width < LEAST_WIDTH.stacked ? below : 0) +
     (contents.phone || internals.length > 0 ? 0 : brokers.length * ROW.growth);
-  const spare = Math.max(0, height - stackedRest(contents) - needed);
+  const calls = callsHeightIn(whole.width, contents, scale);
+  const spare = Math.max(0, height - stackedRest(contents) - needed - calls);
   const lines = Math.min(Math.floor(spare / CARD_LINE), 1 + Math.min(internals.length, 5));
   const moreLines = hasCard && (internals.length > 0 || !contents.phone) ? lines : 0;
   const card = hasCard ? STACK.controller + moreLines * CARD_LINE : 0;
@@ -439,11 +498,11 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
     x: clientWires,
     y: top,
     width: width - clientWires - controllerWires,
-    height: height - top - EDGE.bottom - comparison - card - tiles,
+    height: height - top - EDGE.bottom - comparison - card - tiles - calls,
   };
   const producer = { x: margin, y: bar + margin, width: whole.width * 0.58, height: clients };
   const consumerX = rightOf(producer) + margin;
-  const controller = { ...whole, y: height - margin - tiles - card, height: card };
+  const controller = { ...whole, y: height - margin - calls - tiles - card, height: card };
   return {
     cluster: contents.isPlain ? grow({ x: 0, y: 0, ...area }, -14) : cluster,
     rulerY: top - 30,
@@ -453,5 +512,6 @@ function stackedSurroundings(area: Area, contents: Contents, hasCards: boolean):
     comparison:
       comparison > 0 ? { ...whole, y: controller.y - comparison, height: comparison - 2 } : null,
     tiles: tiles === 0 ? null : { ...whole, y: bottomOf(controller) + 2, height: tiles },
+    calls: calls === 0 ? null : { ...whole, y: height - calls, height: calls },
   };
 }

@@ -1,10 +1,11 @@
 /** The wires that are drawn, and the one sign on each faulty link. */
 import { groups, sort } from 'd3';
 import { stateOf } from '#engine/playback/route';
+import { linkControlId } from '#core/control';
 import { endsOf, isResponse, type Flight } from '#core/flight';
 import type { BrokerId, EndPoint } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
-import { capitalized, nodeNamed, paragraph } from '#i18n/words';
+import { nodeNamed, paragraph } from '#i18n/words';
 import type { CardName } from '#worker/protocol/index';
 import { bottomOf, type Point } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
@@ -22,6 +23,7 @@ import type { Tweened } from './tween';
 
 export interface Wire extends Tweened {
   readonly key: string;
+  readonly ends?: readonly EndPoint[];
   readonly line: Path;
   readonly state: 'open' | Fault['state'];
   /** A process at one of its ends does not run. */
@@ -32,7 +34,7 @@ export interface Wire extends Tweened {
   readonly ports?: readonly Point[];
 }
 
-/** The sign of a fault or of a broker's heartbeats, or a healthy link that can be selected. */
+/** The sign of a fault or of a broker's heartbeats, or the handle by which a healthy link is disconnected. */
 export interface LinkMark extends Point, Tweened {
   readonly key: string;
   readonly from: EndPoint;
@@ -46,6 +48,8 @@ export interface LinkMark extends Point, Tweened {
 
 type Way = Pick<Route, 'key' | 'ends' | 'line'> & {
   readonly sign: Point | null;
+  /** The place of its handle, if that is not the sign's. */
+  readonly handle?: Point;
   readonly ports?: readonly Point[];
 };
 
@@ -133,7 +137,7 @@ export function linksOf(
   );
   const usual = [
     ...routesOf(flights, faults, backdrop),
-    ...fetchWires.map(({ follower, broker, link, line, sign, flights: own }): Way => ({
+    ...fetchWires.map(({ follower, broker, link, line, sign, handle, flights: own }): Way => ({
       key: `fetch ${follower} ${broker}`,
       ends: [follower, broker],
       // A verdict's colour leads up to the gate, and a fault's to a fetch that it has stranded.
@@ -141,6 +145,7 @@ export function linksOf(
         ? line
         : link,
       sign,
+      handle,
       ports: own.some(({ state }) => state !== 'held' && state !== 'lost')
         ? []
         : [0, 1].map((end) => pointAlong(link, end)),
@@ -190,6 +195,7 @@ export function linksOf(
     const isSilent = ends.some((end) => end !== 'client' && stateOf(view, end) !== 'running');
     return {
       key,
+      ends,
       line,
       state,
       isSilent,
@@ -216,23 +222,21 @@ function beatingBrokers(view: View): readonly BrokerId[] {
   );
 }
 
-/** The signs of heartbeats where a step is about them, and the producer's link where the user can click it to break it. */
+/** The signs of heartbeats where a step is about them, and one handle on each other link that the user can disconnect. */
 function healthyLinks(ways: readonly Way[], { view, layout, emphasis }: Backdrop): LinkMark[] {
   const beating = emphasis.added.includes('heartbeats') ? beatingBrokers(view) : [];
-  const isOffered = !layout.stacked && emphasis.use === 'free play';
-  return ways.flatMap(({ key, ends: [from, to], line, sign }): LinkMark | [] => {
-    if (sign === null || hasFault(view, [from, to])) return [];
+  const links = groups(ways, ({ ends }) => linkControlId(...ends));
+  return links.flatMap(([key, [way]]): LinkMark | [] => {
+    const place = way?.handle ?? way?.sign;
+    if (!way || !place || hasFault(view, way.ends)) return [];
+    const [from, to] = way.ends;
     const [one, other] = [nodeNamed(from), nodeNamed(to)];
-    const common = { from, to, line, ...sign };
-    if (isOffered && key.startsWith('producer'))
-      return {
-        ...common,
-        key,
-        state: 'open',
-        description: capitalized(t().link(one, other, t().connected)),
-      };
-    if (to !== 'controller' || !beating.some((id) => id === from)) return [];
-    const description = t().oneWayLink(one, other, t().heartbeat);
-    return { ...common, key: `heartbeat ${from}`, state: 'heartbeat', description };
+    const common = { key, from, to, line: way.line, ...place };
+    if (to === 'controller' && beating.some((id) => id === from)) {
+      const description = t().oneWayLink(one, other, t().heartbeat);
+      return { ...common, key: `heartbeat ${from}`, state: 'heartbeat', description };
+    }
+    if (layout.controls?.hasLinks !== true) return [];
+    return { ...common, state: 'open', description: t().link(one, other, t().connected) };
   });
 }

@@ -2,6 +2,7 @@ import type { Box } from '../../../ui/layout/geometry';
 import type { Card } from './cards';
 import type { ComparisonMark, GateMark } from './checks';
 import type { Condition } from './conditions';
+import type { ControlPlace } from './controls';
 import type { Crown } from './crown';
 import type { FetchMark } from './fetches';
 import type { Label, Text, Tone } from './labels';
@@ -43,6 +44,7 @@ export interface Picture {
   readonly labels: readonly Label[];
   /** At most one, except while it passes to another subject. */
   readonly halos: readonly Outline[];
+  readonly controls: readonly ControlPlace[];
 }
 
 export const EMPTY_PICTURE: Picture = {
@@ -65,4 +67,5 @@ export const EMPTY_PICTURE: Picture = {
   comparisons: [],
   labels: [],
   halos: [],
+  controls: [],
 };

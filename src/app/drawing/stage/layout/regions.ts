@@ -2,6 +2,7 @@
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { Box } from '../../../ui/layout/geometry';
+import type { ControlNeeds, RowControls } from './controls';
 
 /** The places around the rows. */
 export interface Surroundings {
@@ -17,6 +18,8 @@ export interface Surroundings {
   readonly comparison: Box | null;
   /** The stacked layout's room for pinned metrics. */
   readonly tiles: Box | null;
+  /** Under the rows, the room for the buttons of MiniKafka's calls. */
+  readonly calls: Box | null;
 }
 
 export interface StageLayout extends Surroundings {
@@ -36,6 +39,9 @@ export interface StageLayout extends Surroundings {
   readonly cornerHeight: number;
   readonly isrPadding: number;
   readonly head: HeadSize;
+  readonly controls: ControlNeeds | null;
+  /** Null if a broker's controls have no room. */
+  readonly rowControls: RowControls | null;
   readonly log: Pick<Box, 'x' | 'width'>;
   /** Where the place for the fetches' wires ends, and where that for the leader epoch begins. The notes lie between them, or below. */
   readonly fetchesEnd: number;

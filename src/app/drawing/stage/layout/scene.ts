@@ -9,16 +9,17 @@ import type { Backdrop } from './backdrop';
 import { comparisonsOf, gatesOf } from './checks';
 import { columnsOf, columnX, type Columns } from './columns';
 import { conditionsOf } from './conditions';
+import { cardControlPlaces, type ControlPlace } from './controls';
 import { crownOf } from './crown';
 import { emphasisOf, isComplete, type Attention } from './emphasis';
 import { enclosurePath } from './enclosure';
 import { fetchWiresOf } from './fetch-wires';
 import { fetchesOf } from './fetches';
 import { halosOf } from './halo';
-import { isrLabels } from './isr-labels';
+import { isrLabels, minimumPlace } from './isr-labels';
 import { flightsWith, type Keyframe } from './keyframe';
 import { intersects, textBox, type Text } from './labels';
-import { laneMark, ruler } from './lanes';
+import { laneMark, rowControlPlace, ruler } from './lanes';
 import { type StageSize } from './layout';
 import { laneOf, type StageLayout } from './regions';
 import { linksOf } from './links';
@@ -111,7 +112,9 @@ export function sceneOf(
   );
   const waiting = frame.produceRequests.promises.filter(({ status }) => status === 'pending');
   const writtenTo =
-    waiting.length > 0 ? waiting.map(({ broker }) => broker) : [view.partition.leader];
+    waiting.length > 0
+      ? waiting.map(({ broker }) => broker ?? view.partition.leader)
+      : [view.partition.leader];
   const backdrop = {
     writtenTo,
     view,
@@ -167,8 +170,9 @@ export function sceneOf(
     tone: 'ink2',
   };
   const rulerX = hasOffsets ? textBox(caption).x - 6 : layout.log.x;
+  const minimum = minimumPlace(view, layout, rulerX);
   const labels = [
-    ...isrLabels(view, layout, { emphasis, rulerX }),
+    ...isrLabels(view, layout, { emphasis, rulerX, hasControl: minimum !== null }),
     ...errors,
     ...sessionRings(rooms, backdrop),
     ...rowNotes(notes, rooms, backdrop),
@@ -183,6 +187,7 @@ export function sceneOf(
   );
   const gates = gatesOf(all, backdrop);
   const taken = [...labels, ...comparisons, ...all].map(({ box }) => box);
+  taken.push(...links.map((link) => boxAt(link, square(2 * SIGN_RADIUS))));
   taken.push(...gates.map((gate) => boxAt(gate, { width: 8, height: gate.size + 8 })));
   labels.push(...quietLabels(unnamed, [...backdrop.taken, ...taken], backdrop));
   // Internals give way to a note or a comparison in their place, and an epoch to the comparison that repeats it.
@@ -219,12 +224,29 @@ export function sceneOf(
     requests: requests.map(({ mark }) => mark).sort((one, other) => (one.key < other.key ? -1 : 1)),
     gates,
     halos: halosOf({ requests: all, comparisons, labels, watermarks }, backdrop),
+    controls: controlPlaces({ layout, cards, labels, minimum }),
   };
   const bar =
     frame.partition === undefined || layout.partitionBar === null
       ? null
       : partitionBar(frame.partition, layout.partitionBar);
   return { layout, columns, cards, picture, isr, bar };
+}
+
+function controlPlaces(
+  given: Pick<Picture, 'cards' | 'labels'> & { layout: StageLayout; minimum: ControlPlace | null },
+): readonly ControlPlace[] {
+  const { layout, cards, labels, minimum } = given;
+  if (layout.controls === null) return [];
+  const isr = labels.find(({ key }) => key === 'isr')?.box ?? layout.cluster;
+  const onCards = cardControlPlaces(cards);
+  return [
+    ...onCards.filter(({ key }) => key === 'producer'),
+    minimum ?? { key: 'isr', box: isr, isFree: false },
+    ...layout.lanes.map((lane) => rowControlPlace(lane, layout)),
+    ...onCards.filter(({ key }) => key === 'controller'),
+    ...(layout.calls === null ? [] : [{ key: 'calls', box: layout.calls, isFree: true } as const]),
+  ];
 }
 
 /** The picture between two scenes, which follows `share`. The ISR's outline follows the rows as they move. */

@@ -7,6 +7,7 @@ import { withConsumers, withProducers } from './applications';
 import { listCard, stripCard, type Card, type CardContent, type Row } from './cards';
 import { consumerContent, producerContent } from './clients';
 import { controllerContent } from './controller';
+import { linesHeight } from './controls';
 import { isAbout, isStoryStep, type Emphasis } from './emphasis';
 import type { StageLayout } from './regions';
 import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
@@ -33,6 +34,10 @@ export function cardsOf(
   const { view } = frame;
   const { stacked, controller: box, comparison } = layout;
   const { internals } = emphasis;
+  const controlsHeightOf = (name: CardName): number =>
+    name === 'consumer'
+      ? 0
+      : linesHeight(layout.controls, layout.scale, layout.controls?.[name] ?? 0);
   const draw = (name: CardName, place: Box, contentOf: () => CardContent): Card[] => {
     const isTrimmed = name !== 'controller' || layout.internals.length === 0;
     if (emphasis.unusedCards.includes(name) && isTrimmed) return [];
@@ -41,7 +46,11 @@ export function cardsOf(
     return [
       stacked && name === 'controller'
         ? stripCard(content, place)
-        : listCard(content, place, place.height > 80),
+        : listCard(
+            { ...content, controlsHeight: controlsHeightOf(name) },
+            place,
+            place.height > 80,
+          ),
     ];
   };
 

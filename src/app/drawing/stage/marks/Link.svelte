@@ -1,15 +1,26 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { linkControlId } from '#core/control';
+  import { nodeNamed } from '#i18n/words';
   import { boxAt, square } from '../../../ui/layout/geometry';
-  import type { LinkMark } from '../layout/links';
+  import { isBetween } from '../layout/faults';
+  import type { LinkMark, Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
   import { SIGN_RADIUS } from '../layout/sizes';
+  import { traffic as t } from '../messages/traffic';
+  import { getStage } from './context';
   import Selectable from './Selectable.svelte';
 
-  const { link }: { link: LinkMark } = $props();
+  /** The sign or the handle of a link. Where links have controls, each of its `wires` can be clicked too. */
+  const { link, wires }: { link: LinkMark; wires: readonly Wire[] } = $props();
+  const stage = getStage();
 
   const SIGNS = {
+    open: {
+      tone: 'ink2',
+      d: 'M-3-5.5l4.6 7.2m1.4-7.2l-4.6 7.2M-3 1.7a1.6 1.6 0 1 0 .01 0M3 1.7a1.6 1.6 0 1 0 .01 0',
+    },
     cut: { tone: 'bad', d: 'M-3.5-3.5l7 7m0-7l-7 7' },
     held: { tone: 'warn', d: 'M-2.5-4v8m5-8v8' },
     slow: { tone: 'warn', d: 'M0-5v5l4 3' },
@@ -18,6 +29,15 @@
   /** An arrow in the direction that works. */
   const ONE_WAY = 'M-4.5 0h9m-4-4l4 4-4 4';
   const { from, to, state: status } = $derived(link);
+  const isHealthy = $derived(status === 'open' || status === 'heartbeat');
+  const action = $derived(
+    stage.toggleLink && {
+      id: linkControlId(from, to),
+      name: t()[isHealthy ? 'disconnectLink' : 'reconnectLink'](nodeNamed(from), nodeNamed(to)),
+      perform: stage.toggleLink.bind(null, { from, to }),
+    },
+  );
+  const own = $derived(action ? wires.filter(({ ends = [] }) => isBetween(link, ends)) : []);
 </script>
 
 <Selectable
@@ -26,24 +46,48 @@
   testId="link-{status}"
   box={boxAt(link, square(2 * SIGN_RADIUS))}
   opacity={link.opacity}
+  {action}
 >
-  {#if status === 'open'}
-    <path d={linePath(link.line)} fill="none" stroke="transparent" stroke-width="16" />
-  {:else}
-    <g
-      transform="translate({link.x} {link.y})"
-      stroke="var(--{SIGNS[status].tone})"
-      stroke-width="2"
-    >
-      <circle r={SIGN_RADIUS} fill="var(--surface)" />
-      <path
-        d={link.direction === undefined ? SIGNS[status].d : ONE_WAY}
-        transform="rotate({link.direction ?? 0})"
-        data-one-way={link.direction}
-        fill="none"
-        stroke-linecap="round"
-        stroke-linejoin="round"
-      />
-    </g>
-  {/if}
+  {#each own as { key, line } (key)}<path class="wire" d={linePath(line)} />{/each}
+  <g
+    class={['sign', status]}
+    transform="translate({link.x} {link.y})"
+    stroke="var(--{SIGNS[status].tone})"
+    stroke-width={status === 'open' ? 1.2 : 2}
+  >
+    <circle r={SIGN_RADIUS + Number(status === 'open')} fill="var(--surface)" />
+    <path
+      d={link.direction === undefined ? SIGNS[status].d : ONE_WAY}
+      transform="rotate({link.direction ?? 0})"
+      data-one-way={link.direction}
+      fill="none"
+      stroke-linecap="round"
+      stroke-linejoin="round"
+    />
+  </g>
 </Selectable>
+
+<style>
+  .wire {
+    fill: none;
+    stroke: transparent;
+    stroke-width: 14;
+    stroke-linecap: round;
+  }
+  .open circle {
+    stroke: var(--line2);
+  }
+  @media (hover: hover) {
+    :global(g:hover) > .wire {
+      stroke: var(--accent);
+      stroke-opacity: 0.2;
+    }
+    :global(g:hover) > .open {
+      stroke: var(--on-accent);
+    }
+    :global(g:hover) > .open circle {
+      fill: var(--accent);
+      stroke: var(--accent);
+    }
+  }
+</style>

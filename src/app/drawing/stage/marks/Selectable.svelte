@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Selection } from '#core/model';
-  import { grow, type Box } from '../../../ui/layout/geometry';
+  import { grow, type Anchor, type Box } from '../../../ui/layout/geometry';
   import { getStage } from './context';
   import { walk } from './focus';
 
@@ -20,6 +20,8 @@
     readonly tabindex?: 0 | -1;
     /** Where a mark that is too small for a finger takes the extra room. */
     readonly spare?: 'above' | 'around';
+    /** What a click does instead of selecting, and its name. The context menu's click or key then selects. */
+    readonly action?: { id: string; name: string; perform(anchor: Anchor): void } | undefined;
     readonly children: Snippet;
   }
   const {
@@ -30,6 +32,7 @@
     box,
     tabindex = 0,
     spare = 'around',
+    action,
     children,
   }: Props = $props();
 
@@ -44,16 +47,21 @@
   /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
   let visited = $state(false);
 
+  function press(anchor: Anchor): void {
+    if (action !== undefined) action.perform(anchor);
+    else if (selection !== null) stage.select?.(selection, anchor);
+  }
+
+  function anchorOf({ clientX, clientY, currentTarget }: MouseEvent & { currentTarget: Element }) {
+    const { top, bottom } = currentTarget.getBoundingClientRect();
+    return { x: clientX, y: clientY, top, bottom };
+  }
+
   function onkeydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (selection !== null && (event.key === 'Enter' || event.key === ' ')) {
       const { x, width, top, bottom } = event.currentTarget.getBoundingClientRect();
-      stage.select?.(selection, {
-        x: x + Math.min(width / 2, 120),
-        y: (top + bottom) / 2,
-        top,
-        bottom,
-      });
+      press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
     } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -68,13 +76,18 @@
   <g
     role="button"
     {tabindex}
-    aria-label={description}
-    aria-pressed={selected}
+    aria-label={action?.name ?? description}
+    aria-pressed={action === undefined ? selected : undefined}
+    data-control={action?.id}
     data-testid={testId}
     {opacity}
-    onclick={({ clientX, clientY, currentTarget }) => {
-      const { top, bottom } = currentTarget.getBoundingClientRect();
-      stage.select?.(selection, { x: clientX, y: clientY, top, bottom });
+    onclick={(event) => {
+      press(anchorOf(event));
+    }}
+    oncontextmenu={(event) => {
+      if (action === undefined) return;
+      event.preventDefault();
+      stage.select?.(selection, anchorOf(event));
     }}
     {onkeydown}
     onpointerover={() => (visited = true)}

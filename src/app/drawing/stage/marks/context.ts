@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import type { EndPoint } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Anchor } from '../../../ui/layout/geometry';
 
@@ -11,6 +12,10 @@ export interface StageContext {
   readonly leastTarget: number;
   /** Without it, marks are only pictures. */
   readonly select?: ((selection: Selection, anchor: Anchor) => void) | undefined;
+  /** With it, a click on a wire disconnects or restores its link. */
+  readonly toggleLink?:
+    | ((link: Record<'from' | 'to', EndPoint>, anchor: Anchor) => void)
+    | undefined;
 }
 
 export const [getStage, setStage] = createContext<StageContext>();

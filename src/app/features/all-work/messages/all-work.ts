@@ -35,5 +35,6 @@ export const allWork = messages('all-work', {
   progress: (count: number) => `Progress in ${counted(count, 'scenario')}`,
   answers: (count: number) => counted(count, 'answered prediction'),
   challenges: (count: number) => counted(count, 'solved challenge'),
+  goals: (count: number) => counted(count, 'sandbox goal'),
   exercises: (count: number) => counted(count, 'solved exercise'),
 });

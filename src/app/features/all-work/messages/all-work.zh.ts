@@ -33,5 +33,6 @@ export const allWork: Translation<typeof english> = {
   progress: (count) => `${count} 个场景的进度`,
   answers: (count) => `${count} 道预测题的答案`,
   challenges: (count) => `${count} 个已完成的挑战`,
+  goals: (count) => `${count} 个沙盒目标`,
   exercises: (count) => `${count} 道已完成的练习`,
 };

@@ -1,21 +1,19 @@
 <script lang="ts">
   import type { Harm } from '#core/harms';
-  import type { Ms } from '#core/ids';
-  import type { Scoreboard } from '#core/scoreboard';
-  import type { ClusterView } from '#core/view';
+  import { scoreboardOf } from '#core/scoreboard-of';
   import { grouped, paragraph, roundedDuration } from '#i18n/words';
+  import type { FrameData } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { liveSandbox as t } from '../messages/live-sandbox';
 
-  interface Props {
-    scoreboard: Scoreboard;
-    stuckMs: Ms;
-    view: Pick<ClusterView, 'capabilities' | 'clients'>;
-  }
-
   /** What the applications have seen up to the playhead. Each harm is a button that opens its debrief. */
-  const { scoreboard, stuckMs, view }: Props = $props();
+  const { frame }: { frame: FrameData } = $props();
   const { session, debriefing, notify } = getRunContext();
+  const { view } = $derived(frame);
+  const scoreboard = $derived(
+    frame.cluster?.scoreboard ?? scoreboardOf(view, frame.produceRequests),
+  );
+  const { stuckMs } = $derived(frame.cluster ?? frame);
 
   interface Score {
     readonly kind: Harm['kind'];
@@ -25,7 +23,7 @@
   }
 
   /** The other counts of a whole cluster are sums. */
-  const isOfWorst = $derived(session.moment?.frame.cluster !== undefined);
+  const isOfWorst = $derived(frame.cluster !== undefined);
   const all: readonly Score[] = $derived([
     { kind: 'failed', label: t().failed, meaning: t().failedMeaning, amount: scoreboard.failed },
     { kind: 'lost', label: t().lost, meaning: t().lostMeaning, amount: scoreboard.lost },
@@ -132,7 +130,6 @@
   }
   @media (width < 1024px) {
     .scores {
-      order: -1;
       flex-wrap: nowrap;
       overflow-x: auto;
       justify-content: space-between;

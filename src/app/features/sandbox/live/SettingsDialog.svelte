@@ -15,7 +15,7 @@
   import ClientSettings from './ClientSettings.svelte';
   import { currentConfig, type ShownFrame } from './current-config';
   import { rackWarning } from './read-setting';
-  import { replaceRun } from './replace-run';
+  import { startSandbox } from './replace-run';
 
   /** Every setting of the clients and the cluster, under Kafka's names. */
   const { run, frame, onclose }: { run: RunInfo; frame: ShownFrame; onclose: () => void } =
@@ -37,13 +37,9 @@
   ];
   let part = $state(parts[0] ?? 'cluster');
 
-  async function start(
-    next: ClusterConfig,
-    scenarioId: string | null,
-    title: string,
-  ): Promise<void> {
+  async function start(next: ClusterConfig, title: string): Promise<void> {
     const fitted = withKeys(modelId, next, config);
-    if (await replaceRun(context, modelId, fitted, { scenarioId, title })) onclose();
+    if (await startSandbox(context, { modelId, config: fitted }, { title })) onclose();
   }
 </script>
 
@@ -88,7 +84,7 @@
       title={run.title}
       problem={session.failure?.field?.startsWith('config') === true ? session.failure : null}
       onedit={clearInputFailure}
-      oncreate={(...created) => void start(...created)}
+      oncreate={(next: ClusterConfig, _: unknown, title: string) => void start(next, title)}
     />
   </div>
 </Dialog>

@@ -20,9 +20,10 @@ export interface ShownFrame {
   readonly view: View;
   readonly topics?: readonly LiveTopic[];
   readonly partition?: string;
+  readonly cluster?: unknown;
 }
 
-/** The topic that the bar shows and changes. */
+/** The topic that the controls and the settings show and change. */
 export interface ShownTopic extends Omit<LiveTopic, 'name' | 'partitions'> {
   /** Absent unless the run has several topics. */
   readonly name?: string;

@@ -1,13 +1,18 @@
 import type { RunContext } from '../../../run/context';
 import { liveSandbox as t } from '../messages/live-sandbox';
+import { sandboxTitle } from '../new-sandbox';
+import type { Cluster } from './current-config';
 
-/** Starts a live run in place of the open one, and says so. Resolves with whether it was created. */
-export async function replaceRun(
-  { session, runs, notify }: RunContext,
-  ...run: Parameters<RunContext['runs']['startLive']>
+/** Starts a sandbox in place of the open run, and says so. Resolves with whether it was created. */
+export async function startSandbox(
+  { session, player, runs, notify }: RunContext,
+  { modelId, config }: Cluster,
+  { isLive = true, title = sandboxTitle(modelId, config) } = {},
 ): Promise<boolean> {
   const previous = session.run;
-  if (!(await runs.startLive(...run))) return false;
+  const run = [modelId, config, { scenarioId: null, title }] as const;
+  player.stop();
+  if (!(await (isLive ? runs.startLive(...run) : session.create(...run)))) return false;
   // A run that was only watched is not stored.
   const back =
     previous === null || previous.isEphemeral

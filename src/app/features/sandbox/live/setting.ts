@@ -6,7 +6,7 @@ import type { Cluster, ShownTopic } from './current-config';
 /** Makes the change that starts a new cluster with other values in its configuration form. */
 export type Restart = (changes: FieldValues) => () => Cluster;
 
-/** One button of the settings bar. */
+/** One submenu of Settings. */
 export interface Setting {
   readonly id:
     | 'version'
@@ -16,10 +16,7 @@ export interface Setting {
     | 'zones'
     | 'logDirs'
     | 'reads'
-    | 'minIsr'
-    | 'acks'
-    | 'unclean'
-    | 'rate';
+    | 'unclean';
   readonly label: string;
   /** The heading of its menu. */
   readonly title: string;

@@ -13,14 +13,13 @@ import {
   type View,
 } from './current-config';
 import { readSettings } from './read-setting';
-import { labelFor, REPLICA_COUNTS, ZONE_NAMES, type Restart, type Setting } from './setting';
+import { labelFor, ZONE_NAMES, type Restart, type Setting } from './setting';
 import { sizeSettings } from './size-settings';
 
 const ZONE_COUNTS = [3, 2, 1];
-const SEND_INTERVALS_MS = [0, 2_000, 1_000, 200, 50];
 export const ACKS = ['all', '1', '0'];
 
-function alterConfig(
+export function alterConfig(
   topic: ShownTopic,
   name: CommandOf<'alterConfig'>['name'],
   value: number,
@@ -33,14 +32,13 @@ function alterConfig(
   };
 }
 
-/** The settings bar of a run at one frame. */
+/** The Settings menu of a run at one frame. */
 export function settingsOf(run: Cluster, frame: ShownFrame): readonly Setting[] {
   const restart = (changes: FieldValues) => (): Cluster => ({
     modelId: run.modelId,
     config: currentConfig(run, frame, changes),
   });
   const topic = shownTopic(frame);
-  const { minInsyncReplicas, replicationFactor } = topic;
   const { view } = frame;
   const { controller } = view;
   return [
@@ -48,21 +46,7 @@ export function settingsOf(run: Cluster, frame: ShownFrame): readonly Setting[] 
     ...sizeSettings(run, frame, restart),
     ...(controller === null ? [] : [logDirsSetting(view, restart), zonesSetting(view, restart)]),
     ...readSettings(run, view, restart),
-    {
-      id: 'minIsr',
-      label: labelFor(topic, `min.insync.replicas=${minInsyncReplicas}`),
-      title: controller === null ? t().startsNewCluster : t().changesTopic,
-      choices: REPLICA_COUNTS.slice(0, replicationFactor).map((value) => ({
-        label: `min.insync.replicas=${value}`,
-        isCurrent: value === minInsyncReplicas,
-        change:
-          controller === null
-            ? restart({ minInsyncReplicas: String(value) })
-            : alterConfig(topic, 'min.insync.replicas', value),
-      })),
-    },
     ...(controller === null ? [] : [uncleanSetting(topic)]),
-    ...producerSettings(view),
   ];
 }
 
@@ -156,40 +140,4 @@ function uncleanSetting(topic: ShownTopic): Setting {
       change: alterConfig(topic, 'unclean.leader.election.enable', Number(on)),
     })),
   };
-}
-
-function producerSettings(view: View): readonly Setting[] {
-  const producer = view.clients?.producers[0];
-  if (producer === undefined) return [];
-  const command = { type: 'configureProducer', client: producer.name } as const;
-  const current = String(producer.settings['acks']);
-  return [
-    {
-      id: 'acks',
-      label: `acks=${current}`,
-      title: t().changesProducer,
-      choices: ACKS.map((acks) => ({
-        label: `acks=${acks}`,
-        isCurrent: acks === current,
-        change: { ...command, config: { ...producer.config, acks } },
-      })),
-    },
-    {
-      id: 'rate',
-      label: rateText(producer.intervalMs),
-      title: t().changesProducer,
-      choices: SEND_INTERVALS_MS.map((intervalMs) => ({
-        label: rateText(intervalMs),
-        isCurrent: intervalMs === producer.intervalMs,
-        change: { ...command, intervalMs },
-      })),
-    },
-  ];
-}
-
-function rateText(intervalMs: number): string {
-  if (intervalMs === 0) return t().producerStopped;
-  return intervalMs >= 1_000
-    ? t().recordEvery(intervalMs / 1_000)
-    : t().recordsPerSecond(Math.round(1_000 / intervalMs));
 }

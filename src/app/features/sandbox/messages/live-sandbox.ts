@@ -3,6 +3,13 @@ import { zoneName } from '#i18n/zone-name';
 
 /** The settings, experiments and scoreboard of the sandbox. */
 export const liveSandbox = messages('live-sandbox', {
+  myRuns: 'My runs',
+  newRun: 'New',
+  newRunMenu: 'Start a new run',
+  newKafka: 'Apache Kafka, one partition',
+  newCluster: 'Apache Kafka, several partitions',
+  newMiniKafka: 'MiniKafka',
+  startFresh: 'Start fresh with these settings',
   settings: 'Settings',
   stopAtDiscoveries: 'Stop when something new happens',
   neverStop: 'Do not stop when something new happens',
@@ -12,8 +19,6 @@ export const liveSandbox = messages('live-sandbox', {
   newRunStarted: 'A new run has started.',
   previousRun: 'Previous run',
   startsNewCluster: 'Starts a new cluster',
-  changesTopic: 'Changes the running topic',
-  changesProducer: 'Changes the running producer',
   currentChoice: (choice: Value) => `${choice} (current)`,
   withSpareBroker: (replicas: Value) => `${replicas} and a spare broker`,
   replicas: (count: number) => (count === 1 ? '1 replica' : `${count} replicas`),
@@ -21,9 +26,6 @@ export const liveSandbox = messages('live-sandbox', {
   brokers: (count: number) => (count === 1 ? '1 broker' : `${count} brokers`),
   uncleanOn: 'Unclean election on',
   uncleanOff: 'Unclean election off',
-  producerStopped: 'No writes',
-  recordEvery: (seconds: Value) => `1 record every ${seconds} s`,
-  recordsPerSecond: (count: Value) => `${count} records per second`,
   producer: 'Producer',
   consumer: 'Consumer',
   cluster: 'Cluster',
@@ -33,20 +35,17 @@ export const liveSandbox = messages('live-sandbox', {
   worstMomentCrash: 'Crash at the worst moment',
   worstMomentCrashDescription:
     'The leader appends the next record, is isolated before any follower receives it, and crashes. Try it with acks=1 and with acks=all.',
-  isolatedLeader: 'Isolate the leader',
-  isolatedLeaderDescription:
-    'Only clients can reach the leader. It is reconnected shortly after the controller has removed it as leader.',
-  slowFollower: 'Slow down a follower',
+  slowFollower: 'Slow down the follower',
   slowFollowerDescription:
-    'For 12 s, fetch responses take 2 s to reach one follower. Writes with acks=all wait for it while it is in the ISR.',
+    'For 12 s, fetch responses take 2 s to reach the follower. Writes with acks=all wait for it while it is in the ISR.',
   lostDisk: 'Lose the leader’s disk',
   lostDiskDescription: 'The leader crashes, and restarts with an empty log after the failover.',
   rollingRestart: 'Rolling restart',
   rollingRestartDescription:
     'Each broker in turn shuts down cleanly, restarts and rejoins the ISR.',
-  needsLeader: 'This needs a running leader.',
-  needsFollower: 'This needs a follower in the ISR.',
-  needsWrites: 'This needs a producer that is writing. Choose a rate first.',
+  needsLeader: 'This happens to a running leader.',
+  needsFollower: 'This happens to a follower in the ISR.',
+  needsWrites: 'This needs a producer that is writing. Raise its rate first.',
   needsFullIsr: 'This needs every replica to be running and in the ISR.',
   anotherSetting: 'Another setting or version…',
   scoreboard: 'Scoreboard',
@@ -81,11 +80,6 @@ export const liveSandbox = messages('live-sandbox', {
     'The total of all waits of more than 5 s in which a consumer did not get a record that was committed or counted as written.',
   why: 'Why?',
   noneSoFar: 'There has been none so far.',
-  worstMomentPromotion: 'Promote at the worst moment',
-  worstMomentPromotionDescription:
-    'A follower becomes the leader right after a write with acks=1, before it has fetched the record.',
-  stalledFollowerDescription:
-    'One follower does not fetch for longer than the lag limit, while a write with acks=all waits.',
   logDirs: (count: number) =>
     `${count} log ${count === 1 ? 'directory' : 'directories'} per broker`,
   mixedLogDirs: '1 or 2 log directories',
@@ -100,8 +94,8 @@ export const liveSandbox = messages('live-sandbox', {
   fullDisk: 'Fill up the leader’s disk',
   fullDiskDescription:
     'The leader’s next write fails. After the failover, the disk is repaired and the broker restarts.',
-  slowDisk: 'Slow down a follower’s disk',
+  slowDisk: 'Slow down the follower’s disk',
   slowDiskDescription:
-    'One follower’s append takes longer than replica.lag.time.max.ms. The disk is repaired once the follower has left the ISR. Partitions that this broker leads suffer too.',
+    'The follower’s append takes longer than replica.lag.time.max.ms. The disk is repaired once the follower has left the ISR. Partitions that this broker leads suffer too.',
   leaderIsInZone: 'The leader is in this zone, so it serves the consumer itself.',
 });

@@ -1,0 +1,124 @@
+<script lang="ts">
+  import type { Button } from './control-lines';
+
+  interface Props {
+    readonly button: Button;
+    /** Whether an icon has its word beside it. */
+    readonly isSpelledOut: boolean;
+    readonly onpress: (element: HTMLElement) => void;
+  }
+  const { button, isSpelledOut, onpress }: Props = $props();
+  const { id, name, icon, label, look, isPressed, effect } = $derived(button);
+
+  const ICONS = {
+    power: 'M8 2v6M4.6 4.4a5.2 5.2 0 1 0 6.8 0',
+    pause: 'M5.5 3.5v9M10.5 3.5v9',
+    resume: 'M5 3l8 5-8 5z',
+    menu: 'M3 8h.4M7.8 8h.4M12.6 8h.4',
+    less: 'M4 8h8',
+    more: 'M4 8h8M8 4v8',
+  };
+  const text = $derived(icon === undefined || isSpelledOut ? label : undefined);
+  /** The second half of a double click would undo the first. */
+  const isToggle = $derived(icon === 'power' || icon === 'pause' || icon === 'resume');
+</script>
+
+<button
+  type="button"
+  class={[look, icon, text === undefined && 'icon']}
+  data-control={id}
+  aria-label={name}
+  aria-pressed={isPressed}
+  aria-haspopup={icon === 'menu' ? 'menu' : undefined}
+  aria-disabled={effect === null}
+  onclick={({ currentTarget, detail }) => {
+    if (isPressed !== true && !(isToggle && detail > 1)) onpress(currentTarget);
+  }}
+>
+  {#if icon !== undefined}
+    <svg viewBox="0 0 16 16" aria-hidden="true"><path d={ICONS[icon]} /></svg>
+  {/if}
+  {text}
+</button>
+
+<style>
+  button {
+    position: relative;
+    display: flex;
+    flex: 1 1 auto;
+    align-items: center;
+    justify-content: center;
+    gap: 0.4em;
+    min-width: var(--side);
+    height: var(--side);
+    min-height: 0;
+    padding: 0 0.5em;
+    font-size: inherit;
+    line-height: 1;
+    white-space: nowrap;
+    outline-offset: 1px;
+    touch-action: manipulation;
+  }
+  .icon {
+    flex: none;
+    width: var(--side);
+    padding: 0;
+  }
+  .icon:not(.less, .more) {
+    border-radius: 50%;
+  }
+  svg {
+    flex: none;
+    width: 1.15em;
+    fill: none;
+    stroke: var(--ink2);
+    stroke-width: 1.9;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .power svg {
+    stroke: var(--ok);
+  }
+  .menu svg {
+    stroke-width: 2.3;
+  }
+  .repair {
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  .repair svg {
+    stroke: var(--on-accent);
+  }
+  .call {
+    font-family: var(--mono);
+    letter-spacing: -0.06em;
+  }
+  .choice {
+    flex: 1 1 0;
+    padding: 0;
+    font-weight: 600;
+  }
+  [aria-disabled='true'] {
+    background: none;
+  }
+  [aria-disabled='true'] svg {
+    stroke: var(--line2);
+  }
+  /* An icon says its name at once, where a title would keep the user waiting. */
+  @media (hover: hover) {
+    :global(.controls:not(.quiet)) .icon:is(:hover, :focus-visible)::after {
+      content: attr(aria-label) / '';
+      position: absolute;
+      z-index: 1;
+      top: calc(100% + 5px);
+      left: var(--tooltip-left, 0);
+      right: var(--tooltip-right, auto);
+      padding: 0.4em 0.6em;
+      border-radius: var(--radius-m);
+      background: var(--ink);
+      color: var(--surface);
+      pointer-events: none;
+    }
+  }
+</style>

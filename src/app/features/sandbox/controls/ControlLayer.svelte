@@ -1,0 +1,263 @@
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import { controlOf, thingOf, type ControlledThing } from '#core/control';
+  import type { Selection } from '#core/model';
+  import { capitalized, nodeNamed } from '#i18n/words';
+  import { problemText, resolveProducerSettings } from '#models/kafka/commands/client-settings';
+  import type { RunInfo } from '#worker/protocol/index';
+  import {
+    CONTROL,
+    controlSize,
+    type ControlNeeds,
+    type ControlPlace,
+  } from '../../../drawing/layout';
+  import { getRunContext } from '../../../run/context';
+  import { shownFrame } from '../../../run/motion';
+  import { rememberFocus } from '../../../ui/keep-focus';
+  import { currentConfig } from '../live/current-config';
+  import { startSandbox } from '../live/replace-run';
+  import { controls as t } from '../messages/controls';
+  import ControlButton from './ControlButton.svelte';
+  import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';
+  import { BUTTON } from './stage-controls';
+
+  /** The controls over a stage: each thing's in its place, or else next to it after a tap. */
+  interface Props {
+    readonly run: RunInfo;
+    readonly needs: ControlNeeds;
+    readonly places: readonly ControlPlace[];
+    /** Pixels for each unit of the places. */
+    readonly scale: number;
+    /** False on a projector. */
+    readonly hasMenus: boolean;
+  }
+  const { run, needs, places, scale, hasMenus }: Props = $props();
+  const context = getRunContext();
+  const { session, commands, controls, selector, player, notify } = context;
+  const frame = $derived(session.moment && shownFrame(session.moment));
+
+  const side = $derived(controlSize(needs, scale));
+  const things = $derived(places.map(({ key }) => key).join());
+  const lines = $derived.by(() => {
+    const { kinds, nextRequest } = controls;
+    if (frame === null) return null;
+    const state = { run, frame, kinds, nextRequest, produced: frame.produceRequests.total };
+    const keys = things.split(',') as ControlledThing[];
+    return new Map(keys.map((key) => [key, controlLinesOf(key, state)]));
+  });
+  const pointedThing = $derived(controls.pointsAt && controlOf(controls.pointsAt)?.thing);
+  /** Escape hides a tooltip until the pointer or the focus moves. */
+  let isQuiet = $state(false);
+
+  $effect(() => {
+    controls.hidden = places.flatMap(({ key, isFree }) =>
+      isFree || lines?.get(key)?.length === 0 ? [] : key,
+    );
+  });
+  onDestroy(() => {
+    controls.hidden = [];
+    controls.opened = null;
+  });
+
+  function aboutThing(key: ControlledThing): { selection: Selection | null; name: string } {
+    if (key === 'isr' || key === 'calls') return { selection: null, name: t()[key] };
+    if (key === 'producer')
+      return { selection: { kind: 'client', role: key }, name: t().theProducer };
+    const broker = run.config.brokers.find((id) => thingOf(id) === key);
+    return {
+      selection: broker === undefined ? { kind: 'controller' } : { kind: 'broker', broker },
+      name: nodeNamed(broker ?? 'controller'),
+    };
+  }
+
+  /** The button of the menu ends the first line, where it has room. */
+  function withMenu({ key, box, isFree }: ControlPlace): readonly ControlLine[] {
+    const [first = { id: key, parts: [] }, ...rest] = lines?.get(key) ?? [];
+    const { selection, name } = aboutThing(key);
+    const count = (length: number): number =>
+      Math.floor((length + CONTROL.gap + 0.1) / (side + CONTROL.gap));
+    const isFull =
+      isFree &&
+      key !== 'producer' &&
+      (needs.brokers === 'calls' || count(box.width) * count(box.height) <= first.parts.length);
+    if (selection === null || !hasMenus || isFull) return [first, ...rest];
+    return [{ ...first, parts: [...first.parts, menuButton(selection, name)] }, ...rest];
+  }
+
+  function apply(effect: Effect, element: HTMLElement): void {
+    if ('nextRequest' in effect) controls.nextRequest = effect.nextRequest;
+    else if ('restart' in effect) {
+      const config = frame === null ? run.config : currentConfig(run, frame, effect.restart);
+      void startSandbox(context, { modelId: run.modelId, config }, { isLive: player.isLive });
+    } else if ('menu' in effect) {
+      const { right, top, bottom } = element.getBoundingClientRect();
+      controls.opened = null;
+      selector.openMenuOf(effect.menu, { x: right, y: bottom, top, bottom });
+    } else {
+      const { command } = effect;
+      const settings = command.type === 'configureProducer' ? command.config : undefined;
+      const resolved = resolveProducerSettings(settings ?? {});
+      if ('problem' in resolved) notify(problemText(resolved.problem));
+      else commands.perform(command);
+      // A broker's controls would cover what they have done.
+      if ('node' in command || 'broker' in command) controls.opened = null;
+    }
+  }
+
+  /** A tapped thing's controls take the focus, and give it back. */
+  function holdFocus(group: HTMLElement): () => void {
+    const giveBack = rememberFocus();
+    group.querySelector('button')?.focus({ preventScroll: true });
+    return () => {
+      if ([group, document.body].some((part) => part.contains(document.activeElement))) giveBack();
+    };
+  }
+
+  function closeIfOutside({ target }: MouseEvent): void {
+    const isOwn = target instanceof Element && target.closest('.controls, svg [role=button]');
+    if (!isOwn) controls.opened = null;
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    isQuiet = event.key === 'Escape';
+    if (!isQuiet || controls.opened === null) return;
+    event.stopPropagation();
+    controls.opened = null;
+  }
+</script>
+
+<svelte:document onclickcapture={closeIfOutside} onkeydowncapture={keydown} />
+
+<!-- The handler only brings a tooltip back. -->
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  class="controls"
+  class:quiet={isQuiet}
+  data-testid="controls"
+  style:--side="{side * scale}px"
+  style:--gap="{CONTROL.gap * scale}px"
+  style:--finger="{BUTTON.finger}px"
+  style:--type="{Math.max(12, 14 * scale)}px"
+  onpointerover={() => (isQuiet = false)}
+>
+  {#each places as place (place.key)}
+    {@const { key, isFree } = place}
+    {#if isFree || key === controls.opened || key === pointedThing}
+      <div
+        class={['thing', key.split(' ')[0], !isFree && 'popup']}
+        role="group"
+        aria-label={capitalized(t().controlsOf(aboutThing(key).name))}
+        style:--x="{place.box.x * scale}px"
+        style:--y="{place.box.y * scale}px"
+        style:--width="{place.box.width * scale}px"
+        style:--height="{place.box.height * scale}px"
+        {@attach key === controls.opened && holdFocus}
+      >
+        {#each withMenu(place) as { id, name, parts, isAlarming } (id)}
+          <div
+            class={['line', name !== undefined && 'setting', isAlarming && 'error']}
+            role={name === undefined ? undefined : 'group'}
+            aria-label={name}
+            data-control={id}
+          >
+            {#each parts as part, index (index)}
+              {#if typeof part === 'string'}
+                <span aria-live="polite">{part}</span>
+              {:else}
+                <ControlButton
+                  button={part}
+                  isSpelledOut={!isFree}
+                  onpress={(element: HTMLElement) => {
+                    if (part.effect !== null) apply(part.effect, element);
+                  }}
+                />
+              {/if}
+            {/each}
+          </div>
+        {/each}
+      </div>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .controls {
+    position: absolute;
+    inset: 0;
+    font-size: var(--type);
+    pointer-events: none;
+    user-select: none;
+  }
+  .thing {
+    position: absolute;
+    top: var(--y);
+    left: var(--x);
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap);
+    /* A little more, so that rounding wraps nothing. */
+    width: calc(var(--width) + 0.5px);
+  }
+  .thing:hover,
+  .thing:focus-within {
+    z-index: 1;
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--gap);
+  }
+  .line > :global(*) {
+    pointer-events: auto;
+  }
+  .broker:not(.popup) .line {
+    flex-wrap: wrap;
+  }
+  .controller {
+    --tooltip-left: auto;
+    --tooltip-right: 0;
+  }
+  .calls {
+    flex-flow: row wrap;
+  }
+  .setting {
+    gap: 0;
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    box-shadow: inset 0 0 0 1px var(--line2);
+  }
+  .setting > :global(button:not(:hover, [aria-pressed='true'])) {
+    border-color: transparent;
+    background: none;
+  }
+  .setting.error {
+    box-shadow: inset 0 0 0 1.5px var(--bad);
+    font-weight: 600;
+  }
+  span {
+    flex: 1 1 auto;
+    text-align: center;
+    white-space: nowrap;
+  }
+  span:first-child {
+    flex: none;
+    padding-inline: 0.5em;
+    color: var(--ink2);
+  }
+  /* Under a card or a label, and over the lower part of a row. It never leaves the stage. */
+  .popup {
+    --side: var(--finger);
+    --gap: var(--space-1);
+    --own-width: 200px;
+    z-index: 2;
+    top: min(var(--y) + min(var(--height), 70px), 100% - 58px);
+    left: clamp(4px, var(--x), 100% - var(--own-width) - 4px);
+    width: var(--own-width);
+    padding: var(--space-1);
+    font-size: max(var(--type), var(--text-s));
+    pointer-events: auto;
+  }
+  .popup:is(.broker, .controller) {
+    --own-width: min(24em, 100% - 8px);
+  }
+</style>

@@ -1,0 +1,68 @@
+/** What a stage needs to know of its controls. The controls themselves load after the first frame. */
+import { MediaQuery } from 'svelte/reactivity';
+import type { ControlKind } from '#core/control';
+import { linkOf, type ClusterView } from '#core/view';
+import { KAFKA_FAULTS } from '#models/index';
+import type { StageControls } from '../../../drawing';
+import type { ControlNeeds } from '../../../drawing/layout';
+import type { RunContext } from '../../../run/context';
+import { shownFrame } from '../../../run/motion';
+
+/** The side of a button for a mouse and for a finger, in px. */
+export const BUTTON = { mouse: 30, finger: 44 };
+
+const touch = new MediaQuery('pointer: coarse');
+
+type View = ClusterView<unknown>;
+
+export function controlNeeds(
+  view: View,
+  kinds: readonly ControlKind[],
+  size: number,
+): ControlNeeds {
+  const { network } = view.capabilities;
+  const has = (kind: ControlKind): boolean => kinds.includes(kind);
+  // MiniKafka's producer has its leader epoch in the place of the rate.
+  const hasRate = has('rate') && (!network || (view.clients?.producers.length ?? 0) > 0);
+  return {
+    size,
+    brokers: network ? 'icons' : 'calls',
+    producer: [has('send'), has('acks'), hasRate].filter(Boolean).length,
+    controller: Number(network && has('controller')),
+    hasMinimum: has('minimum'),
+    hasLinks: network && has('link'),
+  };
+}
+
+/** Undefined until there is a frame. `isSmall` is for a window whose targets are a finger's in any case. */
+export function stageControls(
+  { session, commands, controls, selector }: RunContext,
+  layer: StageControls['layer'],
+  isSmall: boolean,
+): StageControls | undefined {
+  const viewNow = (): View | null => session.moment && shownFrame(session.moment).view;
+  const view = viewNow();
+  if (view === null) return undefined;
+  return {
+    layer,
+    needs: controlNeeds(
+      view,
+      controls.kinds,
+      BUTTON[isSmall || touch.current ? 'finger' : 'mouse'],
+    ),
+    onlink({ from, to }, anchor) {
+      const shown = viewNow() ?? view;
+      const [node, peer] = from === 'client' ? [to, from] : [from, to];
+      const faults = [linkOf(shown, from, to), linkOf(shown, to, from)].flatMap(
+        (link) => link ?? [],
+      );
+      // Only its zone can restore a link that a zone's fault has broken, which the menu explains.
+      if (node === 'client' || faults.some(({ byZone }) => byZone === true)) {
+        selector.activate({ kind: 'link', from, to }, anchor);
+        return;
+      }
+      const { command, repair } = KAFKA_FAULTS.disconnection(shown, node, peer);
+      for (const each of faults.length === 0 ? [command] : repair) commands.perform(each);
+    },
+  };
+}

@@ -1,0 +1,239 @@
+<script lang="ts">
+  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import { innerWidth } from 'svelte/reactivity/window';
+  import { controlOf } from '#core/control';
+  import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
+  import type { RunInfo } from '#worker/protocol/index';
+  import { getRunContext } from '../../../run/context';
+  import { keepFocus } from '../../../ui/keep-focus';
+  import { callItem, type MenuItem } from '../menu-item';
+  import MenuButton from '../MenuButton.svelte';
+  import { goals as t } from '../messages/goals';
+  import Callout from './Callout.svelte';
+  import { Demonstration } from './demonstration.svelte';
+  import { shownGoals } from './shown-goals';
+  import Tips from './Tips.svelte';
+
+  /** The sandbox's goals, or the hint for one of them. */
+  interface Props {
+    readonly run: RunInfo;
+    /** In any run, in the order in which they were met. */
+    readonly met: readonly SandboxGoal[];
+    /** What follows the goals, and makes way for a hint. */
+    readonly children?: Snippet | undefined;
+  }
+  const { run, met, children }: Props = $props();
+  const context = getRunContext();
+  const { session, player, story, controls } = context;
+  const demonstration = new Demonstration(context);
+  onDestroy(demonstration.stop);
+
+  /** How many chips fit a window of at least this width. */
+  const CHIPS = [
+    { width: 1_360, met: 2, open: 3 },
+    { width: 700, met: 1, open: 2 },
+  ];
+  const chips = $derived(
+    shownGoals(
+      met,
+      CHIPS.find(({ width }) => (innerWidth.current ?? 0) >= width) ?? { met: 1, open: 1 },
+    ),
+  );
+  let asked = $state<SandboxGoal | null>(null);
+  const hinted = $derived(demonstration.goal ?? (asked !== null && !isInRun(asked) ? asked : null));
+  const metBefore = untrack(() => met.length);
+  const newest = $derived(met.length > metBefore ? met.at(-1) : undefined);
+  const pointedId = $derived(controls.pointsAt && controlOf(controls.pointsAt)?.id);
+
+  /** Live play computes ahead, so a step counts only once it has been seen. */
+  function isInRun(goal: SandboxGoal): boolean {
+    const frame = run.goals[goal] ?? Infinity;
+    return frame <= session.index || (met.includes(goal) && frame < Infinity && !player.isLive);
+  }
+
+  function isOnStage(goal: SandboxGoal): boolean {
+    const { firstFrame = Infinity, frame = -1 } = story.awaited ?? {};
+    return (run.goals[goal] ?? -1) >= firstFrame && (run.goals[goal] ?? -1) <= frame;
+  }
+
+  function choose(goal: SandboxGoal): void {
+    demonstration.stop();
+    asked = isInRun(goal) ? null : goal;
+    if (asked === null) void story.revisit(run.goals[goal] ?? 0);
+  }
+
+  function allGoals(): readonly MenuItem[] {
+    return SANDBOX_GOALS.map((goal) =>
+      callItem(`${met.includes(goal) ? '✓' : '○'} ${t()[goal]}`, () => {
+        choose(goal);
+      }),
+    );
+  }
+
+  /** A wire is pointed at by its handle. */
+  function pointedControl(): Element | null {
+    const control = document.querySelector(`[data-control="${pointedId}"]`);
+    return control?.querySelector('.sign') ?? control;
+  }
+
+  function takeFocus(hint: HTMLElement): void {
+    hint.focus({ preventScroll: true });
+  }
+</script>
+
+<section aria-label={t().goals} data-testid="goals" tabindex="-1" {@attach keepFocus}>
+  {#if hinted === null}
+    <b class="lead">{met.length === SANDBOX_GOALS.length ? t().allMet : t().canYou}</b>
+    <div class="chips">
+      {#each chips as goal (goal)}
+        {@const isMet = met.includes(goal)}
+        <button
+          type="button"
+          class={[
+            'chip',
+            isMet && 'met',
+            isMet && isOnStage(goal) && 'on-stage',
+            goal === newest && 'new',
+          ]}
+          aria-label={isMet ? t().metGoal(t()[goal]) : undefined}
+          title={isInRun(goal) ? t().replay : t().showHint}
+          onclick={() => {
+            choose(goal);
+          }}
+        >
+          <i aria-hidden="true">{isMet ? '✓' : '?'}</i>
+          {t()[goal]}
+        </button>
+      {/each}
+    </div>
+    <MenuButton
+      label={t().count(met.length, SANDBOX_GOALS.length)}
+      title={t().allGoals(met.length, SANDBOX_GOALS.length)}
+      isNamedByTitle
+      items={allGoals}
+    />
+    {@render children?.()}
+  {:else}
+    {@const goal = hinted}
+    <p data-testid="goal-hint" tabindex="-1" {@attach takeFocus}>
+      <b>{t()[goal]}:</b>
+      {t()[`${goal}${run.capabilities.network ? 'Hint' : 'Call'}`]}
+      {#if met.includes(goal) && demonstration.goal === null}{t().metEarlier}{/if}
+    </p>
+    {#if demonstration.goal === null}
+      <button type="button" class="primary" onclick={() => void demonstration.start(goal)}>
+        {t().showMe}
+      </button>
+      <button type="button" class="close" aria-label={t().closeHint} onclick={() => (asked = null)}>
+        ×
+      </button>
+    {:else}
+      <button
+        type="button"
+        onclick={() => {
+          demonstration.stop();
+          player.stop();
+        }}
+      >
+        {t().stop}
+      </button>
+    {/if}
+  {/if}
+  <p class="visually-hidden" role="status">{newest && t().metGoal(t()[newest])}</p>
+</section>
+{#if pointedId}
+  {#key controls.pointsAt}<Callout find={pointedControl} />{/key}
+{:else if demonstration.goal === null && !run.isEphemeral}
+  <Tips />
+{/if}
+
+<style>
+  section {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: var(--row-height);
+  }
+  section > :global(button),
+  .lead {
+    flex: none;
+  }
+  .chips {
+    display: flex;
+    gap: inherit;
+    min-width: 0;
+  }
+  .chip {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding-block: 0;
+    border: 1px dashed var(--ink3);
+    border-radius: var(--row-height);
+    line-height: 1.05;
+    text-align: left;
+  }
+  i {
+    color: var(--accent);
+    font-style: normal;
+    font-weight: 700;
+  }
+  .met {
+    border: 1px solid transparent;
+    background: var(--ok-bg);
+    color: var(--ok);
+    font-weight: 600;
+  }
+  .met i {
+    color: inherit;
+  }
+  .on-stage {
+    background: var(--ok);
+    color: var(--surface);
+  }
+  .new {
+    animation: met 900ms ease-out;
+  }
+  [data-testid='goal-hint'] {
+    line-height: 15px;
+    outline: none;
+  }
+  .close {
+    min-width: var(--row-height);
+  }
+  @keyframes met {
+    from {
+      box-shadow: 0 0 0 0 var(--ok);
+    }
+    to {
+      box-shadow: 0 0 0 12px transparent;
+    }
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .new {
+      animation: none;
+    }
+  }
+  @media (width < 700px) {
+    section {
+      gap: var(--space-1);
+    }
+    .lead {
+      width: min-content;
+      font-size: var(--text-xs);
+      line-height: 1.1;
+    }
+    .chips {
+      flex: 1;
+    }
+    .chip {
+      padding-inline: var(--space-2);
+      font-size: var(--text-xs);
+    }
+    [data-testid='goal-hint'] {
+      flex: 1;
+      font-size: var(--text-xs);
+    }
+  }
+</style>

@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { RunInfo, SettingChanges } from '#worker/protocol/index';
+  import { getRunContext } from '../../../run/context';
+  import { shownFrame } from '../../../run/motion';
+  import { getUiContext } from '../../../ui/context';
+  import { openComparison } from '../../../ui/routes/comparison-route';
+  import { callItem, submenu, type MenuItem } from '../menu-item';
+  import MenuButton from '../MenuButton.svelte';
+  import { liveSandbox as t } from '../messages/live-sandbox';
+  import { newClusterSandbox, newSandbox } from '../new-sandbox';
+  import { currentConfig, type Cluster, type ShownFrame } from './current-config';
+  import { replayChoices } from './replay-choices';
+  import { startSandbox } from './replace-run';
+  import type { Setting } from './setting';
+  import { settingsOf } from './settings';
+  import SettingsDialog from './SettingsDialog.svelte';
+
+  /** What concerns the sandbox's run as a whole: the other runs, a new one, and the settings that have no control on the stage. */
+  const { run }: { run: RunInfo } = $props();
+  const context = getRunContext();
+  const { session, player, commands, story } = context;
+  const { dialogs } = getUiContext();
+  const frame = $derived(session.moment === null ? undefined : shownFrame(session.moment));
+  let showsSettings = $state(false);
+
+  function newItems(shown: ShownFrame): readonly MenuItem[] {
+    const item = (label: string, cluster: () => Cluster): MenuItem =>
+      callItem(label, () => void startSandbox(context, cluster()));
+    return [
+      item(t().newKafka, newSandbox),
+      item(t().newCluster, newClusterSandbox),
+      item(t().newMiniKafka, () => newSandbox('minikafka')),
+      item(t().startFresh, () => ({ modelId: run.modelId, config: currentConfig(run, shown) })),
+    ];
+  }
+
+  function choiceItem({ label, description, isCurrent, change }: Setting['choices'][number]) {
+    return {
+      ...callItem(isCurrent ? t().currentChoice(label) : label, () => {
+        if (isCurrent) return;
+        if (typeof change === 'function') void startSandbox(context, change());
+        else commands.perform(change);
+      }),
+      ...(description !== undefined && { description }),
+    };
+  }
+
+  /** Without changes, it asks for them. */
+  async function replay(changes?: SettingChanges): Promise<void> {
+    // The run must first be trimmed to what the user has seen.
+    player.stop();
+    await session.settled();
+    if (changes === undefined) dialogs.open({ kind: 'compare' });
+    else openComparison(run, changes);
+  }
+
+  function settingItems(shown: ShownFrame): readonly MenuItem[] {
+    const { stopsAtDiscoveries } = story;
+    return [
+      ...settingsOf(run, shown).map(({ label, choices }) => ({
+        ...submenu(label, choices.map(choiceItem)),
+        ...(choices.every(({ change }) => typeof change === 'function') && {
+          description: t().startsNewCluster,
+        }),
+      })),
+      submenu(t().replayWith, [
+        ...replayChoices(shown).map(({ label, changes }) =>
+          callItem(label, () => void replay(changes)),
+        ),
+        callItem(t().anotherSetting, () => void replay()),
+      ]),
+      {
+        ...callItem(stopsAtDiscoveries ? t().neverStop : t().stopAtDiscoveries, () => {
+          story.stopsAtDiscoveries = !stopsAtDiscoveries;
+        }),
+        description: stopsAtDiscoveries ? t().stopsNow : t().runsOnNow,
+      },
+      callItem(t().allSettings, () => (showsSettings = true)),
+    ];
+  }
+</script>
+
+{#if frame !== undefined}
+  <button type="button" onclick={dialogs.open.bind(null, { kind: 'runs' })}>{t().myRuns}</button>
+  <MenuButton label={t().newRun} title={t().newRunMenu} items={() => newItems(frame)} />
+  <MenuButton label={t().settings} title={t().settings} items={() => settingItems(frame)} />
+  {#if showsSettings}
+    <SettingsDialog {run} {frame} onclose={() => (showsSettings = false)} />
+  {/if}
+{/if}

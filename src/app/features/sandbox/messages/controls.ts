@@ -1,0 +1,33 @@
+import { messages, type Value } from '#i18n/messages';
+
+/** The controls on the stage. */
+export const controls = messages('controls', {
+  controlsOf: (thing: Value) => `controls of ${thing}`,
+  theProducer: 'the producer',
+  isr: 'the ISR',
+  calls: 'the partition',
+  crash: 'Crash',
+  crashNode: (node: Value) => `Crash ${node}`,
+  start: 'Restart',
+  startNode: (node: Value) => `Restart ${node}`,
+  pause: 'Pause',
+  pauseNode: (node: Value) => `Pause ${node}`,
+  resume: 'Resume',
+  resumeNode: (node: Value) => `Resume ${node}`,
+  more: 'More',
+  moreFor: (thing: Value) => `More for ${thing}`,
+  send: 'Send',
+  lessOf: (setting: Value) => `Lower ${setting}`,
+  moreOf: (setting: Value) => `Raise ${setting}`,
+  inNewRun: (action: Value) => `${action} in a new run`,
+  minimumName: 'min.insync.replicas',
+  minimum: (count: Value) => `min ISR ${count}`,
+  rateName: 'the rate of writes',
+  onlyOnSend: 'only Send',
+  every: (seconds: Value) => `every ${seconds} s`,
+  perSecond: (count: Value) => `${count} per s`,
+  lagLimitName: 'the lag limit',
+  lagLimit: (records: Value) => `lag limit ${records}`,
+  leaderEpochName: 'the request’s leader epoch',
+  leaderEpoch: (epoch: Value) => `epoch ${epoch}`,
+});

@@ -1,0 +1,33 @@
+import type { Translation } from '#i18n/messages';
+import type { controls as english } from './controls';
+
+export const controls: Translation<typeof english> = {
+  controlsOf: (thing) => `${thing} 的控件`,
+  theProducer: '生产者',
+  isr: 'ISR',
+  calls: '分区',
+  crash: '崩溃',
+  crashNode: (node) => `让 ${node} 崩溃`,
+  start: '重启',
+  startNode: (node) => `重启 ${node}`,
+  pause: '暂停',
+  pauseNode: (node) => `暂停 ${node}`,
+  resume: '恢复',
+  resumeNode: (node) => `恢复运行 ${node}`,
+  more: '更多',
+  moreFor: (thing) => `${thing} 的更多操作`,
+  send: '发送',
+  lessOf: (setting) => `调低 ${setting}`,
+  moreOf: (setting) => `调高 ${setting}`,
+  inNewRun: (action) => `${action}，并开始新的运行`,
+  minimumName: 'min.insync.replicas',
+  minimum: (count) => `最小 ISR ${count}`,
+  rateName: '写入速率',
+  onlyOnSend: '仅手动',
+  every: (seconds) => `每 ${seconds} 秒`,
+  perSecond: (count) => `${count} 条/秒`,
+  lagLimitName: '滞后上限',
+  lagLimit: (records) => `滞后上限 ${records}`,
+  leaderEpochName: '请求的 leader epoch',
+  leaderEpoch: (epoch) => `epoch ${epoch}`,
+};

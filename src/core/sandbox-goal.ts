@@ -1,0 +1,19 @@
+import type { FrameIndex } from './ids';
+
+/** What the sandbox invites its user to bring about, in the order in which it does. */
+export const SANDBOX_GOALS = [
+  'commit',
+  'stall',
+  'shrink',
+  'expand',
+  'election',
+  'rejection',
+  'fenced',
+  'loss',
+  'truncation',
+] as const;
+
+export type SandboxGoal = (typeof SANDBOX_GOALS)[number];
+
+/** The frame from which each goal is met. */
+export type MetGoals = Readonly<Partial<Record<SandboxGoal, FrameIndex>>>;

@@ -1,0 +1,240 @@
+/** One way to meet each of the sandbox's goals. Apart from waits, it gives only commands that have a control on the stage. */
+import type { Command } from '#core/command';
+import type { BrokerId, Ms } from '#core/ids';
+import type { SandboxGoal } from '#core/sandbox-goal';
+import { brokerOf, establishedLeader, isUp, type ClusterView } from '#core/view';
+import { metGoalsOf } from '#engine/story/goals';
+import { stepFrom } from '#engine/story/step';
+import type { TrackHandle } from '#engine/track-handle';
+import { nextRecordValue } from '#models/common/commands';
+import { basicsOf } from '#models/basics';
+import { KAFKA_FAULTS as faults } from '#models/index';
+import { LOOK_AHEAD_MS, Script } from './script';
+
+interface Roles {
+  readonly leader: BrokerId;
+  /** Those in the ISR. */
+  readonly followers: readonly BrokerId[];
+  /** The last of them. */
+  readonly follower: BrokerId;
+}
+
+type Moves = (script: Script, roles: Roles) => void;
+
+function sendRecord(script: Script, acks: '1' | 'all' = 'all', more: object = {}): void {
+  const { view, track } = script;
+  const [producer] = view.clients?.producers ?? [];
+  const values = [nextRecordValue(track.end.history.produceRequests.promises.size, view)];
+  if (producer === undefined) {
+    script.give(aimed(script, { type: 'produce', acks, values, ...more }));
+    return;
+  }
+  const { name: client, config, settings } = producer;
+  if (String(settings['acks']) !== acks)
+    script.give({ type: 'configureProducer', client, config: { ...config, acks } });
+  script.give(aimed(script, { type: 'send', client }));
+}
+
+function aimed({ track }: Script, command: Command): Command {
+  const name = track.partitionNames[track.partition ?? 0];
+  return (name && basicsOf(track.modelId).partitions?.aimedAt(command, name)) || command;
+}
+
+function disconnect(script: Script, leader: BrokerId, followers: readonly BrokerId[]): void {
+  for (const follower of followers)
+    script.cause(faults.disconnection(script.view, follower, leader));
+}
+
+/** The leader appends a record that no follower gets, and crashes. */
+function strandRecord(script: Script, { leader, followers }: Roles, acks: '1' | 'all'): void {
+  const endOf = (view: ClusterView): number => brokerOf(view, leader)?.log.endOffset ?? 0;
+  disconnect(script, leader, followers);
+  const end = endOf(script.view);
+  sendRecord(script, acks);
+  script.waitUntil((view) => endOf(view) > end);
+  script.wait(SETTLE_MS);
+  script.cause(faults.crash(script.view, leader));
+}
+
+/** Long enough for a response, or for the brokers to hear of an election. */
+const SETTLE_MS = 500;
+
+function awaitElection(script: Script, { leader }: Roles): void {
+  script.waitUntil((view) => ![leader, undefined].includes(establishedLeader(view)?.brokerId));
+  script.wait(SETTLE_MS);
+}
+
+const cutOffFollower: Moves = (script, { leader, follower }) => {
+  disconnect(script, leader, [follower]);
+  sendRecord(script);
+};
+
+const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
+  commit(script) {
+    sendRecord(script);
+  },
+  stall: cutOffFollower,
+  shrink: cutOffFollower,
+  expand(script, roles) {
+    cutOffFollower(script, roles);
+    script.waitUntil(({ partition }) => !partition.isr.includes(roles.follower));
+    script.wait(SETTLE_MS);
+    repair(script);
+  },
+  election(script, { leader }) {
+    script.cause(faults.crash(script.view, leader));
+  },
+  rejection(script, { followers }) {
+    if (script.view.settings.minInsyncReplicas < 2)
+      script.give(aimed(script, { type: 'alterConfig', name: 'min.insync.replicas', value: 2 }));
+    for (const follower of followers) script.cause(faults.crash(script.view, follower));
+    script.waitUntil(({ partition }) => partition.isr.length < 2);
+    script.wait(SETTLE_MS);
+    sendRecord(script);
+  },
+  fenced(script, roles) {
+    const { leader } = roles;
+    script.cause(faults.disconnection(script.view, leader, 'controller'));
+    awaitElection(script, roles);
+    sendRecord(script);
+    // Its followers have left it, so it asks the controller to remove them from the ISR.
+    script.waitUntil(({ messages }) =>
+      messages.some(({ kind, from }) => kind === 'AlterPartition' && from === leader),
+    );
+    repair(script);
+  },
+  loss(script, roles) {
+    strandRecord(script, roles, '1');
+  },
+  truncation(script, roles) {
+    strandRecord(script, roles, 'all');
+    awaitElection(script, roles);
+    repair(script);
+  },
+};
+
+const FETCH: Command = { type: 'fetchFollowers' };
+
+const promoteAfterWrite: Moves = (script, { follower }) => {
+  sendRecord(script, '1');
+  script.give({ type: 'promote', broker: follower });
+};
+
+const MINIKAFKA_MOVES: Record<SandboxGoal, Moves> = {
+  commit(script) {
+    sendRecord(script, '1');
+    script.give(FETCH);
+  },
+  stall(script) {
+    sendRecord(script);
+    script.wait(script.view.settings.replicaLagTimeMaxMs + 1);
+  },
+  shrink(script, { follower }) {
+    script.give({ type: 'removeFromIsr', broker: follower });
+  },
+  expand(script, { follower }) {
+    script.give({ type: 'removeFromIsr', broker: follower }, FETCH);
+  },
+  election(script, { follower }) {
+    script.give({ type: 'promote', broker: follower });
+  },
+  rejection(script, { followers }) {
+    for (const broker of followers) script.give({ type: 'removeFromIsr', broker });
+    sendRecord(script);
+  },
+  fenced(script, { follower }) {
+    const { leaderEpoch } = script.view.partition;
+    script.give({ type: 'promote', broker: follower });
+    sendRecord(script, '1', { leaderEpoch });
+  },
+  loss: promoteAfterWrite,
+  truncation(script, roles) {
+    promoteAfterWrite(script, roles);
+    script.give({ type: 'rejoin', broker: roles.leader });
+  },
+};
+
+/** Restores every link, and resumes or restarts every process. */
+function repair(script: Script): void {
+  const { brokers, controller, links } = script.view;
+  for (const { from, to } of links) {
+    const [node, peer] = from === 'client' ? [to, from] : [from, to];
+    const isFaulty = script.view.links.some((link) => link.from === from && link.to === to);
+    if (isFaulty && node !== 'client') script.give({ type: 'reconnect', node, peer });
+  }
+  const nodes = [{ brokerId: 'controller' as const, state: controller?.state }, ...brokers];
+  for (const { brokerId: node, state } of nodes) {
+    if (state === 'paused') script.give({ type: 'resume', node });
+    else if (state !== undefined && !isUp(state)) script.give({ type: 'start', node });
+  }
+}
+
+function isHealthy(view: ClusterView): boolean {
+  const { isr, replicas } = view.partition;
+  const isLed = ({ brokerId, internals }: ClusterView['brokers'][number]): boolean =>
+    internals?.role !== 'leader' || brokerId === view.partition.leader;
+  return (
+    isr.length === replicas.length &&
+    establishedLeader(view) !== undefined &&
+    view.brokers.every(isLed)
+  );
+}
+
+/** Brings a cluster that has faults back to a full ISR, as far as the controls can. */
+function recover(script: Script): void {
+  if (script.view.capabilities.network) {
+    repair(script);
+    if (!isHealthy(script.view) && script.waitUntil(isHealthy)) script.wait(SETTLE_MS);
+    return;
+  }
+  const { partition, brokers } = script.view;
+  const outside = partition.replicas.filter((broker) => !partition.isr.includes(broker));
+  for (const broker of outside) script.give({ type: 'rejoin', broker });
+  if (outside.length > 0 || new Set(brokers.map(({ log }) => log.endOffset)).size > 1)
+    script.give(FETCH);
+}
+
+/**
+ * The commands that meet a goal after `step`, up to the moment at which it is met; null if they do not. `track` is not
+ * changed. They concern the partition that it shows, or else the first.
+ */
+export function demonstrationOf(
+  track: TrackHandle,
+  step: number,
+  goal: SandboxGoal,
+): readonly Command[] | null {
+  const copy = track.upTo(step).inPartition(track.partition ?? 0);
+  const startsAt = copy.frameCount - 1;
+  const script = new Script(copy);
+  const metAt = () => metGoalsOf(copy.story, startsAt)[goal];
+  recover(script);
+  const { partition, capabilities } = script.view;
+  const { leader } = partition;
+  const followers = partition.isr.filter((broker) => broker !== leader);
+  const follower = followers.at(-1);
+  if (metAt() === undefined && leader !== null && follower !== undefined)
+    (capabilities.network ? KAFKA_MOVES : MINIKAFKA_MOVES)[goal](script, {
+      leader,
+      followers,
+      follower,
+    });
+  for (const ms of capabilities.network ? LOOK_AHEAD_MS : [])
+    if (metAt() === undefined) script.wait(ms);
+
+  const frame = metAt();
+  if (frame === undefined) return null;
+  const end = Math.max(frame, stepFrom(copy.story, frame)?.shownAt ?? 0);
+  const timeAt = (index: number): Ms => copy.rows.nowMs[index] ?? 0;
+  // Waits that follow each other become one, and the last ends with the goal's step.
+  return copy.commands.slice(step, copy.stepOf(end)).reduce<Command[]>((all, command, index) => {
+    if (command.type !== 'advanceClock' || !capabilities.network) return [...all, command];
+    const last = all.at(-1);
+    const ms = Math.min(
+      command.ms,
+      Math.max(1, timeAt(end) - timeAt(copy.lastFrameOf(step + index))),
+    );
+    return last?.type === 'advanceClock'
+      ? all.with(-1, { ...last, ms: last.ms + ms })
+      : [...all, { ...command, ms }];
+  }, []);
+}

@@ -1,0 +1,86 @@
+import type { ProducedRecordState } from '#core/clients-view';
+import type { Command } from '#core/command';
+import type { PossibleFault } from '#core/fault';
+import type { BrokerId, Ms } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import { eachPartition } from '#engine/partitions/each-partition';
+import type { TrackHandle } from '#engine/track-handle';
+
+/** How far to look ahead for a condition. Near at first, since that is cheap. */
+export const LOOK_AHEAD_MS = [1_000, 4_000, 16_000, 64_000];
+const FINISHED: readonly ProducedRecordState[] = ['acknowledged', 'failed', 'lost'];
+
+/** Gives commands to a copy of a run. */
+export class Script {
+  constructor(readonly track: TrackHandle) {}
+
+  get view(): ClusterView {
+    return this.track.end.view;
+  }
+
+  give(...commands: readonly Command[]): void {
+    for (const command of commands) this.track.perform(command);
+  }
+
+  cause(fault: PossibleFault): PossibleFault {
+    this.give(fault.command);
+    return fault;
+  }
+
+  wait(ms: Ms): void {
+    this.give({ type: 'advanceClock', ms });
+  }
+
+  /** Runs the clock to the first moment at which a condition holds. If none is in sight, the clock stays. */
+  waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = LOOK_AHEAD_MS): boolean {
+    if (holds(this.view)) return true;
+    const found = this.firstAhead(holds, horizonsMs);
+    if (found !== undefined) this.wait(found.nowMs - this.view.nowMs);
+    return found !== undefined;
+  }
+
+  private firstAhead(
+    holds: (view: ClusterView) => boolean,
+    horizonsMs: readonly Ms[],
+  ): ClusterView | undefined {
+    for (const ms of horizonsMs) {
+      const events = this.track.preview(this.track.commands.length, { type: 'advanceClock', ms });
+      const found = events.find(({ after }) => holds(after));
+      if (found !== undefined) return found.after;
+    }
+    return undefined;
+  }
+
+  /** Whether a producer keeps writing to the partition. Its topic or its keys may lead it only to others. */
+  expectsWrites(): boolean {
+    const { partition } = this.track;
+    const writersOf = ({ clients }: ClusterView) =>
+      clients?.producers.filter(({ intervalMs }) => intervalMs > 0) ?? [];
+    if (writersOf(this.view).length === 0) return false;
+    const isWriting = (view: ClusterView): boolean =>
+      writersOf(view).some(({ records }) => {
+        const newest = records.at(-1);
+        return newest?.partition === partition && !FINISHED.includes(newest.state);
+      });
+    return (
+      partition === null ||
+      isWriting(this.view) ||
+      this.firstAhead(isWriting, LOOK_AHEAD_MS) !== undefined
+    );
+  }
+
+  /** The brokers that hold a replica of any partition. */
+  get holders(): readonly BrokerId[] {
+    const partitions = eachPartition(this.track);
+    return [...new Set(partitions.flatMap(({ end }) => end.view.partition.replicas))];
+  }
+
+  /** Runs the clock until a broker is in the ISR of every partition of which it holds a replica. */
+  waitUntilInSync(broker: BrokerId): boolean {
+    return eachPartition(this.track).every((track) =>
+      new Script(track).waitUntil(
+        ({ partition }) => partition.isr.includes(broker) || !partition.replicas.includes(broker),
+      ),
+    );
+  }
+}
