@@ -130,7 +130,7 @@ export function addEventColumns(
   const about: About = event;
   rows.kinds.push(event.type);
   rows.subjects.push(subjectOf(about));
-  rows.changes.push(about.change ?? null);
+  rows.changes.push(about.change ?? about.what ?? null);
   rows.nowMs.push(after.view.nowMs);
 }
 
@@ -191,6 +191,7 @@ interface About {
   readonly broker?: BrokerId | null;
   readonly leader?: BrokerId | null;
   readonly change?: string;
+  readonly what?: string;
 }
 
 /** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */

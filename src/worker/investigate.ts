@@ -16,6 +16,10 @@ export { debriefResponse } from './debrief/request';
 export { nextEventResponse } from './frames/next-event';
 export { previewResponse } from './frames/preview';
 export { demonstrationResponse, runExperiment } from './runs/sandbox-requests';
+export { fetchTableResponse } from './replica-logs/fetches';
+export { replicaLogsResponse } from './replica-logs/records';
+export { compareLogsResponse, storedLogsResponse } from './replica-logs/stored-logs';
+export { runExperiment } from './runs/sandbox-requests';
 export { clockAfterAction } from './scenarios/attempt';
 export { verdictOf } from './scenarios/verdict';
 

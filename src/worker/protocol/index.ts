@@ -10,6 +10,7 @@ export type * from './comparison';
 export type * from './debrief';
 export type * from './failure';
 export type * from './faults';
+export type * from './replica-logs';
 export type * from './requests';
 export type * from './runs';
 export type * from './try-it';

@@ -52,6 +52,14 @@ import type {
   SpaceTime,
 } from './runs';
 import type { FaultEdit } from './faults';
+import type {
+  FetchRow,
+  LogComparison,
+  ReplicaLogs,
+  StoredLogs,
+  TableParams,
+  TableWindow,
+} from './replica-logs';
 import type { TryChart } from './try-it';
 import type { MergedWork, WorkEntries, WorkFile } from './work';
 
@@ -290,6 +298,15 @@ export interface SimulatorRequests {
     OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
   >;
+
+  // The inspector's Logs tab. The files of replica-logs/ describe each.
+  replicaLogs: Call<OfPartition & TableParams, Tagged<'replicaLogs', { table: ReplicaLogs }>>;
+  fetchTable: Call<
+    OfPartition & TableParams & { until: FrameIndex | null },
+    Tagged<'fetchTable', { table: TableWindow<FetchRow> }>
+  >;
+  storedLogs: Call<OfRun, Tagged<'storedLogs', { stored: StoredLogs }>>;
+  compareLogs: Call<OfRun, Tagged<'comparedLogs', { comparison: LogComparison }>>;
 
   /** What a command would do, computed on a copy of the run. `withinMs` bounds the look-ahead after the command. */
   preview: Call<
