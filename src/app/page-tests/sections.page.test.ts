@@ -58,7 +58,7 @@ test('Teach embeds the chosen lesson, and edits a copy', async () => {
   await find('editor');
 });
 
-test('the inspector has four tabs, and the menu links only to forms of the open run', async () => {
+test('the inspector has five tabs, and the menu links only to forms of the open run', async () => {
   await open('#/kafka/slow-follower/proposed');
   await click(button('Internals'));
   await tab('Why');
@@ -66,6 +66,7 @@ test('the inspector has four tabs, and the menu links only to forms of the open 
     'Why',
     'Events',
     'Metrics',
+    'Logs',
     'Configuration',
   ]);
   await click('more');

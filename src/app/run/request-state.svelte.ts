@@ -13,6 +13,8 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
   'explain',
   'explainState',
   'metricChanges',
+  'replicaLogs',
+  'fetchTable',
   'experiment',
   'demonstration',
 ] as const);
@@ -21,6 +23,8 @@ const OF_PARTITION: ReadonlySet<RequestType> = new Set([
 const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   ...OF_PARTITION,
   'debrief',
+  'storedLogs',
+  'compareLogs',
   'verdict',
   'challengeClock',
   'preview',

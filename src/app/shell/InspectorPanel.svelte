@@ -132,6 +132,10 @@
     border-color: transparent;
     outline-offset: -2px;
   }
+  [role='tab'] {
+    flex-grow: 1;
+    padding-inline: var(--space-1);
+  }
   button[aria-selected='true'] {
     border-color: var(--accent);
     background: var(--isr);

@@ -5,6 +5,8 @@ import EventsPanel from '../features/events/EventsPanel.svelte';
 import InvariantsPanel from '../features/invariants/InvariantsPanel.svelte';
 import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
 import NotesPanel from '../features/notes/NotesPanel.svelte';
+import LogsPanel from '../features/replica-logs/LogsPanel.svelte';
+import { replicaLogs } from '../features/replica-logs/messages/replica-logs';
 import NextPanel from '../features/upcoming/NextPanel.svelte';
 import WhyTab from '../features/why/WhyTab.svelte';
 import type { DetailLevel } from '../run/detail.svelte';
@@ -51,6 +53,7 @@ const PANELS = [
     isOfOnePartition: true,
   },
   { id: 'metrics', title: () => t().metricsTab, component: MetricsPanel },
+  { id: 'logs', title: () => replicaLogs().tab, component: LogsPanel, isOfOnePartition: true },
   { id: 'config', title: () => t().configTab, component: ConfigTab },
 ] as const satisfies readonly Panel[];
 

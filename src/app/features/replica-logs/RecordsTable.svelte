@@ -1,0 +1,92 @@
+<script lang="ts">
+  import type { FrameIndex } from '#core/ids';
+  import { paragraph } from '#i18n/words';
+  import { getRunContext } from '../../run/context';
+  import { latestResponse } from './latest-response.svelte';
+  import { divergenceSentences, recordsDiffer } from './layout/divergences';
+  import { replicaLogs as t } from './messages/replica-logs';
+  import RecordCell from './RecordCell.svelte';
+  import type { TablePosition } from './table-position.svelte';
+  import WindowedTable from './WindowedTable.svelte';
+
+  const { frame, position }: { frame: FrameIndex; position: TablePosition } = $props();
+  const { session } = getRunContext();
+
+  const response = latestResponse(
+    () => ({ frame, around: position.around }),
+    (params) => session.request({ type: 'replicaLogs', ...params }),
+  );
+  const table = $derived(response.current?.table);
+</script>
+
+<p class="fine" hidden={table !== undefined} {@attach response.follow}>{t().loading}</p>
+{#if table !== undefined}
+  {@const { replicas, divergences } = table}
+  <WindowedTable
+    label={t().recordsTable}
+    {table}
+    {position}
+    jumps={['start', 'highWatermark', 'divergence', 'end']}
+    rowHeight={28}
+    columns={{ first: table.total > 10_000 ? 68 : 56, other: 84, count: replicas.length }}
+  >
+    {#snippet head()}
+      <th scope="col">{t().offset}</th>
+      {#each replicas as { brokerId, role, logEndOffset, highWatermark } (brokerId)}
+        <th scope="col">
+          <b>{t().broker(brokerId)}</b>
+          <span class={role}>{t()[role]}</span>
+          <span>
+            <span class="value">{t().leo} {logEndOffset}</span>
+            {#if highWatermark !== null}<span class="value">{t().hw} {highWatermark}</span>{/if}
+          </span>
+        </th>
+      {/each}
+    {/snippet}
+    {#snippet cells(row, offset)}
+      <th scope="row" class:diverges={divergences.some((pair) => pair.offset === offset)}>
+        {#if recordsDiffer(row)}
+          <span class="error" role="img" aria-label={t().recordsDiffer}>≠</span>
+        {/if}
+        <span class="offset">{offset}</span>
+      </th>
+      {#each replicas as replica, column (replica.brokerId)}
+        <RecordCell {offset} {replica} record={row[column] ?? null} />
+      {/each}
+    {/snippet}
+  </WindowedTable>
+  <p class={divergences.length === 0 ? 'muted' : 'error'} data-testid="divergences">
+    {paragraph(divergenceSentences(divergences)) || t().noDivergence}
+  </p>
+{/if}
+
+<style>
+  [scope='col'] > * {
+    display: block;
+  }
+  [scope='col'] > span {
+    font-weight: 400;
+  }
+  b,
+  .leader {
+    color: var(--ink);
+  }
+  .value {
+    white-space: nowrap;
+  }
+  [scope='row'] {
+    color: var(--ink2);
+    font-weight: 400;
+    text-align: right;
+  }
+  .offset {
+    margin-right: var(--space-1);
+  }
+  .diverges {
+    box-shadow:
+      inset 0 2px var(--bad),
+      inset 0 0 0 28px var(--bad-bg);
+    color: var(--bad);
+    font-weight: 600;
+  }
+</style>
