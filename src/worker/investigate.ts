@@ -19,7 +19,6 @@ export { demonstrationResponse, runExperiment } from './runs/sandbox-requests';
 export { fetchTableResponse } from './replica-logs/fetches';
 export { replicaLogsResponse } from './replica-logs/records';
 export { compareLogsResponse, storedLogsResponse } from './replica-logs/stored-logs';
-export { runExperiment } from './runs/sandbox-requests';
 export { clockAfterAction } from './scenarios/attempt';
 export { verdictOf } from './scenarios/verdict';
 

@@ -85,7 +85,8 @@ test('a click on a message between two frames keeps the state that is drawn', as
   const message = arrival?.view.messages.find(({ kind }) => kind === 'FetchReply');
   if (!arrival || !message) throw new Error('no fetch response is in flight');
   player.seek(arrival.index - 0.8);
-  new Selector(session, player, () => false).activate(
+  const sandbox = { commands: { isInChallenge: false }, controls: { toggleFor: () => false } };
+  new Selector(session, player, sandbox).activate(
     { kind: 'message', message: message.id },
     { x: 0, y: 0 },
   );

@@ -367,7 +367,15 @@ test.each(
 test('a loss leads with its setting and its direct fault, however it is asked for', async () => {
   const track = await sandbox(producer({ acks: '1' }));
   afterExperiment(track, 'lostDisk');
-  const first = afterExperiment(track, 'isolatedLeader');
+  const from = track.frameCount - 1;
+  const isolation = [
+    { type: 'disconnect', node: 2, holds: true },
+    wait(13_000),
+    { type: 'reconnect', node: 2 },
+    wait(5_000),
+  ] as const;
+  for (const command of isolation) track.perform(command);
+  const first = read(track, { from });
   expect(first.mechanism).toMatch(
     /^“\w+” was lost, because acks=1 .* while broker 2 was disconnected from the controller, which then elected broker \d\.$/,
   );

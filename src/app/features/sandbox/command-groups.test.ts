@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { offeredTypes } from '#models/index';
-import { groupsOf, quickCommands } from './command-groups';
+import { groupsOf } from './command-groups';
 
 test('MiniKafka has one list', () => {
   expect(groupsOf('minikafka', '')).toEqual([{ title: '', types: offeredTypes('minikafka') }]);
@@ -27,9 +27,4 @@ test('a filter keeps only the groups of what it finds', () => {
     { title: 'Zones and controller voters', types: ['crashVoter'] },
   ]);
   expect(groupsOf('kafka', 'rejoin')).toEqual([]);
-});
-
-test('the most used commands have a button', () => {
-  expect(quickCommands('minikafka')).toEqual(offeredTypes('minikafka').slice(0, 6));
-  expect(quickCommands('kafka')).toEqual(['produce', 'crash', 'start', 'disconnect']);
 });
