@@ -1,5 +1,4 @@
-/** The controls on the stage, by the commands that they give. */
-import type { Command } from './command';
+/** The names of the controls on the stage. */
 import type { BrokerId, EndPoint, NodeId } from './ids';
 
 /** `controller` stands for the controller's own power and pause buttons, and `calls` for those of MiniKafka. */
@@ -21,60 +20,10 @@ export type ControlKind = (typeof CONTROL_KINDS)[number];
 /** What a group of controls sits on. `calls` is the place under MiniKafka's brokers. */
 export type ControlledThing = `broker ${BrokerId}` | 'controller' | 'producer' | 'isr' | 'calls';
 
-interface ControlAddress {
-  readonly kind: ControlKind;
-  /** Null for a wire. */
-  readonly thing: ControlledThing | null;
-  /** The same for a fault and its repair, which share a button. */
-  readonly id: string;
-}
-
 export function linkControlId(one: EndPoint, other: EndPoint): string {
   return `link ${[one, other].map(String).sort().join(' ')}`;
 }
 
 export function thingOf(node: NodeId): ControlledThing {
   return node === 'controller' ? node : `broker ${node}`;
-}
-
-/** The control that gives a command; null if only a menu or a form does. */
-export function controlOf(command: Command): ControlAddress | null {
-  const ofProcess = (node: NodeId, kind: ControlKind, button: string): ControlAddress => ({
-    kind: node === 'controller' ? node : kind,
-    thing: thingOf(node),
-    id: `${button} ${node}`,
-  });
-  switch (command.type) {
-    case 'crash':
-    case 'start':
-      return ofProcess(command.node, command.type === 'crash' ? 'crash' : 'restart', 'power');
-    case 'pause':
-    case 'resume':
-      return ofProcess(command.node, 'pause', 'pause');
-    case 'disconnect':
-    case 'reconnect':
-      if (command.peer === undefined) return null;
-      return { kind: 'link', thing: null, id: linkControlId(command.node, command.peer) };
-    case 'send':
-    case 'produce':
-      return { kind: 'send', thing: 'producer', id: 'send' };
-    case 'configureProducer':
-      return command.config === undefined
-        ? { kind: 'rate', thing: 'producer', id: 'rate' }
-        : { kind: 'acks', thing: 'producer', id: `acks ${String(command.config['acks'])}` };
-    case 'alterConfig':
-      if (command.name !== 'min.insync.replicas') return null;
-      return { kind: 'minimum', thing: 'isr', id: 'minimum' };
-    case 'promote':
-      return ofProcess(command.broker, 'calls', 'promote');
-    case 'removeFromIsr':
-    case 'rejoin':
-      return ofProcess(command.broker, 'calls', 'membership');
-    case 'fetchFollowers':
-    case 'refreshIsr':
-    case 'advanceClock':
-      return { kind: 'calls', thing: 'calls', id: command.type };
-    default:
-      return null;
-  }
 }

@@ -44,7 +44,7 @@ export class Selector {
   /** Handles a click on a stage that has an ActionMenu: shows the thing's hidden controls, or its menu, or else selects it. */
   readonly activate = (selection: Selection, anchor?: Anchor): void => {
     const { session } = this;
-    // The course says "click the producer", and its requests cover most of that card.
+    // A challenge needs the producer's controls or its menu, and its requests cover most of that card.
     if (
       selection.kind === 'request' &&
       anchor !== undefined &&
@@ -53,7 +53,7 @@ export class Selector {
       this.activate({ kind: 'client', role: 'producer' }, anchor);
       return;
     }
-    // A challenge says "click a broker", and on a phone its records cover the middle of its row.
+    // The same goes for a broker, whose records cover the middle of its row on a phone.
     if (
       selection.kind === 'record' &&
       anchor !== undefined &&

@@ -114,6 +114,9 @@
   /** A caption with code, and the sandbox's goals, take this much of the screen before the brokers get their half, in px. */
   const CODE_HEIGHT = 200;
   const GOALS_HEIGHT = 150;
+  /** What the buttons of MiniKafka's calls add to a phone's stage, in px. */
+  const CALLS_HEIGHT = 120;
+  const hasCalls = $derived(hasControls && run?.capabilities.network === false && rows === 0);
   const hasCode = $derived(run?.beats[0]?.code !== undefined);
   const rows = $derived(
     hasPhoneStage && !needsRoom
@@ -127,7 +130,7 @@
     stackedLayout({
       height: mainHeight - topHeight,
       stage: hasPhoneStage
-        ? phoneStageHeight(brokers, detail.internals, run, rows)
+        ? phoneStageHeight(brokers, detail.internals, run, rows) + (hasCalls ? CALLS_HEIGHT : 0)
         : STACKED_STAGE_HEIGHT,
       rows,
       timeline: timelineHeight,

@@ -37,6 +37,7 @@ import type { LastVisit, LibraryEntry } from './library';
 import type {
   Answer,
   Catalogue,
+  Demonstration,
   ComparisonSummary,
   FrameData,
   FrameRange,
@@ -197,10 +198,10 @@ export interface SimulatorRequests {
     Opened
   >;
 
-  /** The commands that would meet one of the sandbox's goals after frame `after`; null if no controls can. */
+  /** How one of the sandbox's goals can be met after frame `after`; null if the controls cannot meet it. */
   demonstration: Call<
     OfPartition & { goal: SandboxGoal; after: FrameIndex },
-    Tagged<'demonstration', { commands: readonly Command[] | null }>
+    Tagged<'demonstration', { demonstration: Demonstration | null }>
   >;
 
   /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `goesOn`. */

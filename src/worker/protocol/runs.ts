@@ -1,6 +1,6 @@
 import type { Capabilities } from '#core/capabilities';
 import type { Internal } from '#core/internals';
-import type { CommandType } from '#core/command';
+import type { Command, CommandType } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { History } from '#core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '#core/ids';
@@ -92,6 +92,13 @@ export interface Preview {
   readonly sentences: readonly string[];
   /** How many events are left out before the last. */
   readonly omitted: number;
+}
+
+/** The commands that meet one of the sandbox's goals. */
+export interface Demonstration {
+  /** First, those that end the faults which are in the way. */
+  readonly repairs: readonly Command[];
+  readonly moves: readonly Command[];
 }
 
 /** What can be opened. */

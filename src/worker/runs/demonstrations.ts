@@ -9,6 +9,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { nextRecordValue } from '#models/common/commands';
 import { basicsOf } from '#models/basics';
 import { KAFKA_FAULTS as faults } from '#models/index';
+import type { Demonstration } from '../protocol';
 import { LOOK_AHEAD_MS, Script } from './script';
 
 interface Roles {
@@ -96,11 +97,13 @@ const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
     const { leader } = roles;
     script.cause(faults.disconnection(script.view, leader, 'controller'));
     awaitElection(script, roles);
-    sendRecord(script);
-    // Its followers have left it, so it asks the controller to remove them from the ISR.
-    script.waitUntil(({ messages }) =>
-      messages.some(({ kind, from }) => kind === 'AlterPartition' && from === leader),
-    );
+    // Without a consumer, only its request to remove the followers that have left it can be fenced.
+    if (script.view.clients?.consumers.some(({ polling }) => polling) !== true) {
+      sendRecord(script);
+      script.waitUntil(({ messages }) =>
+        messages.some(({ kind, from }) => kind === 'AlterPartition' && from === leader),
+      );
+    }
     repair(script);
   },
   loss(script, roles) {
@@ -195,19 +198,20 @@ function recover(script: Script): void {
 }
 
 /**
- * The commands that meet a goal after `step`, up to the moment at which it is met; null if they do not. `track` is not
- * changed. They concern the partition that it shows, or else the first.
+ * How a goal is met after `step`, up to the moment at which it is; null if the controls cannot meet it. `track` is not
+ * changed. The commands concern the partition that it shows, or else the first.
  */
 export function demonstrationOf(
   track: TrackHandle,
   step: number,
   goal: SandboxGoal,
-): readonly Command[] | null {
+): Demonstration | null {
   const copy = track.upTo(step).inPartition(track.partition ?? 0);
   const startsAt = copy.frameCount - 1;
   const script = new Script(copy);
   const metAt = () => metGoalsOf(copy.story, startsAt)[goal];
   recover(script);
+  const recoveredAt = metAt() === undefined ? copy.commands.length : step;
   const { partition, capabilities } = script.view;
   const { leader } = partition;
   const followers = partition.isr.filter((broker) => broker !== leader);
@@ -226,15 +230,15 @@ export function demonstrationOf(
   const end = Math.max(frame, stepFrom(copy.story, frame)?.shownAt ?? 0);
   const timeAt = (index: number): Ms => copy.rows.nowMs[index] ?? 0;
   // Waits that follow each other become one, and the last ends with the goal's step.
-  return copy.commands.slice(step, copy.stepOf(end)).reduce<Command[]>((all, command, index) => {
-    if (command.type !== 'advanceClock' || !capabilities.network) return [...all, command];
-    const last = all.at(-1);
-    const ms = Math.min(
-      command.ms,
-      Math.max(1, timeAt(end) - timeAt(copy.lastFrameOf(step + index))),
-    );
-    return last?.type === 'advanceClock'
-      ? all.with(-1, { ...last, ms: last.ms + ms })
-      : [...all, { ...command, ms }];
-  }, []);
+  const between = (from: number, to: number): readonly Command[] =>
+    copy.commands.slice(from, to).reduce<Command[]>((all, command, index) => {
+      if (command.type !== 'advanceClock' || !capabilities.network) return [...all, command];
+      const last = all.at(-1);
+      const leftMs = timeAt(end) - timeAt(copy.lastFrameOf(from + index));
+      const ms = Math.min(command.ms, Math.max(1, leftMs));
+      return last?.type === 'advanceClock'
+        ? all.with(-1, { ...last, ms: last.ms + ms })
+        : [...all, { ...command, ms }];
+    }, []);
+  return { repairs: between(step, recoveredAt), moves: between(recoveredAt, copy.stepOf(end)) };
 }

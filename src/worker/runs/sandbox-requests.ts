@@ -43,6 +43,6 @@ export function demonstrationResponse(
   { goal, after, partition }: Requests['demonstration']['params'],
 ): Requests['demonstration']['result'] {
   const fork = forkAt(track, checkFrame(track, after, 'after'));
-  const commands = demonstrationOf(partitionNamed(fork.track, partition), fork.step, goal);
-  return { type: 'demonstration', commands };
+  const demonstration = demonstrationOf(partitionNamed(fork.track, partition), fork.step, goal);
+  return { type: 'demonstration', demonstration };
 }

@@ -34,7 +34,7 @@ export const lessonEnding = messages('lesson-ending', {
   timeRemedy: (remedy: string) => `Press Play to ${remedy}.`,
   newAttemptRemedy: (remedy: string) => `Try again, and this time ${remedy}.`,
   howToAct:
-    'Click a broker, a client or the controller to make one or more moves. Then run the clock.',
+    'Make one or more moves with the controls and menus on the picture. Then run the clock.',
   clockWaits: 'The clock is stopped, so you can make more moves.',
   runClockButton: 'Run the clock',
   exerciseButton: (number: string) => `Exercise ${number}`,

@@ -34,7 +34,7 @@ export const lessonEnding: Translation<typeof english> = {
   actionRemedy: (remedy) => `请${remedy}。`,
   timeRemedy: (remedy) => `请按“播放”，${remedy}。`,
   newAttemptRemedy: (remedy) => `请再试一次，这次${remedy}。`,
-  howToAct: '点击 broker、客户端或 controller，进行一步或几步操作，然后运行时钟。',
+  howToAct: '用图上的控件和菜单进行一步或几步操作，然后运行时钟。',
   clockWaits: '时钟停着，你还可以继续操作。',
   runClockButton: '运行时钟',
   exerciseButton: (number) => `练习 ${number}`,

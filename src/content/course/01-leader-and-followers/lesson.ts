@@ -154,7 +154,7 @@ export const scenario = defineScenario({
       'One broker gets every write because it is the partition’s leader. Followers fetch its log at their own pace, so they can fall behind.',
     challenge: {
       task: 'Make broker 2 fall two records behind the leader.',
-      hint: 'Click broker 2 and pause it. Then click the producer and produce a record, twice.',
+      hint: 'Pause broker 2. Then have the producer send a record, twice.',
       success:
         'Broker 2 is at least two records behind. The leader pushes nothing, so a follower has only what it has fetched.',
       waitMs: 20,

@@ -59,7 +59,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '写入全都发往一个 broker，因为它是分区的 leader。follower 按自己的节奏拉取它的日志，因此可能落后。',
     task: '让 broker 2 落后 leader 两条记录。',
-    hint: '点击 broker 2 并暂停它，再点击生产者，先后发送两条记录。',
+    hint: '暂停 broker 2，再让生产者先后发送两条记录。',
     success: 'broker 2 至少落后了两条记录。leader 不会推送，所以 follower 只有自己拉取到的记录。',
   },
 };

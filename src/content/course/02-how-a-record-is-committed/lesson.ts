@@ -149,7 +149,7 @@ export const scenario = defineScenario({
       'Your consumer sees a record only once it is committed, when every in-sync replica has fetched it. The high watermark marks that point.',
     challenge: {
       task: 'Keep a new acks=all record from being committed. Then let it commit.',
-      hint: 'Click a follower and pause it. Click the producer and produce with acks=all. Run the clock, and then resume the follower.',
+      hint: 'Pause a follower, and have the producer send a record. Run the clock, and then resume the follower.',
       success:
         'The write had to wait. The high watermark passes a record only once each ISR member has fetched it or left the ISR.',
       waitMs: 50,

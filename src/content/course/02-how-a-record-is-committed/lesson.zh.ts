@@ -63,7 +63,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '所有同步副本都拉取到一条记录，它才算提交，你的消费者才能读到。高水位标出的就是这个位置。',
     task: '先让一条新的 acks=all 记录无法提交，再让它完成提交。',
-    hint: '点击一个 follower 并暂停它，再点击生产者以 acks=all 发送，运行时钟，最后让这个 follower 恢复运行。',
+    hint: '暂停一个 follower，再让生产者发送一条记录，运行时钟，最后让这个 follower 恢复运行。',
     success:
       '这次写入不得不等待。只有每个 ISR 成员都拉取了一条记录或已离开 ISR，高水位才会越过它。',
   },

@@ -172,7 +172,7 @@ export const scenario = defineScenario({
       'To get every order onto at least two of three replicas, use acks=all and min.insync.replicas=2. The leader waits for the whole ISR, and rejects writes if that is too small.',
     challenge: {
       task: 'Get an acks=all record acknowledged again, with at least two copies.',
-      hint: 'The ISR needs a second member. Click broker 2 and restart it. Run the clock, and then produce with acks=all.',
+      hint: 'The ISR needs a second member. Restart broker 2 with its power button. Run the clock, and then send a record with acks=all.',
       success:
         'acks=all waits for the whole ISR. That has at least two members again, so the record has at least two copies.',
       waitMs: 120_000,

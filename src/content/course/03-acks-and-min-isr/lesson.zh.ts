@@ -62,7 +62,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '要让每个订单至少写入三个副本中的两个，请使用 acks=all 和 min.insync.replicas=2。leader 会等待整个 ISR，ISR 太小时则拒绝写入。',
     task: '让 acks=all 的记录重新得到确认，并且至少有两份拷贝。',
-    hint: 'ISR 需要第二个成员。点击 broker 2 并重启它，运行时钟，然后以 acks=all 发送。',
+    hint: 'ISR 需要第二个成员。用电源按钮重启 broker 2，运行时钟，然后以 acks=all 发送。',
     success: 'acks=all 会等待整个 ISR。ISR 又有了至少两个成员，所以这条记录至少有两份副本。',
   },
 };

@@ -126,7 +126,7 @@ export const scenario = defineScenario({
       'Your producer was waiting for a stuck follower to leave the ISR. The leader notices the lag and proposes a smaller ISR, and the controller decides.',
     challenge: {
       task: 'Make the leader remove broker 2 from the ISR too, while broker 2 keeps running. A follower that has every record is not lagging.',
-      hint: 'Click broker 2 and disconnect it from broker 1. Then produce a record: a follower lags only if it is missing something.',
+      hint: 'Click the wire between brokers 2 and 1 to disconnect them. Then send a record: a follower lags only if it is missing something.',
       success:
         'The leader had not seen broker 2 catch up within replica.lag.time.max.ms, so it asked the controller to remove it.',
       waitMs: 120_000,

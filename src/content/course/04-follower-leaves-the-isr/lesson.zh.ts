@@ -65,7 +65,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '你的生产者是在等一个卡住的 follower 离开 ISR。leader 发现滞后并提议缩小 ISR，由 controller 做出决定。',
     task: '在 broker 2 保持运行的前提下，让 leader 把它也移出 ISR。拥有全部记录的 follower 不算滞后。',
-    hint: '点击 broker 2，断开它与 broker 1 的连接，再发送一条记录：follower 缺少记录时才算滞后。',
+    hint: '点击 broker 2 与 broker 1 之间的连线，断开它们，再发送一条记录：follower 缺少记录时才算滞后。',
     success:
       'leader 在 replica.lag.time.max.ms 之内没有看到 broker 2 追上，于是请求 controller 将它移除。',
   },

@@ -171,7 +171,7 @@ export const scenario = defineScenario({
       'A crashed broker leaves the ISR when its session expires. To rejoin, it must be unfenced and reach the high watermark. Again, the leader proposes and the controller decides.',
     challenge: {
       task: 'Take broker 2 out of the ISR without a crash or a shutdown. Then bring it back.',
-      hint: 'A long pause stops heartbeats too. Click broker 2 and pause it, run the clock, and then resume it.',
+      hint: 'A long pause stops heartbeats too. Pause broker 2, run the clock, and then resume it.',
       success:
         'Broker 2 left the ISR and is back. A leader proposes adding a follower once it fetches again and has reached the high watermark.',
       waitMs: 120_000,

@@ -65,7 +65,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '崩溃的 broker 在会话过期时离开 ISR。要重新加入，它得先解除隔离并追到高水位。同样是 leader 提议，controller 决定。',
     task: '不让 broker 2 崩溃或关闭，使它离开 ISR。然后让它重新加入。',
-    hint: '长时间暂停同样会让心跳中断。点击 broker 2 并暂停它，运行时钟，然后让它恢复运行。',
+    hint: '长时间暂停同样会让心跳中断。暂停 broker 2，运行时钟，然后让它恢复运行。',
     success:
       'broker 2 离开 ISR 后又回来了。follower 恢复拉取并追上高水位后，leader 就会提议把它重新加入。',
   },

@@ -197,7 +197,7 @@ export const scenario = defineScenario({
       'A timeout does not mean that the write failed, so a retry can charge twice. Keep idempotence on, so that the leader recognizes a retry and stores the record once.',
     challenge: {
       task: 'The producer is about to retry “b”. Make broker 2 the leader first, and see whether it recognizes the retry.',
-      hint: 'Click broker 1 and crash it. The producer keeps retrying until it finds the new leader.',
+      hint: 'Crash broker 1 with its power button. The producer keeps retrying until it finds the new leader.',
       success:
         'Broker 2 had replicated the producer ID and sequence number along with the record, so it acknowledged the retry and appended nothing.',
       from: 'again',

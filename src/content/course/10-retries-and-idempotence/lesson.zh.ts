@@ -62,7 +62,7 @@ export const texts: ScenarioTexts<LabelOf<typeof scenario>> = {
     takeaway:
       '超时并不代表写入失败，所以重试可能扣两次款。请保持幂等性开启，这样 leader 才能认出重试，只保存一份记录。',
     task: '生产者马上要重试“b”。先让 broker 2 成为 leader，看看它能否认出这次重试。',
-    hint: '点击 broker 1，让它崩溃。生产者会不断重试，直到找到新的 leader。',
+    hint: '用电源按钮让 broker 1 崩溃。生产者会不断重试，直到找到新的 leader。',
     success:
       'broker 2 复制记录时也复制了生产者 ID 和序列号，所以它确认了这次重试，没有追加任何记录。',
   },

@@ -13,6 +13,8 @@ export interface ControlNeeds {
   /** How many lines of controls each card has. */
   readonly producer: number;
   readonly controller: number;
+  /** Whether the window is so high that a broker's controls can stay under its name, however the timeline grows. */
+  readonly isHigh: boolean;
   readonly hasMinimum: boolean;
   /** Whether a click on a wire disconnects or restores its link. */
   readonly hasLinks: boolean;
@@ -32,7 +34,7 @@ export const CONTROL = {
   call: 150,
   shortCall: 96,
   minimum: 76,
-  head: 56,
+  head: { min: 44, max: 56 },
   calls: 660,
 };
 
@@ -61,11 +63,11 @@ export function rowControlSizes(needs: ControlNeeds, scale: number): readonly Ro
       { width: CONTROL.call + CONTROL.gap + CONTROL.shortCall, height: side },
     ];
   return [
-    { width: span(3), height: side, isBelow: true },
+    ...(needs.isHigh ? [{ width: span(3), height: side, isBelow: true } as const] : []),
     { width: span(3), height: side },
+    { width: span(2), height: side },
     { width: side, height: span(3) },
     { width: side, height: span(2) },
-    { width: span(2), height: side },
   ];
 }
 

@@ -52,11 +52,8 @@ export function minimumPlace(view: View, layout: StageLayout, rulerX: number): C
   const box = isClear
     ? edgeRoom(view, layout, end).take(size, 'right')
     : rulerRoom(layout, rulerX).take(size);
-  return {
-    key: 'isr',
-    box: isClear ? { ...box, y: box.y - (height - layout.rows.labelledGap) / 2 } : box,
-    isFree: true,
-  };
+  const y = Math.max(2, box.y - (isClear ? (height - layout.rows.labelledGap) / 2 : 0));
+  return { key: 'isr', box: { ...box, y }, isFree: true };
 }
 
 function edgeRoom({ partition: { isr } }: View, layout: StageLayout, right: number): Room {

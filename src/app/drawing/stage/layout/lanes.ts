@@ -3,7 +3,7 @@ import { thingOf } from '#core/control';
 import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
 import type { LogRecord, RecordValue } from '#core/log';
 import type { FrameData } from '#worker/protocol/index';
-import { bottomOf, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
+import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
@@ -265,14 +265,22 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
 }
 
 /** The room for a row's head. */
-export function headBox({ box, middleY, progress }: Lane, { log, rowControls }: StageLayout): Box {
+export function headBox(
+  { box, middleY, progress }: Lane,
+  { log, rows, rowControls }: StageLayout,
+): Box {
   const height = 2 * Math.min(middleY - box.y, (progress?.y ?? Infinity) + 2 - middleY);
   const width = log.x - box.x - EDGE_WIDTH - widthTakenBy(rowControls);
   const top = middleY - height / 2;
   if (rowControls?.isBelow !== true) return { x: box.x, y: top, width, height };
   // The name and the controls are centred together, under the crown.
-  const y = middleY - (CONTROL.head + rowControls.height) / 2 + CONTROL.gap;
-  return { x: box.x, y, width, height: CONTROL.head };
+  const own = clamp(rows.logHeight - rowControls.height - CONTROL.gap, CONTROL.head);
+  return {
+    x: box.x,
+    y: middleY - (own + rowControls.height) / 2 + CONTROL.gap / 2,
+    width,
+    height: own,
+  };
 }
 
 export function rowControlPlace(lane: Lane, layout: StageLayout): ControlPlace {
@@ -282,7 +290,7 @@ export function rowControlPlace(lane: Lane, layout: StageLayout): ControlPlace {
   const { width, height, isBelow } = rowControls;
   const head = headBox(lane, layout);
   const corner = isBelow
-    ? { x: rightOf(head) - width - CONTROL.gap, y: bottomOf(head) - CONTROL.gap }
+    ? { x: rightOf(head) - width - CONTROL.gap, y: bottomOf(head) - CONTROL.gap / 2 }
     : { x: rightOf(head) + CONTROL.gap / 2, y: lane.middleY - height / 2 };
   return { key, box: { ...corner, width, height }, isFree: true };
 }

@@ -310,7 +310,7 @@ function placesWithControls(
     .map((size) => ({ size, places: placesInRow(cluster, contents, widths, size) }))
     .filter(({ size, places }) =>
       size.isBelow
-        ? size.height + CONTROL.head <= places.rows.logHeight &&
+        ? size.height + CONTROL.head.min <= places.rows.logHeight &&
           size.width + 2 * (places.head.padding + places.head.radius) <= widths.head
         : size.height <= places.rows.logHeight,
     );

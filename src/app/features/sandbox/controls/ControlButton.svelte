@@ -75,6 +75,7 @@
     stroke-width: 1.9;
     stroke-linecap: round;
     stroke-linejoin: round;
+    pointer-events: none;
   }
   .power svg {
     stroke: var(--ok);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { controlOf, thingOf, type ControlledThing } from '#core/control';
+  import { thingOf, type ControlledThing } from '#core/control';
   import type { Selection } from '#core/model';
   import { capitalized, nodeNamed } from '#i18n/words';
   import { problemText, resolveProducerSettings } from '#models/kafka/commands/client-settings';
@@ -19,6 +19,7 @@
   import { controls as t } from '../messages/controls';
   import ControlButton from './ControlButton.svelte';
   import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';
+  import { controlOf } from './control-of';
   import { BUTTON } from './stage-controls';
 
   /** The controls over a stage: each thing's in its place, or else next to it after a tap. */
@@ -46,7 +47,7 @@
     return new Map(keys.map((key) => [key, controlLinesOf(key, state)]));
   });
   const pointedThing = $derived(controls.pointsAt && controlOf(controls.pointsAt)?.thing);
-  /** Escape hides a tooltip until the pointer or the focus moves. */
+  /** A click or Escape hides a tooltip, which would cover the picture, until the pointer or the focus moves on. */
   let isQuiet = $state(false);
 
   $effect(() => {
@@ -85,6 +86,7 @@
   }
 
   function apply(effect: Effect, element: HTMLElement): void {
+    isQuiet = true;
     if ('nextRequest' in effect) controls.nextRequest = effect.nextRequest;
     else if ('restart' in effect) {
       const config = frame === null ? run.config : currentConfig(run, frame, effect.restart);
@@ -138,7 +140,7 @@
   style:--gap="{CONTROL.gap * scale}px"
   style:--finger="{BUTTON.finger}px"
   style:--type="{Math.max(12, 14 * scale)}px"
-  onpointerover={() => (isQuiet = false)}
+  onpointerout={() => (isQuiet = false)}
 >
   {#each places as place (place.key)}
     {@const { key, isFree } = place}

@@ -1,6 +1,6 @@
 /** The controls of each thing on the stage, as data. */
 import type { Command } from '#core/command';
-import { controlOf, thingOf, type ControlKind, type ControlledThing } from '#core/control';
+import { thingOf, type ControlKind, type ControlledThing } from '#core/control';
 import type { BrokerId, NodeId } from '#core/ids';
 import type { Selection } from '#core/model';
 import { brokerOf, effectiveMinIsrOf, isUp } from '#core/view';
@@ -15,6 +15,7 @@ import { ACKS, alterConfig } from '../live/settings';
 import { sendCommand } from '../menu';
 import { actionMenu } from '../messages/action-menu';
 import { controls as t } from '../messages/controls';
+import { controlOf } from './control-of';
 
 /** What a click does. `restart` starts a new run with other values in its configuration form. */
 export type Effect =

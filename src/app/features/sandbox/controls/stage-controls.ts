@@ -1,5 +1,6 @@
 /** What a stage needs to know of its controls. The controls themselves load after the first frame. */
 import { MediaQuery } from 'svelte/reactivity';
+import { innerHeight } from 'svelte/reactivity/window';
 import type { ControlKind } from '#core/control';
 import { linkOf, type ClusterView } from '#core/view';
 import { KAFKA_FAULTS } from '#models/index';
@@ -11,6 +12,8 @@ import { shownFrame } from '../../../run/motion';
 /** The side of a button for a mouse and for a finger, in px. */
 export const BUTTON = { mouse: 30, finger: 44 };
 
+/** In px. */
+const HIGH_WINDOW = 880;
 const touch = new MediaQuery('pointer: coarse');
 
 type View = ClusterView<unknown>;
@@ -18,14 +21,14 @@ type View = ClusterView<unknown>;
 export function controlNeeds(
   view: View,
   kinds: readonly ControlKind[],
-  size: number,
+  window: Pick<ControlNeeds, 'size' | 'isHigh'>,
 ): ControlNeeds {
   const { network } = view.capabilities;
   const has = (kind: ControlKind): boolean => kinds.includes(kind);
   // MiniKafka's producer has its leader epoch in the place of the rate.
   const hasRate = has('rate') && (!network || (view.clients?.producers.length ?? 0) > 0);
   return {
-    size,
+    ...window,
     brokers: network ? 'icons' : 'calls',
     producer: [has('send'), has('acks'), hasRate].filter(Boolean).length,
     controller: Number(network && has('controller')),
@@ -45,11 +48,10 @@ export function stageControls(
   if (view === null) return undefined;
   return {
     layer,
-    needs: controlNeeds(
-      view,
-      controls.kinds,
-      BUTTON[isSmall || touch.current ? 'finger' : 'mouse'],
-    ),
+    needs: controlNeeds(view, controls.kinds, {
+      size: BUTTON[isSmall || touch.current ? 'finger' : 'mouse'],
+      isHigh: (innerHeight.current ?? 0) >= HIGH_WINDOW,
+    }),
     onlink({ from, to }, anchor) {
       const shown = viewNow() ?? view;
       const [node, peer] = from === 'client' ? [to, from] : [from, to];

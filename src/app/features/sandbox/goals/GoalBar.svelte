@@ -1,11 +1,12 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import { innerWidth } from 'svelte/reactivity/window';
-  import { controlOf } from '#core/control';
   import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { keepFocus } from '../../../ui/keep-focus';
+  import { textWidth } from '../../../ui/layout/text';
+  import { observeSize } from '../../../ui/observe-size';
+  import { controlOf } from '../controls/control-of';
   import { callItem, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
   import { goals as t } from '../messages/goals';
@@ -28,15 +29,15 @@
   const demonstration = new Demonstration(context);
   onDestroy(demonstration.stop);
 
-  /** How many chips fit a window of at least this width. */
-  const CHIPS = [
-    { width: 1_360, met: 2, open: 3 },
-    { width: 700, met: 1, open: 2 },
-  ];
+  /** In px: what a chip adds to its words, and what the lead and the menu's button take from the chips. */
+  const CHIP = 48;
+  const BESIDE_CHIPS = 170;
+  let width = $state(0);
   const chips = $derived(
     shownGoals(
       met,
-      CHIPS.find(({ width }) => (innerWidth.current ?? 0) >= width) ?? { met: 1, open: 1 },
+      width - BESIDE_CHIPS,
+      (goal) => CHIP + textWidth(t()[goal], { size: 14, bold: true }),
     ),
   );
   let asked = $state<SandboxGoal | null>(null);
@@ -83,8 +84,8 @@
 
 <section aria-label={t().goals} data-testid="goals" tabindex="-1" {@attach keepFocus}>
   {#if hinted === null}
-    <b class="lead">{met.length === SANDBOX_GOALS.length ? t().allMet : t().canYou}</b>
-    <div class="chips">
+    <div class="chips" {@attach observeSize((size) => ({ width } = size))}>
+      <b class="lead">{met.length === SANDBOX_GOALS.length ? t().allMet : t().canYou}</b>
       {#each chips as goal (goal)}
         {@const isMet = met.includes(goal)}
         <button
@@ -105,13 +106,13 @@
           {t()[goal]}
         </button>
       {/each}
+      <MenuButton
+        label={t().count(met.length, SANDBOX_GOALS.length)}
+        title={t().allGoals(met.length, SANDBOX_GOALS.length)}
+        isNamedByTitle
+        items={allGoals}
+      />
     </div>
-    <MenuButton
-      label={t().count(met.length, SANDBOX_GOALS.length)}
-      title={t().allGoals(met.length, SANDBOX_GOALS.length)}
-      isNamedByTitle
-      items={allGoals}
-    />
     {@render children?.()}
   {:else}
     {@const goal = hinted}
@@ -128,15 +129,7 @@
         ×
       </button>
     {:else}
-      <button
-        type="button"
-        onclick={() => {
-          demonstration.stop();
-          player.stop();
-        }}
-      >
-        {t().stop}
-      </button>
+      <button type="button" onclick={demonstration.cancel}>{t().stop}</button>
     {/if}
   {/if}
   <p class="visually-hidden" role="status">{newest && t().metGoal(t()[newest])}</p>
@@ -155,14 +148,16 @@
     gap: var(--space-2);
     min-height: var(--row-height);
   }
-  section > :global(button),
-  .lead {
+  section > button,
+  .chips > :global(:not(.chip)) {
     flex: none;
   }
   .chips {
+    flex: 1;
     display: flex;
+    align-items: center;
     gap: inherit;
-    min-width: 0;
+    min-width: min(100%, 470px);
   }
   .chip {
     display: flex;
@@ -224,10 +219,8 @@
       font-size: var(--text-xs);
       line-height: 1.1;
     }
-    .chips {
-      flex: 1;
-    }
     .chip {
+      flex: 1 1 auto;
       padding-inline: var(--space-2);
       font-size: var(--text-xs);
     }

@@ -10,7 +10,7 @@
 
   const SEEN_KEY = 'isrscope.seenTips';
   const TIPS = {
-    message: '[data-in-flight] [role=button]',
+    message: '[data-in-flight] > :not([data-state=failed]) [role=button]',
     fault: '[data-testid=fault-bar]',
   };
   type Tip = keyof typeof TIPS;
@@ -27,7 +27,7 @@
       const { x, y, width, height } = part.getBoundingClientRect();
       return document.elementFromPoint(x + width / 2, y + height / 2)?.closest(TIPS[tip]) === part;
     };
-    return [...document.querySelectorAll(TIPS[tip])].findLast(isUncovered) ?? null;
+    return [...document.querySelectorAll(TIPS[tip])].find(isUncovered) ?? null;
   }
 
   $effect(() => {

@@ -103,12 +103,15 @@
   }
   .scores {
     gap: var(--space-1);
-    margin-left: auto;
+    flex-wrap: nowrap;
+    overflow-x: auto;
+    scrollbar-width: thin;
   }
   .score {
     padding: 0 var(--space-2);
     color: var(--ink2);
     white-space: nowrap;
+    outline-offset: -2px;
   }
   b {
     color: var(--ink);
@@ -130,11 +133,8 @@
   }
   @media (width < 1024px) {
     .scores {
-      flex-wrap: nowrap;
-      overflow-x: auto;
       justify-content: space-between;
       width: 100%;
-      margin: 0;
     }
     .score {
       padding: 0 var(--space-1);
@@ -143,7 +143,6 @@
       font-size: var(--text-xs);
       line-height: 1.1;
       white-space: normal;
-      outline-offset: -2px;
     }
   }
 </style>

@@ -10,7 +10,7 @@ export const goals = messages('sandbox-goals', {
   replay: 'Replays the step that met this goal.',
   showHint: 'Shows a hint.',
   metEarlier: 'You have done this before.',
-  allMet: 'You have met every goal.',
+  allMet: 'All done!',
   showMe: 'Show me',
   stop: 'Stop',
   closeHint: 'Close the hint',
@@ -50,6 +50,6 @@ export const goals = messages('sandbox-goals', {
   truncationHint:
     'Give the leader a record that no follower has, and replace that leader. When it comes back, it has to drop the record.',
   truncationCall: 'Replace a leader that has an uncommitted record, and then let it rejoin.',
-  messageTip: 'Select a message to hold it or drop it.',
+  messageTip: 'Click a message to hold or drop it.',
   faultTip: 'Drag this bar, or its ends, to change when the fault happened.',
 });

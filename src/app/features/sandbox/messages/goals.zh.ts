@@ -10,7 +10,7 @@ export const goals: Translation<typeof english> = {
   replay: '重放达成这个目标的那一步。',
   showHint: '显示提示。',
   metEarlier: '你以前做到过。',
-  allMet: '你已达成全部目标。',
+  allMet: '全部达成！',
   showMe: '演示给我看',
   stop: '停止',
   closeHint: '关闭提示',
@@ -45,6 +45,6 @@ export const goals: Translation<typeof english> = {
   truncationHint:
     '让 leader 拥有一条 follower 都没有的记录，再换掉这个 leader。它回来时就必须丢弃那条记录。',
   truncationCall: '换掉一个带有未提交记录的 leader，然后让它重新加入。',
-  messageTip: '选中一条消息，可以扣留或丢弃它。',
+  messageTip: '点击一条消息，可以扣留或丢弃它。',
   faultTip: '拖动这个故障条或它的两端，可以改变故障发生的时间。',
 };
