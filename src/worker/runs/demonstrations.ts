@@ -12,6 +12,11 @@ import { KAFKA_FAULTS as faults } from '#models/index';
 import type { Demonstration } from '../protocol';
 import { LOOK_AHEAD_MS, Script } from './script';
 
+/** Long enough for a response, or for the brokers to hear of an election. */
+const SETTLE_MS = 500;
+/** A cluster can look healthy while an earlier fault still has effects to come, so each further attempt lets it rest longer. */
+const RESTS_MS = [0, 15_000, 45_000];
+
 interface Roles {
   readonly leader: BrokerId;
   /** Those in the ISR. */
@@ -30,10 +35,20 @@ function sendRecord(script: Script, acks: '1' | 'all' = 'all', more: object = {}
     script.give(aimed(script, { type: 'produce', acks, values, ...more }));
     return;
   }
-  const { name: client, config, settings } = producer;
-  if (String(settings['acks']) !== acks)
-    script.give({ type: 'configureProducer', client, config: { ...config, acks } });
-  script.give(aimed(script, { type: 'send', client }));
+  script.give(aimed(script, { type: 'send', client: producer.name }));
+}
+
+/** A simulated producer takes up another acks only once its writes in flight have finished, so this comes before any fault. */
+function useAcks(script: Script, acks: '1' | 'all'): void {
+  const [producer] = script.view.clients?.producers ?? [];
+  if (producer === undefined || String(producer.settings['acks']) === acks) return;
+  const { name: client, config } = producer;
+  script.give({ type: 'configureProducer', client, config: { ...config, acks } });
+  script.waitUntil(isIdle);
+}
+
+function isIdle({ clients }: ClusterView): boolean {
+  return clients?.producers.every(({ pending }) => pending === 0) ?? true;
 }
 
 function aimed({ track }: Script, command: Command): Command {
@@ -49,6 +64,7 @@ function disconnect(script: Script, leader: BrokerId, followers: readonly Broker
 /** The leader appends a record that no follower gets, and crashes. */
 function strandRecord(script: Script, { leader, followers }: Roles, acks: '1' | 'all'): void {
   const endOf = (view: ClusterView): number => brokerOf(view, leader)?.log.endOffset ?? 0;
+  if (acks === '1') useAcks(script, acks);
   disconnect(script, leader, followers);
   const end = endOf(script.view);
   sendRecord(script, acks);
@@ -56,9 +72,6 @@ function strandRecord(script: Script, { leader, followers }: Roles, acks: '1' | 
   script.wait(SETTLE_MS);
   script.cause(faults.crash(script.view, leader));
 }
-
-/** Long enough for a response, or for the brokers to hear of an election. */
-const SETTLE_MS = 500;
 
 function awaitElection(script: Script, { leader }: Roles): void {
   script.waitUntil((view) => ![leader, undefined].includes(establishedLeader(view)?.brokerId));
@@ -86,6 +99,7 @@ const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
     script.cause(faults.crash(script.view, leader));
   },
   rejection(script, { followers }) {
+    useAcks(script, 'all');
     if (script.view.settings.minInsyncReplicas < 2)
       script.give(aimed(script, { type: 'alterConfig', name: 'min.insync.replicas', value: 2 }));
     for (const follower of followers) script.cause(faults.crash(script.view, follower));
@@ -94,17 +108,13 @@ const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
     sendRecord(script);
   },
   fenced(script, roles) {
-    const { leader } = roles;
-    script.cause(faults.disconnection(script.view, leader, 'controller'));
+    const { leader, follower } = roles;
+    // Whoever has missed the election keeps fetching from the old leader. That is the consumer, or else a follower.
+    const hasConsumer = script.view.clients?.consumers.some(({ polling }) => polling) === true;
+    const link = script.cause(faults.disconnection(script.view, leader, 'controller'));
+    if (!hasConsumer) script.cause(faults.disconnection(script.view, follower, 'controller'));
     awaitElection(script, roles);
-    // Without a consumer, only its request to remove the followers that have left it can be fenced.
-    if (script.view.clients?.consumers.some(({ polling }) => polling) !== true) {
-      sendRecord(script);
-      script.waitUntil(({ messages }) =>
-        messages.some(({ kind, from }) => kind === 'AlterPartition' && from === leader),
-      );
-    }
-    repair(script);
+    script.give(...link.repair);
   },
   loss(script, roles) {
     strandRecord(script, roles, '1');
@@ -184,10 +194,12 @@ function isHealthy(view: ClusterView): boolean {
 }
 
 /** Brings a cluster that has faults back to a full ISR, as far as the controls can. */
-function recover(script: Script): void {
+function recover(script: Script, restMs: Ms): void {
   if (script.view.capabilities.network) {
     repair(script);
+    if (restMs > 0) script.wait(restMs);
     if (!isHealthy(script.view) && script.waitUntil(isHealthy)) script.wait(SETTLE_MS);
+    script.waitUntil(isIdle);
     return;
   }
   const { partition, brokers } = script.view;
@@ -206,11 +218,24 @@ export function demonstrationOf(
   step: number,
   goal: SandboxGoal,
 ): Demonstration | null {
+  for (const restMs of RESTS_MS) {
+    const found = attempt(track, step, goal, restMs);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+function attempt(
+  track: TrackHandle,
+  step: number,
+  goal: SandboxGoal,
+  restMs: Ms,
+): Demonstration | null {
   const copy = track.upTo(step).inPartition(track.partition ?? 0);
   const startsAt = copy.frameCount - 1;
   const script = new Script(copy);
   const metAt = () => metGoalsOf(copy.story, startsAt)[goal];
-  recover(script);
+  recover(script, restMs);
   const recoveredAt = metAt() === undefined ? copy.commands.length : step;
   const { partition, capabilities } = script.view;
   const { leader } = partition;

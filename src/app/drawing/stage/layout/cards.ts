@@ -2,6 +2,7 @@ import type { Selection } from '#core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
 import { cards as t } from '../messages/cards';
+import { CONTROL } from './controls';
 import {
   fitted,
   flow,
@@ -87,7 +88,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   let y = title.y + (isSmall ? 9 : 15);
   const { controlsHeight = 0 } = content;
   const hasControls = controlsHeight > 0 && box.height >= LEAST_WITHOUT_CONTROLS + controlsHeight;
-  const controls = hasControls && { ...inner, y: y + 2, height: controlsHeight };
+  const controls = hasControls && { ...inner, y: y + 2, height: controlsHeight - CONTROL.gap };
   if (hasControls) y += controlsHeight + 2;
   // The producer's controls show its acks and its rate.
   if (subtitle !== null && !(hasControls && name === 'producer')) {

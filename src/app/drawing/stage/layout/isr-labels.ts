@@ -2,7 +2,7 @@
 import { sum } from 'd3';
 import { effectiveMinIsrOf } from '#core/view';
 import { braces, series } from '#i18n/words';
-import { rightOf } from '../../../ui/layout/geometry';
+import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
 import { stage } from '../messages/stage';
 import { CONTROL, controlSize, type ControlPlace } from './controls';
@@ -41,24 +41,14 @@ export function rulerRoom(
   );
 }
 
-/** The place of the minimum's buttons: on the enclosure's edge beyond the flag's reach, or else in the line of the offsets. */
-export function minimumPlace(view: View, layout: StageLayout, rulerX: number): ControlPlace | null {
-  const { controls, stacked, scale } = layout;
+/** The place of the minimum's buttons: in the line of the offsets, above the ISR's name. It stays there when the ISR changes. */
+export function minimumPlace(layout: StageLayout, rulerX: number): ControlPlace | null {
+  const { controls, stacked, scale, lanes, rows } = layout;
   if (controls?.hasMinimum !== true || stacked) return null;
   const height = controlSize(controls, scale);
-  const size = { width: 2 * height + CONTROL.minimum, height };
-  const end = rightOf(layout.cluster) - layout.isrPadding;
-  const isClear = end - size.width >= layout.log.x + layout.log.width + FLAG_OVERHANG;
-  const box = isClear
-    ? edgeRoom(view, layout, end).take(size, 'right')
-    : rulerRoom(layout, rulerX).take(size);
-  const y = Math.max(2, box.y - (isClear ? (height - layout.rows.labelledGap) / 2 : 0));
-  return { key: 'isr', box: { ...box, y }, isFree: true };
-}
-
-function edgeRoom({ partition: { isr } }: View, layout: StageLayout, right: number): Room {
-  const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
-  return isrRoom(layout, first, right);
+  const box = rulerRoom(layout, rulerX).take({ width: 2 * height + CONTROL.minimum, height });
+  const bottom = Math.min(bottomOf(box), (lanes[0]?.box.y ?? 0) - rows.labelledGap);
+  return { key: 'isr', box: { ...box, y: Math.max(1, bottom - height) }, isFree: true };
 }
 
 /** `rulerX` is where the line of the offsets is free up to. */
@@ -73,9 +63,10 @@ export function isrLabels(
   const isShort = view.open && isr.length < minimum;
   // The full name would be in the way of the sliding flag.
   const isSpelledOut = withheld.includes('highWatermark');
-  const room = edgeRoom(
-    view,
+  const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
+  const room = isrRoom(
     layout,
+    first,
     isSpelledOut ? layout.epochX : layout.log.x - FLAG_OVERHANG - 4,
   );
   // The minimum keeps one place in a run. A lesson about it gives its full name, in the line of the offsets.

@@ -14,6 +14,7 @@ import type { RunInfo } from '#worker/protocol/index';
 import { bottomOf, clamp, grow, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import {
   CONTROL,
+  controlSize,
   linesHeight,
   rowControlSizes,
   widthTakenBy,
@@ -27,6 +28,7 @@ import { leastRowsHeight, placeRows, rowMeasures } from './rows';
 import {
   CELL,
   COMPARISON_HEIGHT,
+  GAP,
   LEAST_WIDTH,
   ROW,
   STACK,
@@ -411,7 +413,12 @@ function wideSurroundings(
 
   const isRoomy = height >= 2 * leastRowsHeight(brokers.length, 0) + EDGE.roomyTop;
   const hasMargins = isRoomy && widths.isrPadding > 7;
-  const top = hasMargins ? EDGE.roomyTop : EDGE.top + widths.isrPadding - widthsAt(0).isrPadding;
+  const minimum =
+    contents.controls?.hasMinimum === true ? controlSize(contents.controls, scale) : 0;
+  const top = Math.max(
+    hasMargins ? EDGE.roomyTop : EDGE.top + widths.isrPadding - widthsAt(0).isrPadding,
+    minimum + GAP.labelled + widths.isrPadding - 2,
+  );
   const callsWidth = width - x - (cornerHeight > 0 ? CORNER.width : margin);
   const callsHeight = callsHeightIn(callsWidth, contents, scale);
   const bottom =

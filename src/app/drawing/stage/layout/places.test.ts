@@ -1,4 +1,4 @@
-// Every thing has its place: in random sandbox runs with one to six brokers, at three sizes and in both languages.
+// Every thing has its place: in random sandbox runs with one to six brokers, at several sizes, with and without controls, and in both languages.
 import { range } from 'd3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
@@ -10,6 +10,8 @@ import type { Flight } from '#core/flight';
 import { defined } from '#core/testing/defined';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { boundaryX } from './columns';
+import type { ControlNeeds } from './controls';
+import { isBetween } from './faults';
 import { intersects } from './labels';
 import { phoneStageHeight } from './layout';
 import { pointAlong } from './paths';
@@ -26,11 +28,25 @@ import { crossingsIn, missingFrom, overflowsOf, problemsOf } from './testing/pro
 /** Besides the frames with a rejection or at the end of a step, every so many are checked. */
 const STRIDE = IS_FULL ? 3 : 23;
 
+const CONTROLS: ControlNeeds = {
+  size: 30,
+  brokers: 'icons',
+  producer: 3,
+  controller: 1,
+  isHigh: false,
+  hasMinimum: true,
+  hasLinks: true,
+};
+
 function sizesFor(brokers: number): Record<string, Size> {
   return {
     laptop: DESKTOP,
     projector: { width: 1280, height: 520, scale: 20 / 14 },
     phone: { width: 390, height: phoneStageHeight(brokers), phone: true },
+    'monitor with controls': { width: 1440, height: 540, controls: { ...CONTROLS, isHigh: true } },
+    'laptop with controls': { width: 1280, height: 400, controls: CONTROLS },
+    'projector with controls': { width: 1280, height: 520, scale: 20 / 14, controls: CONTROLS },
+    'tablet with controls': { width: 1180, height: 480, controls: { ...CONTROLS, size: 44 } },
   };
 }
 
@@ -89,6 +105,45 @@ async function lastFrameOf(commands: readonly Command[], brokers = [1, 2, 3]): P
 
 const stillOf = (frame: FrameData, size = DESKTOP) =>
   pictureOf({ before: null, frame, progress: 1 }, size);
+
+describe('controls', () => {
+  const freeAt = (frame: FrameData, size: Size) =>
+    stillOf(frame, size).controls.flatMap(({ key, isFree }) => (isFree ? key : []));
+
+  test.each(Object.entries(sizesFor(3)).filter(([, { controls }]) => controls))(
+    'every thing has room for them on a %s',
+    async (_, size) => {
+      const things = ['producer', 'isr', 'broker 1', 'broker 2', 'broker 3', 'controller'];
+      expect(freeAt(await lastFrameOf([wait(10)]), size)).toEqual(things);
+    },
+  );
+
+  test('a phone shows them after a tap, and a picture without them has no place for any', async () => {
+    const frame = await lastFrameOf([wait(10)]);
+    const phone = { width: 390, height: 560, phone: true, controls: { ...CONTROLS, size: 44 } };
+    expect([stillOf(frame, phone).controls.length, freeAt(frame, phone)]).toEqual([6, []]);
+    expect([stillOf(frame).controls, stillOf(frame).links]).toEqual([[], []]);
+  });
+
+  test.each([2, 3, 6])(
+    'each link whose wire is drawn has a handle or a sign, with %i brokers',
+    async (brokers) => {
+      const frames = (await sandboxFrames(brokers, brokers)).filter(
+        ({ index }) => index % STRIDE === 0,
+      );
+      const without = frames.flatMap((frame) => {
+        const { wires, links } = stillOf(frame, { ...DESKTOP, controls: CONTROLS });
+        return wires
+          .filter(
+            ({ state, ends = [] }) =>
+              state === 'open' && !links.some((link) => isBetween(link, ends)),
+          )
+          .map(({ key }) => `frame ${frame.index}: ${key}`);
+      });
+      expect(without).toEqual([]);
+    },
+  );
+});
 
 describe('wires', () => {
   test('those in use are always drawn, and another while it is faulty', async () => {

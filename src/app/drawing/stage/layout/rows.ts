@@ -77,7 +77,10 @@ interface Needs {
   readonly isMember?: boolean;
 }
 
-type Places = Pick<StageLayout, 'cluster' | 'rows' | 'cellSize' | 'fetchesEnd' | 'epochX'>;
+type Places = Pick<
+  StageLayout,
+  'cluster' | 'rows' | 'cellSize' | 'fetchesEnd' | 'epochX' | 'rowControls'
+>;
 
 function gapsOf({ rows }: Places, all: readonly Needs[]): readonly number[] {
   const firstMember = all.find(({ isMember }) => isMember);
@@ -132,8 +135,11 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
     };
     const log = next(rows.logHeight + growth);
     const middleY = Math.round(log.y + log.height / 2);
-    // The progress stays close to the records, however high the row is.
-    const lift = Math.min(growth, Math.max(0, (log.height - cellSize) / 2 - 8));
+    // The progress stays close to the records, however high the row is, but under the broker's controls.
+    const lift = Math.min(
+      places.rowControls?.isBelow ? growth / 2 : growth,
+      Math.max(0, (log.height - cellSize) / 2 - 8),
+    );
     const lifted = (box: Box): Box => ({ ...box, y: box.y - Math.max(2, lift) });
     const progress = hasProgress ? lifted(next(rows.progress)) : null;
     const dropped = hasDropped ? lifted(next(rows.reader)) : null;

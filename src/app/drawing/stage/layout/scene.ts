@@ -170,7 +170,7 @@ export function sceneOf(
     tone: 'ink2',
   };
   const rulerX = hasOffsets ? textBox(caption).x - 6 : layout.log.x;
-  const minimum = minimumPlace(view, layout, rulerX);
+  const minimum = minimumPlace(layout, rulerX);
   const labels = [
     ...isrLabels(view, layout, { emphasis, rulerX, hasControl: minimum !== null }),
     ...errors,

@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { CONTROL_KINDS } from '#core/control';
 import { scenario as twoTopics } from '#content/course/11-topic-across-brokers/lesson';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import { newRunSettings } from '#models/kafka/defaults';
 import { openTrack } from '#models/load';
 import { frameData } from '#worker/frames/frame-data';
+import { controlLinesOf } from '../controls/control-lines';
 import { newClusterSandbox, newSandbox } from '../new-sandbox';
 import { currentConfig, parseChanges } from './current-config';
 import { rackWarning } from './read-setting';
@@ -29,8 +31,19 @@ async function choose(track: Open, label: string): Promise<Open> {
 
 it('keeps what was changed in the running cluster when a choice starts a new one', async () => {
   let track = await openTrack('kafka', newSandbox().config);
-  const chosen = ['min.insync.replicas=3', 'Unclean election on', 'acks=1', '5 records per second'];
-  for (const label of [...chosen, '5 replicas', 'Kafka 3.6']) track = await choose(track, label);
+  track.perform({ type: 'alterConfig', name: 'min.insync.replicas', value: 3 });
+  track.perform({
+    type: 'configureProducer',
+    client: 'producer',
+    config: { acks: '1' },
+    intervalMs: 200,
+  });
+  for (const label of ['Unclean election on', '5 replicas', 'Kafka 3.6'])
+    track = await choose(track, label);
+  expect(track.config).toMatchObject({
+    minInsyncReplicas: 3,
+    clients: { producers: [{ config: { acks: '1' }, intervalMs: 200 }] },
+  });
   expect(track.commands).toEqual([]);
   expect(labelsOf(track)).toEqual([
     'Kafka 3.6',
@@ -39,17 +52,14 @@ it('keeps what was changed in the running cluster when a choice starts a new one
     '1 log directory per broker',
     'No zones',
     'Consumer reads from the leader',
-    ...chosen,
+    'Unclean election on',
   ]);
 });
 
 it('lowers min.insync.replicas with the number of replicas, in MiniKafka too', async () => {
   const mini = await choose(await openTrack('kafka', newSandbox().config), 'MiniKafka');
-  expect(labelsOf(await choose(mini, '1 replica'))).toEqual([
-    'MiniKafka',
-    '1 replica',
-    'min.insync.replicas=1',
-  ]);
+  const { config } = await choose(mini, '1 replica');
+  expect(config).toMatchObject({ brokers: [1], minInsyncReplicas: 1 });
 });
 
 it('keeps zones and controllers when the number of replicas changes, and can remove them', async () => {
@@ -172,13 +182,13 @@ describe('with two topics', () => {
     expect(frames.map(({ view }) => view.settings.minInsyncReplicas)).toContain(1);
     for (const frame of frames) {
       expect(settingsOf(track, frame).map(({ label }) => label)).toEqual(
-        expect.arrayContaining([
-          'a: 3 replicas',
-          'a: min.insync.replicas=2',
-          'a: Unclean election off',
-        ]),
+        expect.arrayContaining(['a: 3 replicas', 'a: Unclean election off']),
       );
-      expect(changeOf(track, 'min.insync.replicas=3', frame)).toMatchObject({ topic: 'a' });
+      const nextRequest = { acks: 'all', epochsBehind: 0 };
+      const state = { run: track, frame, produced: 0, kinds: CONTROL_KINDS, nextRequest };
+      expect(controlLinesOf('isr', state)).toMatchObject([
+        { parts: [{}, 'min ISR 2', { effect: { command: { topic: 'a', value: 3 } } }] },
+      ]);
       expect(changeOf(track, 'Kafka 3.6', frame)).toMatchObject({
         kafka: { topics: [{ ...a, uncleanLeaderElection: false }, topics[1]] },
       });

@@ -127,6 +127,10 @@ export function problemsOf(picture: Drawn): readonly string[] {
   const atHome = trays.filter(
     ({ name, box }) => name.startsWith('Fetch client') && consumer && isInside(box, consumer.box),
   );
+  const controls = picture.controls.flatMap(({ key, box, isFree }) =>
+    isFree ? { name: key, box } : [],
+  );
+  const onCards: readonly string[] = cards.map(({ name }) => name);
   const crowns = [crown ?? [], ...lanes.map((lane) => lane.crown ?? [])].flat();
   const things: readonly Part[] = [
     ...wordParts(picture),
@@ -148,6 +152,7 @@ export function problemsOf(picture: Drawn): readonly string[] {
       box: boxAt(each, { width: 16 * each.size, height: 10 * each.size }),
     })),
     ...trays.filter((tray) => !atHome.includes(tray)),
+    ...controls.filter(({ name }) => !onCards.includes(name)),
     ...links.flatMap((link) =>
       link.state === 'open'
         ? []
@@ -183,7 +188,18 @@ export function problemsOf(picture: Drawn): readonly string[] {
       [],
       stage,
     ),
-    ...cards.flatMap((card) => collisionsOf(cardTexts(card), atHome, stage)),
+    ...cards.flatMap((card) =>
+      collisionsOf(
+        [
+          ...cardTexts(card),
+          ...controls.flatMap((each) =>
+            each.name === card.name ? { ...each, inside: card.box } : [],
+          ),
+        ],
+        atHome,
+        stage,
+      ),
+    ),
     ...overflowsOf(picture),
     ...notes,
   ];
