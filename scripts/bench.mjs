@@ -43,6 +43,7 @@ const USAGE = `npm run bench -- [options]
   --drag          measure only dragging through lessons 4, 7 and 12
   --fault         measure only dragging a fault in a five-minute run
   --try           measure only the slider of every lesson's Try it
+  --controls      measure only a click on a control of the sandbox
   --articles      measure only the first picture of an article against the player's, on a slow connection
   --essay         measure only a changed choice in the essay, against its nine bare replays
   --growth        measure only ten times the commands, held messages and waiting requests; needs no browser
@@ -62,6 +63,7 @@ const PARTS = [
   'live',
   'fault',
   'try',
+  'controls',
   'articles',
   'essay',
   'growth',
@@ -175,10 +177,10 @@ async function run(builds) {
     console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
     return;
   }
-  if (options.try) {
+  if (options.try || options.controls) {
     const only = new Figures(context, await Sampler.open(context, size), builds, size);
     await only.installOffline();
-    await only.movingSliders();
+    await (options.try ? only.movingSliders() : only.pressingControls());
     if (isComparison) console.log(comparisonReport(only, builds));
     else {
       console.log(ratioTable('Main-thread CPU time', 'cpu', only.figures));
@@ -274,6 +276,7 @@ function readOptions() {
         drag: { type: 'boolean', default: false },
         fault: { type: 'boolean', default: false },
         try: { type: 'boolean', default: false },
+        controls: { type: 'boolean', default: false },
         articles: { type: 'boolean', default: false },
         essay: { type: 'boolean', default: false },
         growth: { type: 'boolean', default: false },

@@ -61,6 +61,7 @@ export class Figures {
     await this.draggingFault(runFiles.fault);
     if (this.urls.length === 1) await this.movingSliders();
     await this.crowdedStage(JSON.stringify(crowdedRun(JSON.parse(runFiles.kafka[0]))));
+    if (this.urls.length === 1) await this.pressingControls();
     await this.openingScenarios();
     await this.firstVisit();
     const { figures, growth, oneAndTwo, stageAndCluster } = this;
@@ -198,6 +199,16 @@ export class Figures {
         (page, key, round) => act(page, 'moveSlider', key, scattered(round)),
       );
     }
+  }
+
+  async pressingControls() {
+    const controls = ['pause 3', 'pause 3', 'link 2 controller', 'link 2 controller'];
+    await this.measureInPages(
+      { name: 'Click a control in the running sandbox' },
+      this.urls.map((url) => `${url}#/sandbox`),
+      { rounds: 80 },
+      (page, key, round) => act(page, 'pressControl', key, controls[round % controls.length]),
+    );
   }
 
   async crowdedStage(file) {

@@ -191,6 +191,20 @@ export function installTools() {
       await pause(30);
     },
 
+    /** Clicks a control on the stage, and times it until the control shows the new state. */
+    async pressControl(key, id) {
+      const find = () => document.querySelector(`[data-control="${id}"]`);
+      await until(find);
+      const before = find().ariaLabel;
+      const click = () => find().dispatchEvent(new MouseEvent('click', { bubbles: true }));
+      await timeUntilPainted(
+        key,
+        click,
+        until(() => find()?.ariaLabel !== before),
+      );
+      await pause(400);
+    },
+
     async pressKey(key, name) {
       await timeUntilPainted(key, () => press(name));
       await settle();

@@ -122,7 +122,7 @@ export interface Challenge<Label extends string = string> {
   readonly goal: readonly Milestone[];
   /**
    * Moves that reach the goal, by which the learner's are judged. The editor and `isrscope run` report it if they fail. With
-   * a solution, the learner also sees the goal in words and the sandbox's commands.
+   * a solution, the learner also sees the goal in words.
    */
   readonly solution?: readonly Command[];
   /** Counts that must stay at 0 from the start. An attempt in which one rises, however briefly, has failed. */

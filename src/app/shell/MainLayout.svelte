@@ -114,9 +114,6 @@
   /** A caption with code, and the sandbox's goals, take this much of the screen before the brokers get their half, in px. */
   const CODE_HEIGHT = 200;
   const GOALS_HEIGHT = 150;
-  /** What the buttons of MiniKafka's calls add to a phone's stage, in px. */
-  const CALLS_HEIGHT = 120;
-  const hasCalls = $derived(hasControls && run?.capabilities.network === false && rows === 0);
   const hasCode = $derived(run?.beats[0]?.code !== undefined);
   const rows = $derived(
     hasPhoneStage && !needsRoom
@@ -126,6 +123,9 @@
         )
       : 0,
   );
+  /** What the buttons of MiniKafka's calls add to a phone's stage, in px. */
+  const CALLS_HEIGHT = 120;
+  const hasCalls = $derived(hasControls && run?.capabilities.network === false && rows === 0);
   const { scale, stageHeight, pinned } = $derived(
     stackedLayout({
       height: mainHeight - topHeight,

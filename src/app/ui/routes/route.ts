@@ -22,7 +22,7 @@ export interface Display {
 export type Route =
   /** `#/`: The home page. */
   | { readonly kind: 'none' }
-  /** `#/sandbox`, `#/sandbox/cluster`: A running Kafka cluster, with one partition or with six. */
+  /** `#/sandbox`, `#/sandbox/cluster`: The user's last sandbox, or the last with several partitions. Without one, a running Kafka cluster with one partition or with six. */
   | { readonly kind: 'sandbox'; readonly isCluster?: true }
   /**
    * `#/kafka/slow-follower`, `#/kafka/slow-follower/38`, `#/kafka/slow-follower/before`: A scenario by model and id,

@@ -203,6 +203,8 @@ export function linksOf(
       ...(verdict && { tone: toneOf(verdict) }),
     };
   });
+  const links = [...healthyLinks(ways, backdrop), ...shared];
+  const hasControls = backdrop.layout.controls?.hasLinks === true;
   // Where wires share their way, a healthy one lies over a faulty one, and a verdict's colour over both.
   return {
     wires: sort(
@@ -210,8 +212,14 @@ export function linksOf(
       ({ tone }) => tone !== undefined,
       ({ state, isSilent }) => state === 'open' && !isSilent,
     ),
-    links: [...healthyLinks(ways, backdrop), ...shared],
+    links: hasControls ? asControls(links) : links,
   };
+}
+
+/** A link's handle and its sign are one control, which keeps its key and its place in the order, and so the focus. */
+function asControls(links: readonly LinkMark[]): readonly LinkMark[] {
+  const keyed = links.map((link) => ({ ...link, key: linkControlId(link.from, link.to) }));
+  return sort(keyed, ({ key }) => key);
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
