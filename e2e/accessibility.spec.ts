@@ -1,5 +1,6 @@
 import { violations, violationsInBothThemes } from './axe';
 import { setAnimation } from './motion';
+import { openMenuOf } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
 const EXPERIMENT = '#/minikafka/shrink-recover-fence';
@@ -60,10 +61,10 @@ test('axe finds nothing in a branch or in the sandbox’s menu and form', async 
   await simulator.press('b');
   await simulator.press('r');
   await simulator.press('End');
-  await expect(page.getByTestId('said')).toContainText('Last command:');
+  await expect(page.getByRole('button', { name: 'Undo: advance clock' })).toBeVisible();
   await simulator.tab('Upcoming');
   expect(await violationsInBothThemes(page), 'branch').toEqual([]);
-  await page.getByRole('button', { name: 'Run until', exact: true }).click();
+  await openMenuOf(simulator, 'broker-2');
   expect(await violationsInBothThemes(page, DIALOG), 'menu').toEqual([]);
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');

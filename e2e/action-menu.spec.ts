@@ -33,7 +33,7 @@ test.describe('on a phone', () => {
     await expect(reason).toBeInViewport({ ratio: 1 });
     await pause.tap();
     await expect(page.getByTestId('menu')).toBeHidden();
-    await expect(page.getByTestId('said')).toContainText('goes from running to paused');
+    await expect(simulator.stage.getByTestId('broker-3')).toHaveAccessibleName(/^Broker 3, paused/);
   });
 });
 
@@ -66,12 +66,12 @@ test('a broker’s menu works by pointer and by keyboard', async ({
   await test.step('a double click on Crash gives one command, and the lesson is one click away', async () => {
     await simulator.open(LESSON);
     const [title, frame] = [await simulator.title.innerText(), await simulator.frame()];
-    await expect(page.getByTestId('sandbox-bar')).toBeHidden();
+    await expect(page.getByTestId('controls')).toBeHidden();
     await openMenuOf(simulator, 'broker-2');
     await menuItem(simulator, 'Crash broker 2').click({ clickCount: clicksIn(browserName) });
     await expect(page.getByRole('button', { name: 'Undo: crash' })).toBeVisible();
     await expect(page.getByTestId('menu')).toBeHidden();
-    await expect(page.getByTestId('said')).not.toContainText('LEO');
+    await expect(simulator.captionText).toContainText('Broker 2 crashes');
     await expect(page.getByTestId('branch-notice')).toContainText('The lesson is unchanged');
     await page.getByRole('button', { name: 'Back to the lesson' }).click();
     await expect(simulator.title).toHaveText(title);

@@ -1,11 +1,9 @@
-import type { Page } from '@playwright/test';
 import { expect, test } from './simulator-page';
 
 // When the focused element disappears, the focus must not fall back to the body, where Tab starts again at the
 // top of the page.
 
 const SLOW = '#/kafka/slow-follower';
-const strip = (page: Page) => page.getByTestId('sandbox-bar');
 
 test('the focus returns from the inspector, the menus and the forms', async ({
   simulator,
@@ -54,28 +52,33 @@ test('the focus returns from the inspector, the menus and the forms', async ({
 
   await test.step('after a command form closes, the focus returns to its button', async () => {
     await simulator.press('End');
-    const produce = strip(page).getByRole('button', { name: 'Produce…' });
-    await produce.press('Enter');
+    const more = page.getByRole('button', { name: 'More for the producer' });
+    const openForm = async (): Promise<void> => {
+      await more.press('Enter');
+      await page.getByRole('menuitem', { name: 'Produce with options…' }).press('Enter');
+      await expect(page.getByRole('dialog').getByLabel('Records')).toBeVisible();
+    };
+    await openForm();
     await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await expect(page.getByRole('dialog')).toBeHidden();
     await simulator.idle();
-    await expect(produce).toBeFocused();
+    await expect(more).toBeFocused();
     // A form that is closed without a command gives it back too.
-    await produce.press('Enter');
-    await expect(page.getByRole('dialog')).toBeVisible();
+    await openForm();
     await page.keyboard.press('Escape');
-    await expect(produce).toBeFocused();
+    await expect(more).toBeFocused();
   });
 
-  await test.step('after “run until”, the focus stays on its button', async () => {
+  await test.step('after “run until”, the focus returns to the button of its menu', async () => {
     await simulator.open(`${SLOW}/38`);
     await simulator.press('b');
-    const until = strip(page).getByRole('button', { name: 'Run until', exact: true });
-    await until.press('Enter');
-    await page.getByRole('menuitem', { name: 'The high watermark moves' }).press('Enter');
+    await simulator.more('Run the clock until…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Until').selectOption('highWatermark');
+    await dialog.getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await expect.poll(() => simulator.frame()).toBeGreaterThan(38);
     await simulator.idle();
-    await expect(until).toBeFocused();
+    await expect(page.getByRole('button', { name: 'More actions' })).toBeFocused();
   });
 
   await test.step('after the events of a step are expanded, the focus is in the panel', async () => {
@@ -89,7 +92,7 @@ test('the focus returns from the inspector, the menus and the forms', async ({
   });
 });
 
-test('the focus has a ring, and a long result has a button', async ({ simulator, page }) => {
+test('the focus has a ring', async ({ simulator, page }) => {
   await test.step('a mark of the stage has a ring under the pointer, with the focus and when selected', async () => {
     await simulator.open('#/kafka/slow-follower/20');
     const lane = (broker: number) =>
@@ -106,26 +109,5 @@ test('the focus has a ring, and a long result has a button', async ({ simulator,
     await expect(ringOf(3)).toHaveCSS('stroke', /^rgb/);
     await expect(page.getByTestId('menu')).toBeVisible();
     await simulator.press('Escape');
-  });
-
-  await test.step('a long command result can be expanded', async () => {
-    await simulator.open(`${SLOW}/38`);
-    await simulator.press('End');
-    await page.keyboard.press('r');
-    await expect(simulator.title).toContainText('Branch');
-    await simulator.press('End');
-    const said = page.getByTestId('said');
-    const isWhole = (): Promise<boolean> =>
-      said.evaluate((node) => node.scrollHeight <= node.clientHeight + 1);
-    await expect(said).toContainText('Last command:');
-    // Narrow enough that two lines are too few.
-    await said.evaluate((node) => {
-      node.style.maxWidth = '90px';
-    });
-    expect(await isWhole()).toBe(false);
-    await page.getByRole('button', { name: 'Show all' }).click();
-    await expect.poll(isWhole).toBe(true);
-    await page.getByRole('button', { name: 'Show less' }).click();
-    await expect.poll(isWhole).toBe(false);
   });
 });

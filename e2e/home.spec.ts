@@ -96,7 +96,7 @@ test('the home page leads to the chapter, and Learn lists the course', async ({
       await expect(list).toBeInViewport({ ratio: 1 });
     await expect(course.locator('[aria-current]')).toContainText('Leader and followers');
     await page.getByRole('link', { name: 'Sandbox', exact: true }).click();
-    await expect(page.getByTestId('sandbox-bar')).toBeVisible();
+    await expect(page.getByTestId('goals')).toBeVisible();
   });
 });
 

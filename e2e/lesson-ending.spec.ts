@@ -120,6 +120,6 @@ test('a MiniKafka lesson ends on its takeaway, and then gets a challenge', async
   await button('Make this state the goal').click();
   await choice('Try the challenge').click();
   await expect(page.getByTestId('checklist')).toContainText('The high watermark is 1');
-  await page.getByRole('button', { name: /^Fetch round/ }).click();
+  await page.getByRole('button', { name: 'fetch_followers_once()' }).click();
   await expect(page.getByTestId('conclusion')).toContainText('Solved');
 });

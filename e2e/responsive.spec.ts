@@ -134,9 +134,11 @@ test('on a phone a menu and its submenu cover no part of their broker @rest', as
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/sandbox');
+  await page.getByTestId('controls').waitFor({ state: 'attached' });
   for (const id of [1, 2, 3]) {
     const broker = simulator.stage.getByTestId(`broker-${id}`);
     await broker.click({ position: { x: 60, y: 20 } });
+    await page.getByRole('button', { name: `More for broker ${id}` }).click();
     await page.getByRole('menuitem', { name: 'Disconnect from' }).click();
     const row = await boxOf(broker);
     for (const testId of ['menu', 'submenu']) {
@@ -222,7 +224,6 @@ for (const route of [
   'logs',
   'kafka/slow-follower',
   'minikafka/min-insync',
-  'sandbox/cluster',
 ]) {
   test(`the primary button of #/${route} is within five Tabs`, async ({ simulator, page }) => {
     await simulator.open(`#/${route}`);
@@ -289,15 +290,23 @@ test('an upright monitor keeps the caption near the brokers', async ({ simulator
   expect((await boxOf(simulator.caption)).top - bottom).toBeLessThan(250);
 });
 
-test('the sandbox starts at its primary button, and a phone shows what to do', async ({
+test('the sandbox starts at its first goal, and a phone shows what to do', async ({
   simulator,
   page,
 }) => {
   await simulator.open('#/sandbox');
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('button', { name: 'Experiments' })).toBeFocused();
+  await expect(page.getByTestId('goals').getByRole('button').first()).toBeFocused();
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect(simulator.caption.getByText(/^Click a broker/)).toBeInViewport({ ratio: 1 });
+  await expect(simulator.caption.getByText(/^Tap a broker/)).toBeInViewport({ ratio: 1 });
+});
+
+test('a cluster’s sandbox starts at its first goal', async ({ simulator, page }) => {
+  await simulator.open('#/sandbox/cluster');
+  const goal = page.getByTestId('goals').getByRole('button').first();
+  await expect(goal).toBeEnabled();
+  await page.keyboard.press('Tab');
+  await expect(goal).toBeFocused();
 });
 
 test('sideways, the home page’s player and a drill’s replay fit with their play buttons', async ({

@@ -11,25 +11,21 @@ export async function openMenuOf(simulator: SimulatorPage, testId: string): Prom
   await expect(simulator.page.getByTestId('menu')).toBeVisible();
 }
 
-/** Chooses an item of the open menu, and goes to the last frame of its command. */
-async function choose(simulator: SimulatorPage, name: string): Promise<void> {
-  await menuItem(simulator, name).click();
-  await simulator.idle();
+/** Runs the clock until a condition of the form holds, such as `settled`, and goes to the last frame. */
+export async function runUntil(simulator: SimulatorPage, condition: string): Promise<void> {
+  await simulator.command('run until', { Until: condition });
   await simulator.press('End');
 }
 
-/** Chooses an item of the sandbox bar's Run until menu. */
-export async function runUntil(simulator: SimulatorPage, condition: string): Promise<void> {
-  await simulator.page.getByRole('button', { name: 'Run until', exact: true }).click();
-  await choose(simulator, condition);
-}
-
-/** Starts an empty Kafka cluster of three brokers, from a branch of a lesson. */
+/** Opens the file of a run without commands, whose Kafka cluster has three brokers and no clients. */
 export async function newKafkaSandbox(simulator: SimulatorPage): Promise<void> {
-  await simulator.open('#/kafka/dead-follower/start');
-  await simulator.press('b');
-  await simulator.page.getByTestId('sandbox-bar').getByRole('button', { name: 'More' }).click();
-  await menuItem(simulator, 'New empty Apache Kafka run').click();
-  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
+  const title = 'Sandbox, Apache Kafka';
+  const run = { format: 'isrscope-run/1', title, modelId: 'kafka', scenarioId: null, commands: [] };
+  const buffer = Buffer.from(JSON.stringify(run));
+  await simulator.open('#/library');
+  await simulator.page
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
+  await expect(simulator.title).toHaveText(title);
   await simulator.idle();
 }

@@ -1,4 +1,5 @@
 import { violationsInBothThemes } from './axe';
+import { menuItem } from './sandbox-controls';
 import { expect, test } from './simulator-page';
 
 test('the sandbox is calm, and an experiment ends with a debrief that leads to a comparison @rest', async ({
@@ -6,10 +7,6 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const choose = async (menu: string, item: string): Promise<void> => {
-    await button(menu).click();
-    await page.getByRole('menuitem', { name: new RegExp(`^${item}`) }).click();
-  };
   const score = (name: RegExp) => page.getByTestId('scoreboard').getByRole('button', { name });
 
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -18,10 +15,12 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
   await expect(page.getByTestId('scoreboard')).toContainText(/Acknowledged\s*[1-9]/);
   await expect(page).toHaveURL(/#\/sandbox$/);
 
-  await choose('acks=all', 'acks=1');
-  await expect(button('acks=1')).toBeVisible();
+  await button('acks=1').click();
+  await expect(button('acks=1')).toHaveAttribute('aria-pressed', 'true');
   await expect(page).toHaveURL(/#\/run\//);
-  await choose('Experiments', 'Crash at the worst moment');
+  await button('More for broker 1').click();
+  await menuItem(simulator, 'Experiments').click();
+  await page.getByRole('menuitem', { name: /^Crash at the worst moment/ }).click();
   const debrief = page.getByTestId('debrief');
   await expect(debrief).toContainText('was acknowledged and then lost.');
   await expect(debrief).toBeFocused();
@@ -42,9 +41,12 @@ test('the sandbox is calm, and an experiment ends with a debrief that leads to a
     await expect(page.getByTestId('live')).toHaveText('Live');
     await button('Pause (Space)').click();
     await simulator.idle();
-    const outside = ':is(a, button, select, input):visible:not(svg *, [role="slider"] *, nav *)';
+    const goals = '[data-testid="goals"] :is(.chip, [aria-label^="All goals"])';
+    const inside = `[data-testid="stage"] *, svg *, [role="slider"] *, nav *, ${goals}`;
+    const outside = `:is(a, button, select, input):visible:not(${inside})`;
     expect(await page.locator(outside).count()).toBeLessThanOrEqual(19);
-    expect((await page.getByTestId('sandbox-bar').boundingBox())?.height).toBeLessThan(48);
+    expect(await page.locator(goals).count()).toBeLessThanOrEqual(6);
+    expect((await page.getByTestId('goals').boundingBox())?.height).toBeLessThan(48);
     await score(/^Lost 1 Why\?$/).click();
   });
 

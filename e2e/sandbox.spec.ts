@@ -13,8 +13,6 @@ async function give(
   await simulator.press('End');
 }
 
-const said = (simulator: SimulatorPage) => simulator.page.getByTestId('said');
-
 test('with the keyboard alone: preview a response, and run until a time limit', async ({
   simulator,
 }) => {
@@ -22,6 +20,8 @@ test('with the keyboard alone: preview a response, and run until a time limit', 
   await newKafkaSandbox(simulator);
   await openMenuOf(simulator, 'broker-2');
   await page.keyboard.press('End');
+  await page.keyboard.press('ArrowUp');
+  await expect(menuItem(simulator, 'Experiments')).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await expect(menuItem(simulator, 'Produce to this broker')).toBeFocused();
   await page.keyboard.press('Enter');
@@ -52,8 +52,8 @@ test('on a phone the sandbox’s buttons are as high as a finger and nothing is 
   await page.setViewportSize({ width: 390, height: 844 });
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce', { Records: 'a', acks: 'all' });
-  await runUntil(simulator, 'The cluster settles');
-  await expect(said(simulator)).toContainText('high watermark goes from 0 to 1');
+  await runUntil(simulator, 'settled');
+  await expect(simulator.captionText).toContainText('the high watermark advances to 1');
   await expect(page.getByTestId('clock')).toBeVisible();
   await simulator.tab('Upcoming');
   const small = await page.locator('button:visible').evaluateAll((buttons) =>
@@ -73,20 +73,20 @@ test('commands given during a replay continue the run', async ({ simulator, page
   await simulator.enableAnimation();
   await newKafkaSandbox(simulator);
   await give(simulator, 'produce');
-  const run = page.getByRole('button', { name: 'Run 1 s' });
-  await run.click();
-  await expect(said(simulator)).toContainText('high watermark goes from 0 to 1');
+  await page.keyboard.press('r');
+  await expect(page.getByRole('button', { name: 'Undo: advance clock' })).toBeVisible();
   await simulator.command('crash');
-  await expect(said(simulator)).toContainText('goes from running to crashed');
-  await run.click();
-  await expect(said(simulator)).toContainText(
-    'Broker 1 is down, but it is still the registered leader',
-  );
+  await expect(page.getByRole('button', { name: 'Undo: crash' })).toBeVisible();
+  await page.keyboard.press('r');
   await expect(page.getByTestId('clock')).toContainText('2.000 s');
-  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
-  await page.getByRole('button', { name: 'Run until', exact: true }).click();
-  await menuItem(simulator, '100 ms from now').hover();
-  await expect(page.getByTestId('action-preview')).toContainText(
-    'do not change in the next 100 ms',
+  await expect(simulator.stage.getByTestId('broker-1')).toHaveAccessibleName(
+    /crashed, .* high watermark 1/,
   );
+  await expect(simulator.captionText).toContainText('Broker 1 stays the leader');
+  await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
+  await page.keyboard.press('/');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'advance clock', exact: true }).click();
+  await dialog.getByLabel('Milliseconds').fill('100');
+  await expect(dialog).toContainText('do not change in the next 100 ms');
 });

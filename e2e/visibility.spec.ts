@@ -101,15 +101,16 @@ test('bars and messages leave the stage and the branches in view', async ({ simu
     await expect(page.locator('.choices')).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step('the sandbox bar takes one row, and the branches stay in view', async () => {
+  await test.step('the controls on the stage and the branches stay in view', async () => {
     await simulator.open(ASKED);
     for (const number of [1, 2, 3]) {
       await simulator.press('b');
       await expect(simulator.title).toContainText(`Branch ${number}`);
     }
     await expect(page.getByLabel('Branches of this run')).toBeInViewport({ ratio: 1 });
-    expect((await boxOf(page.getByTestId('sandbox-bar'))).height).toBeLessThan(48);
-    expect(await cutOff(page.getByTestId('sandbox-bar'))).toBe(0);
+    const controls = page.getByTestId('controls').getByRole('button');
+    await expect(controls).not.toHaveCount(0);
+    for (const control of await controls.all()) await expect(control).toBeInViewport({ ratio: 1 });
   });
 
   await test.step('a message leaves the stage in sight', async () => {

@@ -6,7 +6,6 @@ export default {
   start: '#/kafka/slow-follower/0',
   run: async (tour) => {
     const { page } = tour;
-    const bar = page.getByTestId('sandbox-bar');
     const dialog = page.getByRole('dialog');
     const broker3 = page.getByTestId('stage').getByRole('button', { name: /^Broker 3,/ });
     const click = (within, name) => tour.click(within.getByRole('button', { name }), `“${name}”`);
@@ -16,28 +15,28 @@ export default {
       await choose(action);
     };
     const produce = async (value) => {
-      await click(bar, 'Produce…');
+      await click(page, 'More for the producer');
+      await choose('Produce with options…');
       await tour.type(dialog.getByLabel('Records'), value, 'Records');
       await tour.click(dialog.getByRole('button', { name: 'Run', exact: true }), '“Run”');
     };
     const runUntil = async (condition) => {
-      await tour.click(bar.getByRole('button', { name: /^Run until/ }), '“Run until”');
-      await choose(condition);
+      await tour.press('u');
+      await tour.select(dialog.getByLabel('Until'), condition, 'Until');
+      await tour.click(dialog.getByRole('button', { name: 'Run', exact: true }), '“Run”');
       await tour.pause(5);
       await tour.press('End');
     };
 
     await tour.chapter('The sandbox');
-    await tour.say('Press B to branch off a scenario. From there you can start an empty run.');
+    await tour.say('Press B to branch off a scenario. The branch is a run of your own.');
     await tour.press('b');
-    await tour.click(bar.getByRole('button', { name: /^More/ }), '“More”');
-    await choose('New empty Apache Kafka run');
     await tour.say('Three empty replicas are in the ISR. The clock is paused.');
 
     await tour.chapter('A record');
     await produce('a');
     await tour.say('The produce request is on its way. Now run the clock.');
-    await runUntil('The cluster settles');
+    await runUntil('only background traffic remains');
     await tour.say(
       'Every replica has the record, so the high watermark is 1 and the record is acknowledged.',
     );
@@ -47,11 +46,11 @@ export default {
     await actOnBroker3('Isolate from the cluster');
     await produce('b');
     await tour.say('acks=all waits for the whole ISR, and broker 3 is still in it.');
-    await runUntil('The ISR changes');
+    await runUntil('the ISR changes');
     await tour.say(
       'The session of broker 3 has expired, so the controller removes it from the ISR.',
     );
-    await runUntil('The cluster settles');
+    await runUntil('only background traffic remains');
     await tour.keepPoster();
     await tour.say(
       'Once the leader learns of the smaller ISR, two replicas are enough to commit “b”.',
@@ -64,13 +63,13 @@ export default {
     await tour.say(
       'An action in the middle of a run starts a branch. The original stays as it is.',
     );
-    await runUntil('The cluster settles');
+    await runUntil('only background traffic remains');
     await tour.say('In this branch broker 3 fetches “b” in time, and the ISR does not shrink.');
 
     await tour.chapter('Save it');
     await tour.click(page.getByRole('link', { name: 'Learn' }), '“Learn”');
     await tour.click(
-      page.getByRole('button', { name: /^Save Sandbox.* as a file$/ }).first(),
+      page.getByRole('button', { name: /^Save Branch.* as a file$/ }).first(),
       '“Save as a file”',
     );
     await tour.say('Your runs are stored in this browser. Save one as a file to share it.');

@@ -1,4 +1,4 @@
-import { within } from '@testing-library/dom';
+import { fireEvent, within } from '@testing-library/dom';
 import { beforeEach, expect, test } from 'vitest';
 import { PLAYING_AXIS_FRAMES_MAX } from '#engine/frame-times';
 import { expectNumbers } from '../testing/metrics';
@@ -19,6 +19,7 @@ import {
   frame,
   lastFrame,
   menuItem,
+  more,
   open,
   press,
   pressOn,
@@ -39,12 +40,17 @@ async function atStep(scenario: string, beat: string): Promise<void> {
   await tab('Metrics');
 }
 
-/** Starts an empty cluster of three brokers, from a branch of a lesson. */
+/** Opens the file of a run without commands, whose cluster has three brokers and no clients. */
 async function newSandbox(): Promise<void> {
-  await open('#/kafka/dead-follower/start');
-  await press('b');
-  await click(button(/^More/, 'sandbox-bar'));
-  await click(menuItem('New empty Apache Kafka run'));
+  const run = {
+    format: 'isrscope-run/1',
+    title: 'Sandbox, Apache Kafka',
+    modelId: 'kafka',
+    scenarioId: null,
+    commands: [],
+  };
+  await open('#/library');
+  await upload(field('Open a file'), 'run.json', JSON.stringify(run));
   await expectText('title', SANDBOX);
 }
 
@@ -55,9 +61,7 @@ async function choose(mark: string, item: string): Promise<void> {
 }
 
 async function runUntil(condition: string): Promise<void> {
-  await click(button('Run until', 'sandbox-bar'));
-  await click(menuItem(condition));
-  await press('End');
+  await command('run until', { Until: condition });
 }
 
 /** What a form offers to choose from: messages on their way, or running timers. */
@@ -173,12 +177,12 @@ test('changed settings start a new run, and an invalid one is reported at its fi
 test('an incident is played by hand from an empty cluster @full', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
-  await runUntil('The cluster settles');
-  await expectText('said', 'high watermark goes from 0 to 1');
+  await runUntil('settled');
+  await tab('Metrics');
+  await expectNumbers({ 'high watermark': 1, 'ISR size': 3, leader: 1, 'leader epoch': 0 });
   await command('network fault', { From: '3', To: '1', State: 'cut' });
   await command('produce', { Records: 'b', acks: 'all' });
-  await runUntil('The ISR changes');
-  await expectText('said', 'ISR goes from {1, 2, 3} to {1, 2}');
+  await runUntil('isrChange');
   await expectSentence(
     'removes broker 3 from the ISR, as broker 1 requested. The ISR is now {1, 2}.',
   );
@@ -186,15 +190,13 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await expectText('action-preview', 'Broker 2 becomes the leader after about');
   await click(menuItem('Crash broker 1'));
   await press('End');
-  await runUntil('The leader changes');
-  await expectText('said', 'leader goes from 1 to 2 · leader epoch goes from 0 to 1');
-  await expectText('said', 'ISR goes from {1, 2} to {2}');
+  await runUntil('leaderChange');
+  await expectNumbers({ leader: 2, 'leader epoch': 1, 'ISR size': 1, 'high watermark': 1 });
   await choose('broker-3', 'Restore all connections');
   await command('start', { Process: '1' });
-  await runUntil('The cluster settles');
+  await runUntil('settled');
   await expectSentence('The ISR is now {1, 2, 3}.');
-  await expectText('said', 'ISR goes from {2} to {1, 2, 3}');
-  await expectText('said', 'high watermark goes from 1 to 2');
+  await expectNumbers({ 'ISR size': 3, 'high watermark': 2 });
 });
 
 test('a scenario’s timeline marks the time that it fast-forwards @full', async () => {
@@ -226,14 +228,18 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   expect(frame()).toBeLessThan(last);
   await button(/^Broker 3, running/, 'stage');
   await reload();
-  await button('Redo: crash', 'sandbox-bar');
+  await click('more');
+  await expectText('more-menu', 'Redo: crash');
+  await click('more');
   await press('Control+Shift+Z');
   expect(frame()).toBe(last);
   await button(/^Broker 3, crashed/, 'stage');
-  await click(button('Undo: crash', 'sandbox-bar'));
+  await click(button('Undo: crash', byRole('banner')));
   await command('pause', { Process: '2' });
   await expectText('title', 'Branch 1 of Sandbox');
-  expect(await button('Redo', 'sandbox-bar')).toHaveAttribute('aria-disabled', 'true');
+  await click('more');
+  expect(textOf(await find('more-menu'))).not.toContain('Redo');
+  await click('more');
   await click(button('Back to the original run'));
   await expectText('title', SANDBOX);
   await press('End');
@@ -262,13 +268,13 @@ test('isolating a broker is one step and one undo, and its links have menus', as
   await newSandbox();
   await choose('broker-1', 'Isolate from the cluster');
   expect(frame()).toBe(1);
-  await act('link-cut');
+  fireEvent.contextMenu(await find('link-cut'));
   expect(await menuItem('Disconnect')).toHaveAttribute('aria-disabled', 'true');
   await click(menuItem('Inspect'));
   await expectSentence('is disconnected');
-  await click(button('Undo: disconnect', 'sandbox-bar'));
+  await click(button('Undo: disconnect', byRole('banner')));
   await expectAbsent('link-cut');
-  await click(button('Redo: disconnect', 'sandbox-bar'));
+  await more('Redo: disconnect');
   await find('link-cut');
   await choose('broker-1', 'Restore all connections');
   await expectAbsent('link-cut');
@@ -281,7 +287,7 @@ test('the producer sends a record from its menu, and the message can be dropped'
   await click(menuItem('Produce “x” with acks=all'));
   await press('End');
   await choose('flight', 'Drop');
-  await expectText('said', 'lost');
+  await expectSentence('lost');
 });
 
 test('a reassignment is picked in the controller’s menu, shown on the stage and cancelled @full', async () => {
@@ -292,7 +298,7 @@ test('a reassignment is picked in the controller’s menu, shown on the stage an
   await expectText('replica-moves', 'Removing: broker 1.');
   await expectText(document.body, 'The partition ends up on brokers 2 and 3.');
   await click(button('Run'));
-  await runUntil('The cluster settles');
+  await runUntil('settled');
   await expectText('broker-1', 'No replica');
 
   await choose('broker-1', 'Pause (long GC)');
@@ -305,12 +311,12 @@ test('a reassignment is picked in the controller’s menu, shown on the stage an
   await click(byRole('checkbox', 'Broker 2'));
   await expectText('replica-moves', 'Adding: broker 1. Removing: broker 3.');
   await click(button('Run'));
-  await runUntil('100 ms from now');
+  await command('advance clock', { Milliseconds: '100' });
   await button(/^Broker 1,.*being added/, 'stage');
   await button(/^Broker 3,.*being removed/, 'stage');
   await choose('controller-card', 'Reassign replicas…');
   await click(button('Cancel the reassignment'));
-  await runUntil('100 ms from now');
+  await command('advance clock', { Milliseconds: '100' });
   await expectAbsent('reassignment');
   await act('controller-card');
   expect(await menuItem('Cancel the reassignment')).toHaveAttribute('aria-disabled', 'true');
@@ -330,7 +336,7 @@ test('a run that was started in the sandbox reopens at its URL', async () => {
 test('failing the larger of two zones by keyboard loses the quorum @full', async () => {
   localStorage.clear();
   await open('#/sandbox');
-  await pressOn(button('Settings', 'sandbox-bar'), 'Enter');
+  await pressOn(button('Settings', byRole('banner')), 'Enter');
   await pressOn(menuItem('No zones'), 'Enter');
   await pressOn(menuItem(/^2 zones, controllers on the brokers/), 'Enter');
   await expectText('controller-card', '3 of 3 voters up');

@@ -89,7 +89,7 @@ test('the first scenario shows its six facts', async () => {
 test('Next is the one primary button, and plays the lesson instead of leaving it', async () => {
   await open(`${LESSON}/healthy`);
   const from = frame();
-  await expectAbsent('sandbox-bar');
+  await expectAbsent('controls');
   const next = await button(/^Next/, 'caption');
   expect([...document.querySelectorAll('button.primary')]).toEqual([next]);
   await click(next);

@@ -22,12 +22,22 @@ async function menuText(): Promise<string> {
   return text;
 }
 
-test('the sandbox’s top bar has at most 4 controls beside the navigation, and names the model once', async () => {
+test('the sandbox’s top bar has only the run’s controls beside the navigation, and names the model once', async () => {
   await open('#/sandbox');
   const bar = await topBar();
   const navigation = 'nav, [aria-label="Sections of the site"]';
   const others = [...bar.querySelectorAll('a, button')].filter((each) => !each.closest(navigation));
-  expect(others.length).toBeLessThanOrEqual(4);
+  const names = others.map((each) => each.getAttribute('aria-label') ?? textOf(each));
+  expect(names).toEqual([
+    'isrscope',
+    'Undo',
+    'My runs',
+    'New ▾',
+    'Settings ▾',
+    'Share',
+    'Present',
+    'More actions',
+  ]);
   expect(textOf(bar)).toContain('Sandbox, Apache Kafka 4.4');
   expect(within(bar).queryByRole('button', { name: 'Picture' })).toBeNull();
   expect(await menuText()).toContain('Picture');
