@@ -5,20 +5,43 @@ type Prepare = (page: Page) => Promise<void>;
 
 const idle: Prepare = (page) => page.locator('[data-idle="true"]').waitFor();
 
+/** Live play would reach another moment each time, so the sandbox's picture starts from a file. */
+const SANDBOX_RUN = {
+  format: 'isrscope-run/1',
+  title: 'Sandbox, Apache Kafka',
+  modelId: 'kafka',
+  scenarioId: null,
+  config: {
+    clients: {
+      producers: [{ client: 'producer', config: { acks: '1' }, intervalMs: 2_000 }],
+      consumers: [
+        { client: 'consumer', config: { 'auto.offset.reset': 'earliest' }, polling: true },
+      ],
+    },
+  },
+  commands: [{ type: 'advanceClock', ms: 3_000 }],
+};
+
 /** Each screenshot of the manual, by the name of its file. */
 const SCREENSHOTS: Readonly<Record<string, readonly [hash: string, prepare?: Prepare]>> = {
   usage: ['#/kafka/how-a-record-is-committed/tracked'],
   sandbox: [
-    '#/sandbox',
+    '#/library',
     async (page) => {
-      for (const [menu, item] of [
-        ['acks=all', 'acks=1'],
-        ['Experiments', 'Crash at the worst moment'],
-      ] as const) {
-        await page.getByRole('button', { name: menu, exact: true }).click();
-        await page.getByRole('menuitem', { name: item }).click();
-        await idle(page);
-      }
+      // A tip appears after a delay, so only some pictures would have it.
+      await page.evaluate("localStorage.setItem('isrscope.seenTips', 'message fault')");
+      const buffer = Buffer.from(JSON.stringify(SANDBOX_RUN));
+      await page
+        .getByLabel('Open a file')
+        .setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
+      await page.getByTestId('controls').waitFor({ state: 'attached' });
+      await idle(page);
+      await page.keyboard.press('End');
+      await idle(page);
+      await page.getByRole('button', { name: 'More for broker 1' }).click();
+      await page.getByRole('menuitem', { name: 'Experiments' }).click();
+      await page.getByRole('menuitem', { name: 'Crash at the worst moment' }).click();
+      await page.mouse.move(0, 0);
       await page
         .getByText('the same faults lose nothing')
         .waitFor({ state: 'attached', timeout: 60_000 });
