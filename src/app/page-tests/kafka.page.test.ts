@@ -183,6 +183,7 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await command('network fault', { From: '3', To: '1', State: 'cut' });
   await command('produce', { Records: 'b', acks: 'all' });
   await runUntil('isrChange');
+  await tab('Why');
   await expectSentence(
     'removes broker 3 from the ISR, as broker 1 requested. The ISR is now {1, 2}.',
   );
@@ -191,12 +192,14 @@ test('an incident is played by hand from an empty cluster @full', async () => {
   await click(menuItem('Crash broker 1'));
   await press('End');
   await runUntil('leaderChange');
+  await tab('Metrics');
   await expectNumbers({ leader: 2, 'leader epoch': 1, 'ISR size': 1, 'high watermark': 1 });
   await choose('broker-3', 'Restore all connections');
   await command('start', { Process: '1' });
   await runUntil('settled');
-  await expectSentence('The ISR is now {1, 2, 3}.');
   await expectNumbers({ 'ISR size': 3, 'high watermark': 2 });
+  await tab('Why');
+  await expectSentence('The ISR is now {1, 2, 3}.');
 });
 
 test('a scenario’s timeline marks the time that it fast-forwards @full', async () => {
