@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test';
 import { violationsInBothThemes } from './axe';
 import { expect, test } from './simulator-page';
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true });
 
 test('each control takes one click, and a slip is one Undo away', async ({ simulator, page }) => {
   await simulator.open('#/sandbox');
@@ -77,7 +78,10 @@ test('a lesson and an exported picture have no controls, and a challenge only it
   await expect(dialog.locator('[data-control], [data-testid=link-open]')).toHaveCount(0);
 });
 
-test('Sandbox continues the last run, and My runs and New are there', async ({ simulator, page }) => {
+test('Sandbox continues the last run, and My runs and New are there', async ({
+  simulator,
+  page,
+}) => {
   await simulator.open('#/sandbox');
   await button(page, 'Crash broker 3').click();
   await expect(button(page, 'Restart broker 3')).toBeVisible();
@@ -97,15 +101,25 @@ test('Sandbox continues the last run, and My runs and New are there', async ({ s
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a tap shows a thing’s controls, each large enough for a finger', async ({ simulator, page }) => {
+  test('a tap shows a thing’s controls, each large enough for a finger', async ({
+    simulator,
+    page,
+  }) => {
     await simulator.open('#/sandbox');
     const shown = page.getByTestId('controls').getByRole('button');
     await expect(shown).toHaveCount(0);
     for (const thing of ['producer-card', 'isr', 'controller-card', 'broker-2']) {
       await page.getByTestId(thing).tap({ position: { x: 30, y: thing === 'isr' ? 35 : 15 } });
       await expect(shown.first()).toBeFocused();
-      const boxes = await shown.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect));
-      expect(boxes.filter(({ width, height, left, right }) => Math.min(width, height) < 44 || left < 0 || right > 390)).toEqual([]);
+      const boxes = await shown.evaluateAll((all) =>
+        all.map((each) => each.getBoundingClientRect().toJSON() as DOMRect),
+      );
+      expect(
+        boxes.filter(
+          ({ width, height, left, right }) =>
+            Math.min(width, height) < 44 || left < 0 || right > 390,
+        ),
+      ).toEqual([]);
       if (thing !== 'broker-2') await page.keyboard.press('Escape');
     }
     expect(await violationsInBothThemes(page)).toEqual([]);

@@ -45,5 +45,7 @@ test('each tip appears once, at a stop @rest', async ({ simulator, page }) => {
   await page.getByRole('button', { name: 'Continue' }).click();
   await expect(callout).toContainText('Drag this bar');
   await stepBack();
-  expect(await page.evaluate(() => localStorage.getItem('isrscope.seenTips'))).toBe('message fault');
+  expect(await page.evaluate(() => localStorage.getItem('isrscope.seenTips'))).toBe(
+    'message fault',
+  );
 });

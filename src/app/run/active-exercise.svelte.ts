@@ -1,4 +1,6 @@
+import type { ExerciseSummary } from '#worker/protocol/index';
 import { readSaved, writeSaved } from '../ui/local-storage';
+import type { Session } from './session.svelte';
 
 const KEY = 'isrscope.exercise';
 
@@ -12,6 +14,13 @@ export class ActiveExercise {
 
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
+
+  /** The task stays visible in its scenario, in branches of that scenario, and in a run of its model that started empty. */
+  taskIn({ catalogue, run }: Session): ExerciseSummary | null {
+    const isHere = ({ id, modelId, scenarioId }: ExerciseSummary): boolean =>
+      id === this.id && run?.modelId === modelId && [scenarioId, null].includes(run.scenarioId);
+    return catalogue?.exercises.find(isHere) ?? null;
+  }
 
   readonly start = (id: string): void => {
     this.id = id;

@@ -60,6 +60,11 @@
   /** A clicker's start button sends Esc and F5 in turn, so F5 undoes an Esc that has ended the presentation. */
   let resumesOnF5 = false;
   const showsMainLayout = $derived(router.content === null && !presentation.active);
+  const hasGoals = $derived(
+    session.run?.isOwn === true &&
+      session.run.scenarioId === null &&
+      exercise.taskIn(session) === null,
+  );
   const isMainLayoutLoaded = $derived(
     prefetched.every(({ settled }) => settled) &&
       (app.run.view.current !== 'space-time' || spaceTimeView.settled),
@@ -126,7 +131,10 @@
     const { hash } = router;
     const { run, index, moment } = session;
     untrack(() => {
-      if (moment !== null && router.content === null) progress.saw(run, index);
+      if (moment !== null && router.content === null) {
+        progress.saw(run, index);
+        progress.sawGoals(run, session.position);
+      }
       if (hash !== null) addressBar.write(hash, { hasSlider: Boolean(run?.tryIt) });
     });
   });
@@ -193,7 +201,7 @@
     />{/if}
   {#if router.content !== null}
     {@const route = router.content}
-    <TopBar {router} {presentation} ontour={tour.start} />
+    <TopBar {router} {presentation} {progress} {inspector} ontour={tour.start} />
     <Banners {updates} showsRun={false} />
     <ChunkOutlet chunk={chunkOfPage(route.page)}>
       {#snippet children({ default: Page })}
@@ -207,10 +215,10 @@
       {/snippet}
     </ChunkOutlet>
   {:else}
-    <TopBar {router} {presentation} ontour={tour.start} />
+    <TopBar {router} {presentation} {progress} {inspector} {hasGoals} ontour={tour.start} />
     <Banners {updates} showsRun />
     {#each pageTools() as { Banner }, index (index)}<Banner {exercise} />{/each}
-    <MainLayout {inspector} {tour} {exercise} {progress} />
+    <MainLayout {inspector} {tour} {exercise} {progress} {hasGoals} />
   {/if}
   {#if dialogs.current !== null}
     <ChunkOutlet chunk={dialogHost}>

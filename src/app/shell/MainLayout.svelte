@@ -36,11 +36,13 @@
     readonly tour: TourState;
     readonly exercise: ActiveExercise;
     readonly progress: LessonProgress;
+    /** A phone has them in its top bar. */
+    readonly hasGoals: boolean;
   }
-  const { inspector, tour, exercise, progress }: Props = $props();
+  const { inspector, tour, exercise, progress, hasGoals }: Props = $props();
   const context = getRunContext();
   const { dialogs } = getUiContext();
-  const { session, view, detail, opening, prompts, debriefing, commands } = context;
+  const { session, view, detail, opening, prompts, debriefing, commands, story } = context;
   const { run, moment } = $derived(session);
 
   /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
@@ -65,15 +67,7 @@
   let width = $state(704);
   let height = $state(390);
 
-  /** The task stays visible in its scenario, in branches of that scenario, and in a run of its model that started empty. */
-  const task = $derived(
-    session.catalogue?.exercises.find(
-      ({ id, modelId, scenarioId }) =>
-        id === exercise.id &&
-        run?.modelId === modelId &&
-        [scenarioId, null].includes(run.scenarioId),
-    ) ?? null,
-  );
+  const task = $derived(exercise.taskIn(session));
   // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
   const ending = new LessonEnding(context, exercise, (exerciseId) => {
@@ -92,6 +86,7 @@
       (ending.part === null ? run?.isOwn === true || task !== null : ending.part === 'challenge'),
   );
   const parts = $derived(investigate.module);
+  const awaitedLabel = $derived(story.awaited?.label);
   const hasFrame = $derived(moment !== null);
 
   /** The editor shares its place with the inspector, which covers it while it is open. */
@@ -111,16 +106,12 @@
       debriefing.shown !== null ||
       hasSidePanel,
   );
-  /** A caption with code, and the sandbox's goals, take this much of the screen before the brokers get their half, in px. */
+  /** A caption with code takes this much of the screen before the brokers get their half, in px. */
   const CODE_HEIGHT = 200;
-  const GOALS_HEIGHT = 150;
   const hasCode = $derived(run?.beats[0]?.code !== undefined);
   const rows = $derived(
     hasPhoneStage && !needsRoom
-      ? phoneRowsHeight(
-          brokers,
-          (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : inSandbox ? GOALS_HEIGHT : 0),
-        )
+      ? phoneRowsHeight(brokers, (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : 0))
       : 0,
   );
   /** What the buttons of MiniKafka's calls add to a phone's stage, in px. */
@@ -143,7 +134,7 @@
             true),
     }),
   );
-  /** The timeline may cover the sandbox's scoreboard and buttons, but it makes way for any text that is there to be read. */
+  /** The timeline may cover the sandbox's scoreboard, but it makes way for any text that is there to be read. */
   const pinsTimeline = $derived(run?.isOwn === true && !hasPrompt && debriefing.shown === null);
 
   /** A timeline that the inspector hides keeps its share, so that the stage keeps its size. */
@@ -169,12 +160,12 @@
   }
 
   function scrollToTop(node: HTMLElement): void {
-    dependOn(prompts.current, ending.isSolved);
+    dependOn(prompts.current, ending.isSolved, awaitedLabel, session.generation);
     node.scrollTop = 0;
   }
 
   /** The sandbox begins with its goals above the stage, and a lesson with its caption. */
-  const startsAtTop = $derived(isLive);
+  const startsAtTop = $derived(isLive && !phone.current);
 
   /** Tab leads on from this part, instead of through the top bar and the stage. */
   function startTabbing(part: HTMLElement): void {
@@ -204,7 +195,14 @@
     {:else if ending.part !== null}
       <LessonConclusion {ending} {isSolutionStored} />
     {:else if task !== null}
-      <ExerciseTask exercise={task} {context} onstop={exercise.stop} />
+      <ExerciseTask
+        exercise={task}
+        {context}
+        onstop={() => {
+          if (task.solvedBy !== null) location.hash = '#/chapter';
+          exercise.stop();
+        }}
+      />
     {/if}
   {/if}
 {/snippet}
@@ -219,6 +217,16 @@
 {#snippet viewSwitch()}
   <div class="switch" class:space-time={inSpaceTime}>
     {#if !inSpaceTime && (!stacked.current || debriefing.shown !== null)}<LegendButton />{/if}
+    {#if inSandbox && !inSpaceTime}
+      <button
+        type="button"
+        onclick={() => {
+          inspector.enter('logs');
+        }}
+      >
+        {t().logs}
+      </button>
+    {/if}
     {#if inSpaceTime}
       <SegmentedSwitch
         label={t().view}
@@ -280,7 +288,7 @@
     {@attach observeSize((size) => (topHeight = size.height))}
   >
     {#each pageTools() as { StageNotice }, index (index)}<StageNotice />{/each}
-    {#if run !== null && inSandbox && task === null}
+    {#if run !== null && hasGoals && !phone.current}
       <div class="goals">
         {#if parts !== null}
           <parts.GoalBar
@@ -288,10 +296,10 @@
             met={progress.metGoals}
             children={stacked.current ? undefined : scoreboard}
           />
-          <parts.FullNotice {run} />
         {/if}
       </div>
     {/if}
+    {#if run !== null && inSandbox && parts !== null}<parts.FullNotice {run} />{/if}
   </div>
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stageHeight}px">
     <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
@@ -343,7 +351,7 @@
           <Caption
             {isLive}
             hasLegend={(stacked.current || isNarrowed) && !inSpaceTime}
-            hasPlay={stacked.current && hasSidePanel}
+            hasPlay={stacked.current && (hasSidePanel || (isLive && pinned === 0))}
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}
             prompt={hasPrompt ? prompt : undefined}
@@ -357,12 +365,7 @@
         {/if}
       </div>
       {#if stacked.current}
-        {#if run !== null && inSandbox}
-          <div class="sandbox inline">
-            {@render scoreboard()}
-            {#if parts !== null}<parts.RunButtons {run} />{/if}
-          </div>
-        {/if}
+        {#if inSandbox}<div class="sandbox">{@render scoreboard()}</div>{/if}
         <div class="notice">{@render branchNotice()}</div>{/if}
       <section
         class="timeline"
@@ -615,7 +618,6 @@
       padding: 2px var(--space-2);
     }
     .sandbox {
-      gap: var(--space-1);
       padding: 6px 14px;
       border-top: 1px solid var(--line);
     }

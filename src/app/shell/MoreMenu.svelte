@@ -1,9 +1,11 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { editActionName, startEditing } from '../features/editor/start-editing';
   import { currentSectionLink } from '../features/share/article-link';
   import { getRunContext } from '../run/context';
   import { getUiContext } from '../ui/context';
+  import { dependOn } from '../ui/depend-on';
   import { contentTitle } from '../ui/routes/content-pages';
   import { common } from '../ui/messages/common';
   import { openVideoExport, switchLanguage } from './actions';
@@ -23,8 +25,11 @@
     /** The other buttons for which the top bar has no room. */
     readonly runActions: readonly Item[];
     readonly ontour: () => void;
+    readonly onlogs: () => void;
+    /** Buttons that open menus or dialogs of their own, and come before the items. */
+    readonly first?: Snippet | undefined;
   }
-  const { showsRun, inSandbox, picture, runActions, ontour }: Props = $props();
+  const { showsRun, inSandbox, picture, runActions, ontour, onlogs, first }: Props = $props();
   const context = getRunContext();
   const ui = getUiContext();
   const { commands, view } = context;
@@ -32,7 +37,12 @@
   const phone = new MediaQuery('width < 700px');
   const article = $derived(currentSectionLink(context));
 
-  let isOpen = $state(false);
+  /** The first buttons leave the menu open under their own, until one of them has changed the run or opened a dialog. */
+  const situation = $derived([context.session.generation, dialogs.current?.kind].join());
+  let isOpen = $derived.by(() => {
+    dependOn(situation);
+    return false;
+  });
   let root = $state<HTMLElement>();
   let toggle = $state<HTMLElement>();
 
@@ -55,6 +65,7 @@
       key: 's',
       perform: view.toggle,
     },
+    { name: t().showLogs, perform: onlogs },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },
     ...(context.session.run?.commandTypes.includes('runUntil') === true
       ? [{ name: t().runUntil, key: 'u', perform: commands.runUntil.bind(null, null) }]
@@ -78,7 +89,7 @@
   }
 
   function keydown(event: KeyboardEvent): void {
-    if (!isOpen) return;
+    if (!isOpen || (event.target instanceof Element && event.target.closest('dialog'))) return;
     const move = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.key === 'Escape') close();
     else if (move !== undefined) {
@@ -130,6 +141,7 @@
   </button>
   {#if isOpen}
     <div class="popup divided" data-testid="more-menu">
+      {#if first !== undefined && inSandbox}<div class="group inline">{@render first()}</div>{/if}
       {#if showsRun}
         <div class="group">
           {#each runItems as runItem, index (index)}{@render item(runItem)}{/each}

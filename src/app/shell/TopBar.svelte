@@ -3,6 +3,7 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import { COURSE } from '#content/course/order';
   import { basicsOf } from '#models/basics';
+  import type { LessonProgress } from '../features/library/progress.svelte';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';
@@ -14,15 +15,19 @@
   import { shell as t } from './messages/shell';
   import Bar from './Bar.svelte';
   import { investigate } from './chunks';
+  import type { Inspector } from './inspector.svelte';
   import MoreMenu from './MoreMenu.svelte';
   import type { Router } from './router.svelte';
 
   interface Props {
     readonly router: Router;
     readonly presentation: PresentationMode;
+    readonly progress: LessonProgress;
+    readonly inspector: Inspector;
+    readonly hasGoals?: boolean;
     readonly ontour: () => void;
   }
-  const { router, presentation, ontour }: Props = $props();
+  const { router, presentation, progress, inspector, hasGoals = false, ontour }: Props = $props();
   const context = getRunContext();
   const ui = getUiContext();
   const { run } = $derived(context.session);
@@ -35,6 +40,9 @@
   const foldsActions = $derived(
     (innerWidth.current ?? 0) < (inSandbox && !stacked.current ? ALL_BUTTONS_WIDTH : 700),
   );
+  const phone = new MediaQuery('width < 700px');
+  /** A phone has no line to spare for them, so they take the title's place. */
+  const showsGoals = $derived(hasGoals && phone.current && investigate.module !== null);
   const section = $derived(page === null ? (inSandbox ? 'sandbox' : 'library') : sectionOf(page));
   /** Its rules are not Kafka's, so its name stays in view on any screen. */
   const isTeachingModel = $derived(run?.modelId === 'minikafka');
@@ -74,8 +82,14 @@
   ]);
 </script>
 
+{#snippet runButtons()}
+  {#if inSandbox && run?.isOwn === true && investigate.module !== null}
+    <investigate.module.RunButtons {run} />
+  {/if}
+{/snippet}
+
 <Bar home="#/" current={section} folds={showsRun}>
-  <div class="place">
+  <div class="place" class:visually-hidden={showsGoals}>
     {#if showsRun}
       <h1 class="title" data-testid="title" {title}>{title}</h1>
       <span
@@ -92,7 +106,10 @@
       </a>
     {/if}
   </div>
-  <div class="inline">
+  {#if showsGoals && run !== null && investigate.module !== null}
+    <investigate.module.GoalBar {run} met={progress.metGoals} isInTopBar />
+  {/if}
+  <div class="inline buttons">
     {#if showsRun && run?.isOwn === true}
       {@const name = run.undo === null ? t().undo : t().undoCommand(run.undo)}
       <button
@@ -107,9 +124,7 @@
       >
         {t().undo}
       </button>
-      {#if inSandbox && !stacked.current && investigate.module !== null}
-        <investigate.module.RunButtons {run} />
-      {/if}
+      {#if !stacked.current}{@render runButtons()}{/if}
     {/if}
     {#if showsRun && !inSandbox}
       <button
@@ -143,6 +158,10 @@
       {picture}
       runActions={foldsActions ? runActions : []}
       {ontour}
+      onlogs={() => {
+        inspector.enter('logs');
+      }}
+      first={stacked.current ? runButtons : undefined}
     />
   </div>
 </Bar>
@@ -189,11 +208,17 @@
     -webkit-line-clamp: 2;
     line-clamp: 2;
   }
+  .buttons {
+    margin-left: auto;
+  }
   .icon svg {
     display: block;
   }
   /* On a phone, the menu offers whatever is hidden here. */
   @media (width < 700px) {
+    .buttons {
+      gap: var(--space-1);
+    }
     .run-action,
     .model:not(.badge) {
       display: none;

@@ -28,8 +28,10 @@ export async function openSandbox(context: RunContext, { isCluster = false } = {
   const { run } = session;
   const isOpen = run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
   const runId = isOpen ? run.runId : await lastSandboxId(session, isCluster);
-  if (runId !== undefined && (await runs.takeOver(runId))) player.goLive();
-  else if (!isOpen) {
+  if (runId !== undefined && (await runs.takeOver(runId))) {
+    // Going on would end the chance to redo.
+    if (session.run?.redo === null) player.goLive();
+  } else if (!isOpen) {
     const { modelId, config, title } = isCluster ? newClusterSandbox() : newSandbox();
     await runs.startLive(modelId, config, { scenarioId: null, title, ephemeral: true });
   }

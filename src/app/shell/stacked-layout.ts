@@ -2,11 +2,11 @@
  * Shares the height of a phone or an upright tablet. All heights are in px.
  *
  *   stage      shrinks to leave room for the other two, but on a phone the brokers keep half of the screen
- *   caption    scrolls, with the sandbox's controls
+ *   caption    scrolls, with the sandbox's scoreboard
  *   timeline   follows the caption, and is pinned to the bottom only in one's own run, while no prompt or debrief shows
  */
 
-/** Five lines and the buttons, or a live caption with the scoreboard and the settings. */
+/** Five lines and the buttons, or a live caption with the scoreboard. */
 const CAPTION = { lesson: 176, live: 212 };
 const UNDER_TEXT = 96;
 /** Three lines and the buttons. */
@@ -49,10 +49,12 @@ export function stackedLayout(parts: Parts): Record<'scale' | 'stageHeight' | 'p
     Math.min(rows + (stage - rows) * scale, rows > 0 ? height - HEADLINE : Infinity),
   );
   const rest = height - stageHeight;
-  const pinned = hasSlider
-    ? 0
-    : rest >= MIN_CAPTION + timeline
-      ? timeline
-      : Math.min(BANDS, rest / 2.5);
+  // A live caption keeps its lines, and gets the timeline's play button instead.
+  const pinned =
+    hasSlider || (isLive && rows > 0 && rest < MIN_CAPTION + BANDS)
+      ? 0
+      : rest >= MIN_CAPTION + timeline
+        ? timeline
+        : Math.min(BANDS, rest / 2.5);
   return { scale, stageHeight, pinned };
 }

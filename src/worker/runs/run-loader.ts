@@ -186,14 +186,12 @@ export class RunLoader {
     const from = branch.frameCount;
     for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
-    return await this.runs.add(
-      this.branchOf(parent.open.run, fork.step, fork.frame, isAttempt),
-      branch,
-      {
-        playhead: branch.frameCount - 1,
-        from,
-      },
-    );
+    const { run } = parent.open;
+    // To go on after an Undo in the sandbox is no experiment beside the run. The old run keeps what was undone, for Redo.
+    const goesOn =
+      run.scenarioId === null && undoneCount(parent.open) > 0 && after >= endsFrom(track);
+    const next = goesOn ? this.named(run) : this.branchOf(run, fork.step, fork.frame, isAttempt);
+    return await this.runs.add(next, branch, { playhead: branch.frameCount - 1, from });
   }
 
   /** Stores a run with an edited fault as a branch, which shares its parent's commands up to `step`. */

@@ -6,7 +6,6 @@
   import { getRunContext } from '../../run/context';
   import { pageTools } from '../../run/page-tool';
   import { Chunk } from '../../ui/chunk.svelte';
-  import { getUiContext } from '../../ui/context';
   import { dependOn } from '../../ui/depend-on';
   import { glossaryParts } from '../../ui/glossary/glossary';
   import { glossaryText } from '../../ui/glossary/glossary-text';
@@ -35,9 +34,8 @@
   }
   let { progress, part, onreached, query = $bindable() }: Props = $props();
   const context = getRunContext();
-  const { session, runs } = context;
-  const { dialogs } = getUiContext();
-  const { catalogue, run } = $derived(session);
+  const { session } = context;
+  const { catalogue } = $derived(session);
 
   /** A pasted line may name its error at the end, but only the start of a query is ranked. */
   const QUERY_LENGTH_MAX = 10_000;

@@ -30,6 +30,7 @@
         >
           {#if own.problem !== null}<b class="error" aria-hidden="true">!</b>{/if}
           {own.title}
+          {#if isAlone}<small>{t().commandCount(own.steps)}</small>{/if}
         </button>
         <button
           type="button"

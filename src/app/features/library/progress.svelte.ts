@@ -29,12 +29,16 @@ export class LessonProgress {
     return this.work.readSettled(SOLVED_KEY)?.split(' ').includes(scenarioId) ?? false;
   }
 
-  /** Notes that frame `index` of a run was seen. */
-  readonly saw = (run: RunInfo | null, index: number): void => {
+  /** Notes the goals that a run has met up to a position. Live play computes further ahead. */
+  sawGoals(run: RunInfo | null, position: number): void {
     const goals = SANDBOX_GOALS.filter(
-      (goal) => index >= (run?.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
+      (goal) => position >= (run?.goals[goal] ?? Infinity) && !this.metGoals.includes(goal),
     );
     if (goals.length > 0) this.work.update(GOALS_KEY, (met) => joinWords(met, ...goals));
+  }
+
+  /** Notes that frame `index` of a scenario's run was seen. */
+  readonly saw = (run: RunInfo | null, index: number): void => {
     const scenarioId = run?.scenarioId ?? null;
     if (run === null || scenarioId === null) return;
     if (index >= (run.conclusion?.solvedAt ?? Infinity))

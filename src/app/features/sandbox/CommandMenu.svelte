@@ -215,7 +215,12 @@
         else if (expanded !== null) place(panel, rowOf(expanded));
       }}
     >
-      {#if level === 0}<div class="title fine" aria-hidden="true">{title}</div>{/if}
+      {#if level === 0}<div class="title fine" aria-hidden="true">{title}</div>
+      {:else if isSheet || !canPoint}
+        <button type="button" class="item back" tabindex="-1" onclick={collapse}>
+          <span><span aria-hidden="true">‹</span> {submenu?.label}</span>
+        </button>
+      {/if}
       <div
         role="menu"
         tabindex="-1"
@@ -327,6 +332,11 @@
   }
   .title {
     padding: var(--space-1) var(--space-3);
+    font-weight: 600;
+  }
+  .back {
+    flex: none;
+    color: var(--accent);
     font-weight: 600;
   }
   .note {

@@ -40,6 +40,8 @@ export const shell = messages('shell', {
   showSpaceTime: 'Space-time view',
   showStage: 'Stage view',
   undo: 'Undo',
+  logs: 'Logs',
+  showLogs: 'Show the replica logs',
   runUntil: 'Run the clock until…',
   undoCommand: (name: string) => `Undo: ${name}`,
   redoCommand: (name: string) => `Redo: ${name}`,

@@ -40,6 +40,8 @@ export const shell: Translation<typeof english> = {
   showSpaceTime: '时空图',
   showStage: '舞台视图',
   undo: '撤销',
+  logs: '日志',
+  showLogs: '显示副本日志',
   runUntil: '让时钟运行到…',
   undoCommand: (name) => `撤销：${name}`,
   redoCommand: (name) => `重做：${name}`,

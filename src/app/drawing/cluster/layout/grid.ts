@@ -19,6 +19,7 @@ import {
   widthTakenBy,
   type ControlNeeds,
 } from '../../stage/layout/controls';
+import { LEAST_WITHOUT_CONTROLS } from '../../stage/layout/cards';
 import { widthOf } from '../../stage/layout/labels';
 import { READABLE_SCALE, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
 import { stage } from '../../stage/messages/stage';
@@ -300,7 +301,14 @@ function cardPlaces(
     }
     case 'side': {
       const shared = height - 18 - (hasConsumer ? 68 : 0);
-      const producer = { x: 8, y: 4, width: CARD.side, height: Math.min(200, shared * 0.46) };
+      const withControls =
+        producerControls && Math.min(LEAST_WITHOUT_CONTROLS + producerControls, shared * 0.6);
+      const producer = {
+        x: 8,
+        y: 4,
+        width: CARD.side,
+        height: Math.max(Math.min(200, shared * 0.46), withControls),
+      };
       const consumer = under(producer, 60);
       const controller = under(hasConsumer ? consumer : producer, shared - producer.height);
       return { producer, consumer, controller };

@@ -65,7 +65,7 @@ export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tw
 }
 
 /** The height of a title and one row. */
-const LEAST_WITHOUT_CONTROLS = 63;
+export const LEAST_WITHOUT_CONTROLS = 63;
 
 function titleOf({ title }: CardContent): Line {
   return { text: title, bold: true };

@@ -291,7 +291,7 @@ export function rowControlPlace(lane: Lane, layout: StageLayout): ControlPlace {
   const head = headBox(lane, layout);
   const corner = isBelow
     ? { x: rightOf(head) - width - CONTROL.gap, y: bottomOf(head) - CONTROL.gap / 2 }
-    : { x: rightOf(head) + CONTROL.gap / 2, y: lane.middleY - height / 2 };
+    : { x: rightOf(head), y: lane.middleY - height / 2 };
   return { key, box: { ...corner, width, height }, isFree: true };
 }
 

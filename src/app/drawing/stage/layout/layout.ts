@@ -99,6 +99,7 @@ const CARD_HEIGHT = {
 };
 /** The log's width beside a broker's controls, in narrow records: what it would like to keep, and what it must. */
 const LOG_BESIDE_CONTROLS = [5, 3];
+const HEAD_BESIDE_CONTROLS = 124;
 /** More internals than this need all the room that there is. */
 const FEW_INTERNALS = 3;
 
@@ -336,7 +337,11 @@ function placesInRow(
   const epochX = rightOf(cluster) - (hasEpochs && leaders > 0 ? widths.epoch : widths.isrPadding);
   const fetches = leaders === 0 ? 0 : widths.fetches;
   const digits = Math.min(4, Math.max(1, ...brokers.map((id) => `${id}`.length)));
-  const logX = cluster.x + (isPlain ? widthsAt(2.4 * cluster.width).head : widths.head);
+  const head = Math.min(
+    widths.head,
+    widthTakenBy(rowControls) > 0 ? HEAD_BESIDE_CONTROLS : Infinity,
+  );
+  const logX = cluster.x + (isPlain ? widthsAt(2.4 * cluster.width).head : head);
   const x = logX + 9 * (digits - 1) + widthTakenBy(rowControls);
   const shared = epochX - fetches - x;
   const leastNotes = isPlain ? 0 : (details?.least ?? widths.notes);

@@ -43,6 +43,8 @@ export interface LinkMark extends Point, Tweened {
   readonly line: Path;
   /** If one direction works: that direction, in degrees clockwise from the right. */
   readonly direction?: number;
+  /** The further links that share its sign. */
+  readonly others?: readonly Pick<LinkMark, 'from' | 'to'>[];
   readonly description: string;
 }
 
@@ -182,6 +184,7 @@ export function linksOf(
   const shared = groups(signs, ({ x, y }) => `${x} ${y}`).flatMap(([, own]) =>
     own.slice(0, 1).map((first) => ({
       ...first,
+      ...(own.length > 1 && { others: own.slice(1).map(({ from, to }) => ({ from, to })) }),
       description: paragraph(own.map(({ description }) => description)),
     })),
   );

@@ -2,8 +2,8 @@
 
 <script lang="ts">
   import { linkControlId } from '#core/control';
-  import { nodeNamed } from '#i18n/words';
-  import { boxAt, square } from '../../../ui/layout/geometry';
+  import { nodeNamed, series } from '#i18n/words';
+  import { boxAt, square, type Anchor } from '../../../ui/layout/geometry';
   import { isBetween } from '../layout/faults';
   import type { LinkMark, Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
@@ -30,14 +30,26 @@
   const ONE_WAY = 'M-4.5 0h9m-4-4l4 4-4 4';
   const { from, to, state: status } = $derived(link);
   const isHealthy = $derived(status === 'open' || status === 'heartbeat');
+  const links = $derived([{ from, to }, ...(link.others ?? [])]);
   const action = $derived(
     stage.toggleLink && {
       id: linkControlId(from, to),
-      name: t()[isHealthy ? 'disconnectLink' : 'reconnectLink'](nodeNamed(from), nodeNamed(to)),
-      perform: stage.toggleLink.bind(null, { from, to }),
+      name: series(
+        links.map((each) =>
+          t()[isHealthy ? 'disconnectLink' : 'reconnectLink'](
+            nodeNamed(each.from),
+            nodeNamed(each.to),
+          ),
+        ),
+      ),
+      perform(anchor: Anchor) {
+        for (const each of links) stage.toggleLink?.(each, anchor);
+      },
     },
   );
-  const own = $derived(action ? wires.filter(({ ends = [] }) => isBetween(link, ends)) : []);
+  const own = $derived(
+    action ? wires.filter(({ ends = [] }) => links.some((each) => isBetween(each, ends))) : [],
+  );
 </script>
 
 <Selectable

@@ -50,11 +50,11 @@
   /** A click or Escape hides a tooltip, which would cover the picture, until the pointer or the focus moves on. */
   let isQuiet = $state(false);
 
-  $effect(() => {
+  function reportHidden(): void {
     controls.hidden = places.flatMap(({ key, isFree }) =>
       isFree || lines?.get(key)?.length === 0 ? [] : key,
     );
-  });
+  }
   onDestroy(() => {
     controls.hidden = [];
     controls.opened = null;
@@ -85,24 +85,36 @@
     return [{ ...first, parts: [...first.parts, menuButton(selection, name)] }, ...rest];
   }
 
-  function apply(effect: Effect, element: HTMLElement): void {
+  function apply(effect: Effect, element: HTMLElement, { key, box, isFree }: ControlPlace): void {
     isQuiet = true;
+    if (key !== controls.opened) controls.opened = null;
     if ('nextRequest' in effect) controls.nextRequest = effect.nextRequest;
     else if ('restart' in effect) {
-      const config = frame === null ? run.config : currentConfig(run, frame, effect.restart);
-      void startSandbox(context, { modelId: run.modelId, config }, { isLive: player.isLive });
-    } else if ('menu' in effect) {
-      const { right, top, bottom } = element.getBoundingClientRect();
       controls.opened = null;
-      selector.openMenuOf(effect.menu, { x: right, y: bottom, top, bottom });
+      const config = frame === null ? run.config : currentConfig(run, frame, effect.restart);
+      void startSandbox(
+        context,
+        { modelId: run.modelId, config },
+        { isLive: player.isLive, notice: t().needsNewRun },
+      );
+    } else if ('menu' in effect) {
+      const { right: x, bottom: y } = element.getBoundingClientRect();
+      const top = (element.closest('.controls')?.getBoundingClientRect().top ?? 0) + box.y * scale;
+      controls.opened = null;
+      // After a tap, the menu leaves the whole thing in view.
+      selector.openMenuOf(effect.menu, {
+        x,
+        y,
+        ...(!isFree && { top, bottom: top + box.height * scale }),
+      });
     } else {
       const { command } = effect;
       const settings = command.type === 'configureProducer' ? command.config : undefined;
       const resolved = resolveProducerSettings(settings ?? {});
       if ('problem' in resolved) notify(problemText(resolved.problem));
       else commands.perform(command);
-      // A broker's controls would cover what they have done.
-      if ('node' in command || 'broker' in command) controls.opened = null;
+      // The controls would cover what they have done, but a setting is often changed before another click.
+      if (command.type !== 'configureProducer') controls.opened = null;
     }
   }
 
@@ -136,6 +148,7 @@
   class="controls"
   class:quiet={isQuiet}
   data-testid="controls"
+  {@attach reportHidden}
   style:--side="{side * scale}px"
   style:--gap="{CONTROL.gap * scale}px"
   style:--finger="{BUTTON.finger}px"
@@ -170,7 +183,7 @@
                   button={part}
                   isSpelledOut={!isFree}
                   onpress={(element: HTMLElement) => {
-                    if (part.effect !== null) apply(part.effect, element);
+                    if (part.effect !== null) apply(part.effect, element, place);
                   }}
                 />
               {/if}

@@ -4,6 +4,7 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
   import { keepFocus } from '../../../ui/keep-focus';
+  import { CLUSTER_SANDBOX_HASH } from '../../../ui/routes/route';
   import { textWidth } from '../../../ui/layout/text';
   import { observeSize } from '../../../ui/observe-size';
   import { controlOf } from '../controls/control-of';
@@ -20,36 +21,47 @@
     readonly run: RunInfo;
     /** In any run, in the order in which they were met. */
     readonly met: readonly SandboxGoal[];
+    /** In a phone's top bar, it has one chip, and a hint takes a line of its own. */
+    readonly isInTopBar?: boolean;
     /** What follows the goals, and makes way for a hint. */
     readonly children?: Snippet | undefined;
   }
-  const { run, met, children }: Props = $props();
+  const { run, met, isInTopBar = false, children }: Props = $props();
   const context = getRunContext();
   const { session, player, story, controls } = context;
   const demonstration = new Demonstration(context);
   onDestroy(demonstration.stop);
 
-  /** In px: what a chip adds to its words, and what the lead and the menu's button take from the chips. */
+  /** In px: what a chip adds to its words, and what the lead, the menu's button and the last link take from the chips. */
   const CHIP = 48;
-  const BESIDE_CHIPS = 170;
+  const BESIDE_CHIPS = { usual: 170, done: 380 };
   let width = $state(0);
-  const chips = $derived(
-    shownGoals(
+  const chips = $derived.by(() => {
+    const widthOf = (goal: SandboxGoal) => CHIP + textWidth(t()[goal], { size: 14, bold: true });
+    const shown = shownGoals(
       met,
-      width - BESIDE_CHIPS,
-      (goal) => CHIP + textWidth(t()[goal], { size: 14, bold: true }),
-    ),
-  );
+      isInTopBar ? 0 : width - BESIDE_CHIPS[isDone ? 'done' : 'usual'],
+      widthOf,
+    );
+    if (!isInTopBar) return shown;
+    return shown.length > 1 && isFresh ? shown.slice(0, 1) : shown.slice(-1);
+  });
+  const isDone = $derived(met.length === SANDBOX_GOALS.length);
+  const seen = $derived(Math.floor(session.position));
+  /** The last goal whose chip has finished its animation. */
+  let acknowledged = $state<SandboxGoal | null>(null);
   let asked = $state<SandboxGoal | null>(null);
   const hinted = $derived(demonstration.goal ?? (asked !== null && !isInRun(asked) ? asked : null));
   const metBefore = untrack(() => met.length);
   const newest = $derived(met.length > metBefore ? met.at(-1) : undefined);
+  /** Whether the newest goal has been met a moment ago, or live play waits at its step. */
+  const isFresh = $derived(newest !== undefined && (newest !== acknowledged || isOnStage(newest)));
   const pointedId = $derived(controls.pointsAt && controlOf(controls.pointsAt)?.id);
 
   /** Live play computes ahead, so a step counts only once it has been seen. */
   function isInRun(goal: SandboxGoal): boolean {
     const frame = run.goals[goal] ?? Infinity;
-    return frame <= session.index || (met.includes(goal) && frame < Infinity && !player.isLive);
+    return frame <= seen || (met.includes(goal) && frame < Infinity && !player.isLive);
   }
 
   function isOnStage(goal: SandboxGoal): boolean {
@@ -82,10 +94,17 @@
   }
 </script>
 
-<section aria-label={t().goals} data-testid="goals" tabindex="-1" {@attach keepFocus}>
+<section
+  class:in-top-bar={isInTopBar}
+  class:hinting={hinted !== null && demonstration.goal === null}
+  aria-label={t().goals}
+  data-testid="goals"
+  tabindex="-1"
+  {@attach keepFocus}
+>
   {#if hinted === null}
     <div class="chips" {@attach observeSize((size) => ({ width } = size))}>
-      <b class="lead">{met.length === SANDBOX_GOALS.length ? t().allMet : t().canYou}</b>
+      {#if !isInTopBar}<b>{isDone ? t().allMet : t().canYou}</b>{/if}
       {#each chips as goal (goal)}
         {@const isMet = met.includes(goal)}
         <button
@@ -97,28 +116,33 @@
             goal === newest && 'new',
           ]}
           aria-label={isMet ? t().metGoal(t()[goal]) : undefined}
+          onanimationend={() => (acknowledged = goal)}
           title={isInRun(goal) ? t().replay : t().showHint}
           onclick={() => {
             choose(goal);
           }}
         >
           <i aria-hidden="true">{isMet ? '✓' : '?'}</i>
-          {t()[goal]}
+          {isInTopBar && !isMet ? t().goal(t()[goal]) : t()[goal]}
         </button>
       {/each}
       <MenuButton
-        label={t().count(met.length, SANDBOX_GOALS.length)}
+        label={t()[isInTopBar ? 'shortCount' : 'count'](met.length, SANDBOX_GOALS.length)}
         title={t().allGoals(met.length, SANDBOX_GOALS.length)}
         isNamedByTitle
         items={allGoals}
       />
+      {#if isDone && !isInTopBar && run.partitions.length === 0}
+        <a href={CLUSTER_SANDBOX_HASH}>{t().nextStep}</a>
+      {/if}
     </div>
     {@render children?.()}
   {:else}
     {@const goal = hinted}
     <p data-testid="goal-hint" tabindex="-1" {@attach takeFocus}>
-      <b>{t()[goal]}:</b>
-      {t()[`${goal}${run.capabilities.network ? 'Hint' : 'Call'}`]}
+      <b>{t()[goal]}</b>
+      {#if !isInTopBar || demonstration.goal === null}
+        {t()[`${goal}${run.capabilities.network ? 'Hint' : 'Call'}`]}{/if}
       {#if met.includes(goal) && demonstration.goal === null}{t().metEarlier}{/if}
     </p>
     {#if demonstration.goal === null}
@@ -188,7 +212,7 @@
     color: var(--surface);
   }
   .new {
-    animation: met 900ms ease-out;
+    animation: met 4s ease-out;
   }
   [data-testid='goal-hint'] {
     line-height: 15px;
@@ -201,32 +225,32 @@
     from {
       box-shadow: 0 0 0 0 var(--ok);
     }
+    25%,
     to {
       box-shadow: 0 0 0 12px transparent;
     }
   }
   @media (prefers-reduced-motion: reduce) {
     .new {
-      animation: none;
+      animation-timing-function: step-start;
     }
   }
-  @media (width < 700px) {
-    section {
-      gap: var(--space-1);
-    }
-    .lead {
-      width: min-content;
-      font-size: var(--text-xs);
-      line-height: 1.1;
-    }
-    .chip {
-      flex: 1 1 auto;
-      padding-inline: var(--space-2);
-      font-size: var(--text-xs);
-    }
-    [data-testid='goal-hint'] {
-      flex: 1;
-      font-size: var(--text-xs);
-    }
+  p b {
+    margin-right: var(--space-1);
+  }
+  .in-top-bar {
+    flex: 1 1 0;
+    gap: var(--space-1);
+    min-width: 0;
+    white-space: normal;
+  }
+  .in-top-bar :is(.chip, p) {
+    flex: 1;
+    font-size: var(--text-xs);
+  }
+  .in-top-bar.hinting {
+    flex-basis: 100%;
+    order: 1;
+    padding: 0 0 var(--space-1) var(--space-1);
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../../run/context';
+  import { dependOn } from '../../../ui/depend-on';
   import { readSaved, writeSaved } from '../../../ui/local-storage';
   import { joinWords } from '../../../ui/saved-work/parse';
   import { goals as t } from '../messages/goals';
@@ -10,7 +11,7 @@
 
   const SEEN_KEY = 'isrscope.seenTips';
   const TIPS = {
-    message: '[data-in-flight] > :not([data-state=failed]) [role=button]',
+    message: '[data-in-flight] > :is([data-state=moving], [data-state=held]) [role=button]',
     fault: '[data-testid=fault-bar]',
   };
   type Tip = keyof typeof TIPS;
@@ -30,8 +31,8 @@
     return [...document.querySelectorAll(TIPS[tip])].find(isUncovered) ?? null;
   }
 
-  $effect(() => {
-    if (!isAtRest || session.generation < 0) return undefined;
+  function showAfterDelay(): () => void {
+    dependOn(session.generation, session.index);
     const timer = setTimeout(() => {
       const unseen = (Object.keys(TIPS) as Tip[]).filter((tip) => !seen?.split(' ').includes(tip));
       shown = unseen.find((tip) => find(tip) !== null) ?? null;
@@ -43,8 +44,10 @@
       clearTimeout(timer);
       shown = null;
     };
-  });
+  }
 </script>
+
+<svelte:document onpointerup={() => (shown = null)} {@attach isAtRest && showAfterDelay} />
 
 {#if shown !== null}
   {@const tip = shown}

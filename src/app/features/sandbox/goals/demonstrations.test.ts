@@ -67,13 +67,11 @@ describe('after random clicks', () => {
       .filter(([one, other]) => one !== other)
       .map(([one, peer]): Command => ({ type: 'disconnect', node: one, peer, holds: true })),
     broker.map((value): Command => ({ type: 'alterConfig', name: 'min.insync.replicas', value })),
-    fc
-      .constantFrom('0', '1')
-      .map((acks): Command => ({
-        type: 'configureProducer',
-        client: 'producer',
-        config: { acks },
-      })),
+    fc.constantFrom('0', '1').map((acks): Command => ({
+      type: 'configureProducer',
+      client: 'producer',
+      config: { acks },
+    })),
     fc.constant<Command>({ type: 'configureProducer', client: 'producer', intervalMs: 0 }),
   );
   const clicks = fc.array(fc.tuple(click, fc.integer({ min: 1, max: 14_000 })), {

@@ -7,7 +7,7 @@ import type { Cluster } from './current-config';
 export async function startSandbox(
   { session, player, runs, notify }: RunContext,
   { modelId, config }: Cluster,
-  { isLive = true, title = sandboxTitle(modelId, config) } = {},
+  { isLive = true, title = sandboxTitle(modelId, config), notice = t().newRunStarted } = {},
 ): Promise<boolean> {
   const previous = session.run;
   const run = [modelId, config, { scenarioId: null, title }] as const;
@@ -18,6 +18,6 @@ export async function startSandbox(
     previous === null || previous.isEphemeral
       ? null
       : { label: t().previousRun, run: runs.openRun.bind(null, previous.runId, null) };
-  notify(t().newRunStarted, back);
+  notify(notice, back);
   return true;
 }

@@ -20,6 +20,7 @@ export const controls = messages('controls', {
   lessOf: (setting: Value) => `Lower ${setting}`,
   moreOf: (setting: Value) => `Raise ${setting}`,
   inNewRun: (action: Value) => `${action} in a new run`,
+  needsNewRun: 'MiniKafka reads this setting only when it starts, so this is a new run.',
   minimumName: 'min.insync.replicas',
   minimum: (count: Value) => `min ISR ${count}`,
   rateName: 'the rate of writes',

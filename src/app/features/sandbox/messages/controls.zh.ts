@@ -20,6 +20,7 @@ export const controls: Translation<typeof english> = {
   lessOf: (setting) => `调低 ${setting}`,
   moreOf: (setting) => `调高 ${setting}`,
   inNewRun: (action) => `${action}，并开始新的运行`,
+  needsNewRun: 'MiniKafka 只在启动时读取这项设置，所以这是一次新的运行。',
   minimumName: 'min.insync.replicas',
   minimum: (count) => `最小 ISR ${count}`,
   rateName: '写入速率',

@@ -5,6 +5,9 @@ export const goals = messages('sandbox-goals', {
   goals: 'Goals',
   canYou: 'Can you…',
   count: (met: Value, all: Value) => `${met} of ${all}`,
+  shortCount: (met: Value, all: Value) => `${met}/${all}`,
+  goal: (goal: Value) => `Goal: ${goal}`,
+  nextStep: 'Now try several partitions',
   allGoals: (met: Value, all: Value) => `All goals, ${met} of ${all} met`,
   metGoal: (goal: Value) => `Goal met: ${goal}`,
   replay: 'Replays the step that met this goal.',
@@ -50,6 +53,6 @@ export const goals = messages('sandbox-goals', {
   truncationHint:
     'Give the leader a record that no follower has, and replace that leader. When it comes back, it has to drop the record.',
   truncationCall: 'Replace a leader that has an uncommitted record, and then let it rejoin.',
-  messageTip: 'Click a message to hold or drop it.',
+  messageTip: 'Click or tap this message to hold or drop it.',
   faultTip: 'Drag this bar, or its ends, to change when the fault happened.',
 });

@@ -5,6 +5,9 @@ export const goals: Translation<typeof english> = {
   goals: '目标',
   canYou: '你能不能…',
   count: (met, all) => `${met}/${all}`,
+  shortCount: (met, all) => `${met}/${all}`,
+  goal: (goal) => `目标：${goal}`,
+  nextStep: '接着试试多个分区',
   allGoals: (met, all) => `全部目标，已达成 ${met}/${all}`,
   metGoal: (goal) => `已达成：${goal}`,
   replay: '重放达成这个目标的那一步。',
@@ -45,6 +48,6 @@ export const goals: Translation<typeof english> = {
   truncationHint:
     '让 leader 拥有一条 follower 都没有的记录，再换掉这个 leader。它回来时就必须丢弃那条记录。',
   truncationCall: '换掉一个带有未提交记录的 leader，然后让它重新加入。',
-  messageTip: '点击一条消息，可以扣留或丢弃它。',
+  messageTip: '点击这条消息，可以扣留或丢弃它。',
   faultTip: '拖动这个故障条或它的两端，可以改变故障发生的时间。',
 };
