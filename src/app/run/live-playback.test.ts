@@ -181,7 +181,7 @@ test('Continue is offered only once a skip has arrived, and not after a further 
   expect(story.awaited).toBeNull();
 });
 
-test('Skip works after an undo, in a branch', async () => {
+test('Skip works after an undo, in a new run that is no branch', async () => {
   const { session, player, commands, story } = await playing(busyKafka(2_000));
   await pass(12_000);
   for (const node of [1, 2]) {
@@ -191,9 +191,11 @@ test('Skip works after an undo, in a branch', async () => {
   commands.undoOrRedo('undo');
   await pass(500);
   expect([session.run?.redo, player.playing, story.canSkip]).toEqual(['crash', false, true]);
+  const undoneIn = session.run?.runId;
   void story.skip();
   await pass(12_000);
-  expect([story.awaited?.name, session.run?.family.length]).toEqual(['Broker 2 is elected', 2]);
+  expect([story.awaited?.name, session.run?.forkedFrom]).toEqual(['Broker 2 is elected', null]);
+  expect(session.run?.runId).not.toBe(undoneIn);
 });
 
 test('in a long wait without events, the caption says what is in the way', async () => {

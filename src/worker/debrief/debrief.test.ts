@@ -7,6 +7,7 @@ import { brokerOf } from '#core/view';
 import { defined } from '#core/testing/defined';
 import { experimentCommands } from '../runs/experiments';
 import type { TrackHandle } from '#engine/track-handle';
+import { MINIKAFKA_FAULTS } from '#models/index';
 import { newRunSettings } from '#models/kafka/defaults';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { openTrack } from '#models/load';
@@ -212,7 +213,10 @@ describe('a loss', () => {
   test('in MiniKafka is put down to the promotion', async () => {
     const track = await openTrack('minikafka', newSandbox('minikafka').config);
     track.perform({ type: 'advanceClock', ms: 5_700, live: true });
-    const { headline, causes, remedy } = afterExperiment(track, 'worstMomentCrash');
+    const from = track.frameCount - 1;
+    track.perform({ type: 'produce', acks: '1', values: ['x'] });
+    track.perform(MINIKAFKA_FAULTS.promotion(track.end.view, 3).command);
+    const { headline, causes, remedy } = read(track, { from });
     expect([headline, causes]).toEqual([
       '“x” was acknowledged and then lost.',
       [expect.stringContaining('broker 3')],

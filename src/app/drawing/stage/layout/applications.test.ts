@@ -121,9 +121,9 @@ test('a client’s line leads to the deposed leader for as long as the client ta
     { type: 'advanceClock', ms: 40_000 },
   );
   const linesAt = (frame: FrameData | undefined) => {
-    const { links, fetches } = pictureOf(momentAt(frames, (each) => each === frame));
+    const { wires, fetches } = pictureOf(momentAt(frames, (each) => each === frame));
     return [
-      ...links.filter(({ state }) => state === 'open').map(({ key }) => key),
+      ...wires.map(({ key }) => key).filter((key) => key.startsWith('producer')),
       ...fetches
         .flatMap(({ key }) => /^Fetch client (\d)/.exec(key)?.[1] ?? [])
         .map((broker) => `consumer ${broker}`),

@@ -21,7 +21,7 @@ export const controls: Translation<typeof english> = {
   moreOf: (setting) => `调高 ${setting}`,
   inNewRun: (action) => `${action}，并开始新的运行`,
   needsNewRun: 'MiniKafka 只在启动时读取这项设置，所以这是一次新的运行。',
-  minimumName: 'min.insync.replicas',
+  minimumName: '最小 ISR（min.insync.replicas）',
   minimum: (count) => `最小 ISR ${count}`,
   rateName: '写入速率',
   onlyOnSend: '仅手动',

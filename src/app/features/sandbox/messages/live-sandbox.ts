@@ -8,7 +8,7 @@ export const liveSandbox = messages('live-sandbox', {
   newRunMenu: 'Start a new run',
   newKafka: 'Apache Kafka, one partition',
   newCluster: 'Apache Kafka, several partitions',
-  newMiniKafka: 'MiniKafka',
+  newMiniKafka: 'MiniKafka, the teaching kernel',
   startFresh: 'Start fresh with these settings',
   settings: 'Settings',
   stopAtDiscoveries: 'Stop when something new happens',

@@ -8,7 +8,7 @@ export const liveSandbox: Translation<typeof english> = {
   newRunMenu: '开始新的运行',
   newKafka: 'Apache Kafka，一个分区',
   newCluster: 'Apache Kafka，多个分区',
-  newMiniKafka: 'MiniKafka',
+  newMiniKafka: 'MiniKafka 教学内核',
   startFresh: '用这些设置重新开始',
   settings: '设置',
   stopAtDiscoveries: '出现新情况时停下',
