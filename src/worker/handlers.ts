@@ -26,7 +26,7 @@ import {
 import type * as Investigate from './investigate';
 import { lastVisit } from './library/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
-import { advanceLive, skipAheadResponse, trimLive } from './runs/live-play';
+import { advanceLive, skipAheadResponse, trimLive, trimUnstored } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
 import { sharedSteps } from './scenarios/lesson';
 import { checkFrame } from './validation/check-frame';
@@ -116,10 +116,13 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
       warning: { kind: 'input', field: null, reason: sentence, sentence, advice: '' } as const,
     };
   }),
-  perform: opening(({ loader, runs }, { runId, command, after, ...how }) =>
-    loader.perform(runs.get(runId), command, after, how),
+  perform: opening(({ loader, runs }, { runId, command, after, trimAt, ...how }) => {
+    const active = runs.get(runId);
+    return loader.perform(active, command, trimAt ? trimUnstored(active, trimAt) : after, how);
+  }),
+  branch: opening(({ loader, runs }, { runId, after, goesOn = false }) =>
+    loader.branch(runs.get(runId), after, [], { goesOn }),
   ),
-  branch: opening(({ loader, runs }, { runId, after }) => loader.branch(runs.get(runId), after)),
   advanceLive: queued(advanceLive),
   trimLive: queued(trimLive),
   skipAhead: query(skipAheadResponse),

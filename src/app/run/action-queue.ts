@@ -1,4 +1,5 @@
 import type { Ms } from '#core/ids';
+import type { LiveMoment } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
@@ -7,6 +8,8 @@ export interface Interrupted {
   readonly wasLive: boolean;
   /** The cluster time that had passed since the frame at which it has stopped. */
   readonly waitedMs: Ms;
+  /** The moment of live play to which the action has to trim the run, if it has offered that with `trims`. */
+  readonly trimAt?: LiveMoment;
 }
 
 /**
@@ -18,12 +21,17 @@ export interface Interrupted {
 export function actionQueue(
   session: Session,
   player: RunPlayer,
-): (action: (playback: Interrupted) => Promise<void> | void) => Promise<void> {
+): (
+  action: (playback: Interrupted) => Promise<void> | void,
+  options?: { trims: boolean },
+) => Promise<void> {
   let last = Promise.resolve();
-  return (action) => {
+  return (action, { trims } = { trims: false }) => {
     const { departures, generation } = session;
     const run = async (): Promise<void> => {
       if (departures !== session.departures) return;
+      const trimAt = trims ? player.holdLive() : null;
+      if (trimAt !== null) return action({ wasLive: true, waitedMs: 0, trimAt });
       const { isLive, waitedMs: waitedAtFirst } = player;
       const atEnd = isLive || player.replaying || generation !== session.generation;
       // Completing a wait would run past the state that the user is acting on.

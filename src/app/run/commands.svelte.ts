@@ -58,9 +58,9 @@ export class Commands {
     private readonly say: (message: string) => void,
   ) {
     const enqueue = actionQueue(session, player);
-    this.enqueue = (action) => {
+    this.enqueue = (action, options) => {
       this.queued += 1;
-      return enqueue(action).finally(() => (this.queued -= 1));
+      return enqueue(action, options).finally(() => (this.queued -= 1));
     };
   }
 
@@ -111,13 +111,17 @@ export class Commands {
 
   readonly perform = (command: Command): void => {
     this.ui.dialogs.close();
-    void this.enqueue(async (playback) => {
-      // A setting that is changed from a debrief on is meant for the next experiment, which needs this one's faults repaired.
-      const isForNext =
-        this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type);
-      if (isForNext) await this.session.seek(this.session.lastFrame);
-      await this.performAndReplay(command, isForNext ? { ...playback, waitedMs: 0 } : playback);
-    });
+    const trims = this.insert === null && this.debriefing.experimentPhase === null;
+    void this.enqueue(
+      async (playback) => {
+        // A setting that is changed from a debrief on is meant for the next experiment, which needs this one's faults repaired.
+        const isForNext =
+          this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type);
+        if (isForNext) await this.session.seek(this.session.lastFrame);
+        await this.performAndReplay(command, isForNext ? { ...playback, waitedMs: 0 } : playback);
+      },
+      { trims },
+    );
     // Without a network, a command has all of its effects at once.
     if (
       this.isInChallenge &&
@@ -172,7 +176,7 @@ export class Commands {
 
   private async performAndReplay(
     command: Command,
-    { wasLive = false, waitedMs = 0 }: Partial<Interrupted> = {},
+    { wasLive = false, waitedMs = 0, trimAt }: Partial<Interrupted> = {},
   ): Promise<void> {
     if (this.insert !== null && !this.isInChallenge) return this.insert(this.aimed(command));
     const { selection, moment } = this.session;
@@ -188,10 +192,16 @@ export class Commands {
         if (goesLive) this.player.continueLive();
         else this.player.replay();
       };
-      await this.session.perform(this.aimed(command), onshown, {
+      const runId = this.session.run?.runId ?? '';
+      const done = await this.session.perform(this.aimed(command), onshown, {
         waitMs: waitedMs,
         isAttempt: this.isInChallenge,
+        ...(trimAt && { trimAt }),
       });
+      if (done || trimAt === undefined) return;
+      const trimming = this.session.trimLive(runId, trimAt);
+      if (runId === this.session.run?.runId) this.player.stop();
+      await trimming;
     });
   }
 

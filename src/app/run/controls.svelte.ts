@@ -21,7 +21,7 @@ export class Controls {
   /** The command whose control is pointed at, just before a demonstration gives it. */
   pointsAt = $state.raw<Command | null>(null);
 
-  /** It starts afresh in each family of runs. */
+  /** It starts afresh with each scenario, and in the sandbox of another model. */
   nextRequest: NextRequest = $derived.by(() => {
     dependOn(this.family);
     return { acks: 'all', epochsBehind: 0 };
@@ -35,8 +35,8 @@ export class Controls {
   );
 
   private readonly family: string | undefined = $derived.by(() => {
-    const { scenarioId, origin, runId } = this.session.run ?? {};
-    return scenarioId ?? origin?.runId ?? runId;
+    const { scenarioId, modelId } = this.session.run ?? {};
+    return scenarioId ?? modelId;
   });
 
   constructor(

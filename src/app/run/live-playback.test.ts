@@ -4,7 +4,7 @@ import { modelOf } from '#models/index';
 import { busyKafka } from '#models/kafka/testing/busy';
 import { sampled } from '#testing/sweep';
 import { createAppState } from '../shell/app-state';
-import { motionOf } from './motion';
+import { motionOf, reachedFrame } from './motion';
 import { realSimulator } from './testing/real-simulator';
 
 const PAINT_MS = 40;
@@ -88,6 +88,45 @@ test.each(sampled([false, true], 2))(
     expect([player.isLive, session.failure]).toEqual([true, null]);
   },
 );
+
+test('a command in live play takes one change of the run, and the first picture shows its effect', async () => {
+  const { session, commands, requests } = await playing(busyKafka(1_000));
+  await pass(3_000);
+  requests.length = 0;
+  commands.perform({ type: 'pause', node: 3 });
+  while (commands.isPending) await pass(1);
+  expect(session.moment && reachedFrame(session.moment).view.brokers[2]?.state).toBe('paused');
+  expect(requests.filter((type) => ['trimLive', 'perform'].includes(type))).toEqual(['perform']);
+});
+
+test('a command that is refused in live play ends the run at the moment shown', async () => {
+  const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
+  await pass(3_000);
+  const atMs = Math.floor(shownMs());
+  commands.perform({ type: 'fetchFollowers' });
+  await pass(1_000);
+  expect(session.failure).not.toBeNull();
+  expect([player.playing, session.restsAt]).toEqual([false, session.lastFrame]);
+  expect((session.run?.live.endMs ?? 0) - (session.overview?.startMs ?? 0)).toBe(atMs);
+});
+
+test('after an undo, a command continues in a copy, and Branch here starts a branch', async () => {
+  const { session, commands } = await playing(busyKafka(1_000));
+  const undoneRun = async () => {
+    commands.perform({ type: 'crash', node: 2 });
+    await pass(1_000);
+    commands.undoOrRedo('undo');
+    await pass(500);
+    return session.run?.runId;
+  };
+  const first = await undoneRun();
+  const second = await undoneRun();
+  expect(second).not.toBe(first);
+  expect(session.run?.forkedFrom).toBeNull();
+  commands.branch();
+  await pass(500);
+  expect(session.run?.forkedFrom?.runId).toBe(second);
+});
 
 test('live play stops at the first election, and only slows down at the second', async () => {
   const { session, player, commands, story, caption } = await playing(busyKafka(2_000), {

@@ -74,7 +74,6 @@ export class LivePlayback {
     const pace = new LivePace(this.nowMs);
     let paintedAt = performance.now();
     while (!world.isCancelled() && !this.hasFailed) {
-      this.runAhead();
       const skipToMs = pace.skipToMs;
       // A skip restarts a transition, so the last one would never end.
       if (skipToMs !== null && this.index < world.until && !this.isInChain)
@@ -86,6 +85,8 @@ export class LivePlayback {
       const now = await nextPaint();
       const passedMs = now - paintedAt > PAINT_MAX_MS ? 0 : Math.max(0, now - paintedAt);
       paintedAt = now;
+      // Only now, so that the tick does not delay the first picture.
+      if (!world.isCancelled()) this.runAhead();
       // A step plays at a lesson's pace, and its time is not made up for.
       const { isInChain } = this;
       pace.advance(isInChain ? 0 : passedMs * world.rate(), this.nowMs);
@@ -100,19 +101,23 @@ export class LivePlayback {
    * with the frame that they are heading for.
    */
   end(keepsPicture: boolean): void {
+    const at = this.shownMoment(keepsPicture);
+    if (at !== null) void this.session.trimLive(this.start.runId, at);
+  }
+
+  /** Where {@link end} would trim the run; null if nothing has been computed ahead. */
+  shownMoment(keepsPicture: boolean): LiveMoment | null {
     const { session, start } = this;
-    if (!this.hasTicked || session.moment === null) return;
+    if (!this.hasTicked || session.moment === null) return null;
     const { frame } = session.moment;
     const nowMs = Math.floor(motionOf(session.moment).nowMs);
     const leftMs = frame.view.nowMs - nowMs;
     const isAtFrame =
       leftMs <= (keepsPicture ? NEAR_MS : 0) && frame.event.type !== 'ClockAdvanced';
     const hasPassedStart = nowMs >= start.endMs && frame.index >= start.endsFrom;
-    const at: LiveMoment =
-      hasPassedStart && isAtFrame
-        ? { frame: frame.index }
-        : { nowMs: Math.max(nowMs, start.endMs) };
-    void session.trimLive(start.runId, at);
+    return hasPassedStart && isAtFrame
+      ? { frame: frame.index }
+      : { nowMs: Math.max(nowMs, start.endMs) };
   }
 
   private get isInChain(): boolean {

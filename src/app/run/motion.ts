@@ -62,8 +62,29 @@ export function motionOf(moment: Moment): Motion {
   };
 }
 
+/** The share of a change from which it is plain to see. */
+const PLAIN_TO_SEE = 0.5;
+
+/**
+ * The progress from which to play the first frame of a command that was just given, so that the picture answers at
+ * once. It skips the pause for reading the caption. A change that moves no record and no crown starts where it is plain to see.
+ */
+export function answeringProgress({ before, frame: { transition, view } }: Moment): number {
+  const { phases, durationMs } = transition;
+  const pauseMs = phases[0]?.kind === 'pause' ? phases[0].durationMs : 0;
+  const isOnlyChange = phases.length === (pauseMs > 0 ? 2 : 1);
+  const isInPlace =
+    view.capabilities.network && before?.view.partition.leader === view.partition.leader;
+  // One more ms, so that rounding cannot end before that point.
+  const skippedMs =
+    pauseMs + (isOnlyChange && isInPlace ? (durationMs - pauseMs) * PLAIN_TO_SEE : 0) + 1;
+  return Math.min(1, skippedMs / durationMs);
+}
+
 /** The frame that a caption may tell: the one before, until the change to the next is plain to see. */
 export function reachedFrame(moment: Moment): FrameData {
   const shown = shownFrame(moment);
-  return shown === moment.frame && placeOf(moment).share < 0.5 ? (moment.before ?? shown) : shown;
+  return shown === moment.frame && placeOf(moment).share < PLAIN_TO_SEE
+    ? (moment.before ?? shown)
+    : shown;
 }

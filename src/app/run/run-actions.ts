@@ -43,7 +43,7 @@ export class RunActions {
     return isOpen;
   };
 
-  /** Shows the end of a run that is already open. */
+  /** Opens a run at its end. */
   readonly takeOver = async (runId: string): Promise<boolean> => {
     this.player.stop();
     if (!(await this.session.open({ type: 'openRun', runId, frame: null }))) return false;

@@ -1,6 +1,7 @@
 import type { Ms } from '#core/ids';
+import type { LiveMoment } from '#worker/protocol/index';
 import { LivePlayback, NEAR_MS, type Discoveries } from './live-playback';
-import { motionOf } from './motion';
+import { answeringProgress, motionOf } from './motion';
 import { JUST_STARTED, nextPaint, STILL_MS, wait, readingHoldMs } from './pacing';
 import { PlayableRun } from './playable-run';
 import { Player, type PlayerOptions } from './player.svelte';
@@ -91,12 +92,24 @@ export class RunPlayer extends Player {
     this.plannedPause = frame === null ? null : { frame, generation: this.session.generation };
   }
 
+  /**
+   * Holds the picture of live play for a command, and returns the moment to which the command must trim the run. The
+   * player still counts as playing, so that nothing is drawn before the result. Null if there is nothing to trim.
+   */
+  holdLive(): LiveMoment | null {
+    const at = this.isLive ? (this.livePlayback?.shownMoment(false) ?? null) : null;
+    if (at === null) return null;
+    this.livePlayback = null;
+    this.request += 1;
+    return at;
+  }
+
   /** Plays the command that was just given, whose first frame is on screen, and goes on live. */
   continueLive(): void {
     this.beginMove();
     const { session } = this;
     this.isLive = true;
-    if (!this.options.reducedMotion()) void session.seek(session.index - 1 + JUST_STARTED);
+    if (!this.options.reducedMotion()) void session.seek(this.answeringPosition);
     void this.whilePlaying(() => this.playLive());
   }
 
@@ -111,7 +124,7 @@ export class RunPlayer extends Player {
     const animates = !isReduced && lastFrame - index < REPLAY_FRAMES;
     void this.whilePlaying(() =>
       animates
-        ? this.animateBriefly(index - 1 + JUST_STARTED, lastFrame, REPLAY_MS)
+        ? this.animateBriefly(this.answeringPosition, lastFrame, REPLAY_MS)
         : this.showReplay(stills),
     );
   }
@@ -197,6 +210,15 @@ export class RunPlayer extends Player {
     }
   }
 
+  private get answeringPosition(): number {
+    const { index, moment } = this.session;
+    return (
+      index -
+      1 +
+      Math.min(1 - JUST_STARTED, moment === null ? JUST_STARTED : answeringProgress(moment))
+    );
+  }
+
   private async holdForReading(): Promise<void> {
     const { run, restsAt } = this.session;
     const text = run?.beats.find(({ frame }) => frame === restsAt)?.text ?? null;
@@ -227,13 +249,13 @@ export class RunPlayer extends Player {
 
   private async playLive(until = Infinity): Promise<void> {
     const { request, session } = this;
-    // Undone commands stay with their run, so the clock goes on in a branch.
+    // Undone commands stay with their run, so the clock goes on in another.
     if (
       this.canGoLive &&
       session.run?.redo !== null &&
       session.index >= (session.run?.endsFrom ?? 0)
     ) {
-      const isBranched = await session.branch();
+      const isBranched = await session.branch({ goesOn: true });
       if (!isBranched || request !== this.request) return;
       this.generation = session.generation;
     }

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
+import { reachedFrame } from './motion';
 import { RunPlayer } from './run-player.svelte';
 import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';
@@ -120,12 +121,13 @@ test('with reduced motion, playing shows every frame and nothing between them', 
   expect(seek.mock.calls.flat()).toEqual(Array.from({ length: step }, (_, index) => index + 1));
 });
 
-test("a command's replay starts before its first frame", async () => {
+test("a command's replay starts where its first frame's change is plain to see", async () => {
   const { session, player } = await open();
   await session.perform({ type: 'crash', node: 3 }, () => {
     player.replay();
   });
-  expect(session.position).toBeCloseTo(0);
+  expect(session.position).toBeLessThan(1);
+  expect(session.moment && reachedFrame(session.moment).index).toBe(1);
   await vi.runAllTimersAsync();
   expect([session.position, player.replaying]).toEqual([session.lastFrame, false]);
 });

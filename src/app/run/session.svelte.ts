@@ -21,7 +21,7 @@ import type { Moment } from './moment';
 import { PlayheadSaver } from './playhead-saver';
 import { RequestState } from './request-state.svelte';
 import { SelectionState } from './selection-state.svelte';
-import { ShownRun } from './shown-run.svelte';
+import { ShownRun, type ShowOptions } from './shown-run.svelte';
 import type { Simulator, SimulatorNotice } from './simulator';
 
 /** One run on screen, and the requests that open and change it, in order. Any number of sessions can share a worker. */
@@ -203,6 +203,7 @@ export class Session {
       const named = { runId: this.run?.runId ?? '', ...request };
       await this.adopt(await this.requests.sendAbout<OpeningRequest['type']>(seen, named), {
         keepFailure,
+        goesOn: request.type === 'branch',
       });
       onshown?.();
     });
@@ -234,23 +235,22 @@ export class Session {
   async perform(
     command: Command,
     onshown?: () => void,
-    how: { waitMs?: Ms; isAttempt?: boolean } = {},
+    how: { waitMs?: Ms; isAttempt?: boolean; trimAt?: LiveMoment } = {},
   ): Promise<boolean> {
     const done = await this.change(async () => {
       const opened = await this.request({ type: 'perform', command, after: this.index, ...how });
       const { run, frame } = opened;
       const firstNew =
         [...run.commands, ...run.beats].find((step) => step.frame === frame)?.firstFrame ?? frame;
-      await this.adopt({ ...opened, frame: Math.min(firstNew, frame) });
-      onshown?.();
+      await this.adopt({ ...opened, frame: Math.min(firstNew, frame) }, { goesOn: true, onshown });
     });
     if (done) await this.refreshCatalogue();
     return done;
   }
 
-  /** Starts a branch after the current frame. */
-  async branch(): Promise<boolean> {
-    return await this.open({ type: 'branch', after: this.index });
+  /** Starts a branch after the current frame. With `goesOn`, a sandbox that has been undone continues in a copy instead. */
+  async branch({ goesOn = false } = {}): Promise<boolean> {
+    return await this.open({ type: 'branch', after: this.index, goesOn });
   }
 
   /** Creates a run: an empty one, or the commands of a scenario or (`copyAt`) of this run with another configuration. */
@@ -400,11 +400,11 @@ export class Session {
    * Shows a run that the worker opened, so that the session again holds exactly one reference. The previous run is
    * released last, because the page sends requests about it for as long as it is on screen.
    */
-  private async adopt(opened: Opened, { keepFailure = false } = {}): Promise<void> {
+  private async adopt(opened: Opened, options: ShowOptions = {}): Promise<void> {
     const previous = this.run;
     try {
-      await this.shown.show(opened, opened.frame, { keepFailure });
-      if (!keepFailure) this.failure = opened.warning ?? this.failure;
+      await this.shown.show(opened, opened.frame, options);
+      if (options.keepFailure !== true) this.failure = opened.warning ?? this.failure;
     } finally {
       const unused = this.shown.revision === opened.revision ? previous : opened.run;
       // Not awaited: the worker handles requests in order, and the caller should continue before the next paint.

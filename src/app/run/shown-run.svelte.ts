@@ -16,6 +16,14 @@ interface Listeners {
   onFrameChanged(): void;
 }
 
+export interface ShowOptions {
+  readonly keepFailure?: boolean;
+  /** The run continues the one on screen, whatever its id, so the open partition stays open. */
+  readonly goesOn?: boolean;
+  /** Called before the run is drawn, so that what it changes is drawn together with the run. */
+  readonly onshown?: (() => void) | undefined;
+}
+
 /** Puts the worker's snapshots on screen: a run with its overview, its frames and the playhead. */
 export class ShownRun {
   run = $state.raw<RunInfo | null>(null);
@@ -26,7 +34,7 @@ export class ShownRun {
    * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
    * run from moving the position afterwards.
    */
-  generation = 0;
+  generation = $state(0);
   /**
    * The revision of the snapshot on screen. Without it:
    *
@@ -62,7 +70,7 @@ export class ShownRun {
   async show(
     { run, revision }: RunSnapshot,
     frame: number | null,
-    { keepFailure = false } = {},
+    { keepFailure = false, goesOn = false, onshown }: ShowOptions = {},
   ): Promise<void> {
     this.requests.noteSnapshot(run);
     const { frameStore } = this;
@@ -70,6 +78,7 @@ export class ShownRun {
     const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
     const continues =
+      goesOn ||
       [runId, run.draftOf, run.forkedFrom?.runId].includes(
         this.run?.draftOf ?? this.run?.runId ?? '',
       ) ||
@@ -80,8 +89,11 @@ export class ShownRun {
     frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
-      // Dragging passes many runs, of which it shows one frame each.
-      frameStore.fetch(target, { runId, ...((run.tryIt ?? run.draftOf) !== null && { reach: 1 }) }),
+      // Dragging passes many runs, of which it shows one frame each, and a command should be seen at once.
+      frameStore.fetch(target, {
+        runId,
+        ...((goesOn || (run.tryIt ?? run.draftOf) !== null) && { reach: 1 }),
+      }),
       this.overviewOf(run),
     ]);
     if (runId !== this.run?.runId) this.listeners.onLeave();
@@ -97,6 +109,7 @@ export class ShownRun {
     this.playhead.reset(target);
     if (!keepFailure) this.requests.failure = null;
     this.onFrameChanged();
+    onshown?.();
     if (laterSeek !== null) await this.playhead.seek(laterSeek);
   }
 

@@ -114,7 +114,7 @@ export class StoryPlayer {
     this.player().stop();
     await session.settled();
     // Undone commands stay with their run, so the clock goes on in a branch.
-    if (session.run?.redo !== null && !(await session.branch())) return;
+    if (session.run?.redo !== null && !(await session.branch({ goesOn: true }))) return;
     const { run, generation, index } = session;
     if (run === null) return;
     const { runId, live } = run;

@@ -178,11 +178,17 @@ export interface SimulatorRequests {
   /** Imports the text of a run file. `name` is the file's name, and is absent for pasted text. */
   importRun: Call<{ text: string; name?: string | null }, Opened>;
 
-  /** Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch, whose clock first runs for `waitMs`. */
-  perform: Call<OfRun & CommandAt & { waitMs?: Ms; isAttempt?: boolean }, Opened>;
+  /**
+   * Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch, whose clock first runs for
+   * `waitMs`. With `trimAt`, live play is first trimmed to that moment, and the command follows there instead of `after`.
+   */
+  perform: Call<
+    OfRun & CommandAt & { waitMs?: Ms; isAttempt?: boolean; trimAt?: LiveMoment },
+    Opened
+  >;
 
-  /** Starts a branch after frame `after`, without a command. */
-  branch: Call<OfRun & { after: FrameIndex }, Opened>;
+  /** Starts a branch after frame `after`, without a command. With `goesOn`, a sandbox that has been undone continues in a copy. */
+  branch: Call<OfRun & { after: FrameIndex; goesOn?: boolean }, Opened>;
 
   /** Live play: runs the clock ahead of the playhead, trims it back, and finds the frame to skip to. */
   advanceLive: Call<OfRun & { untilMs: Ms }, Tagged<'live', RunSnapshot>>;

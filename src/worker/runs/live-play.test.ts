@@ -3,6 +3,7 @@ import type { ClusterConfig } from '#core/model';
 import { LIVE_MS_MAX } from '#core/limits';
 import { modelOf } from '#models/index';
 import { busyKafka } from '#models/kafka/testing/busy';
+import { sampled } from '#testing/sweep';
 import type { RunInfo } from '../protocol';
 import type { KeyValue } from '../storage/key-value';
 import { MemoryKeyValue } from '../storage/memory-key-value';
@@ -82,6 +83,35 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
   }
   expect(new Set(stored).size).toBe(1);
 });
+
+// The deposed leader truncates its log soon after the repair, which some of the trimmed futures include.
+test.each(sampled([0, 1, 40, 700, 2_300, 9_000], 2, 1))(
+  'a command that trims the run itself stores what a trim and then the command would, %i ms after a repair',
+  async (afterMs) => {
+    const stored = [];
+    for (const isAtOnce of [false, true]) {
+      const { tab, store, run, startMs } = await sandbox();
+      for (const [atMs, command] of [
+        [1_000, { type: 'configureProducer', client: 'producer', config: { acks: '1' } }],
+        [2_000, { type: 'disconnect', node: 1 }],
+        [16_000, { type: 'reconnect', node: 1 }],
+        [16_000 + afterMs, CRASH],
+      ] as const) {
+        const { frames } = await playTo(tab, startMs + atMs + 5_000);
+        const at = { nowMs: startMs + atMs };
+        const end = isAtOnce ? frames : (await tab.ask({ type: 'trimLive', at })).run.frames;
+        await tab.ask({
+          type: 'perform',
+          command,
+          after: end - 1,
+          ...(isAtOnce && { trimAt: at }),
+        });
+      }
+      stored.push(await contentsOf(store, run.runId));
+    }
+    expect(stored[1]).toBe(stored[0]);
+  },
+);
 
 test('an action in the past starts a branch, and the live run keeps its future', async () => {
   const { tab, run, startMs } = await sandbox();

@@ -51,12 +51,18 @@ export async function trimLive(
   { runId, at }: { runId: string; at: LiveMoment },
 ): Promise<LiveResponse> {
   const active = context.runs.get(runId);
-  if ('frame' in at) checkFrame(active.open.track, at.frame, 'at.frame');
+  return await change(context, active, () => trimUnstored(active, at));
+}
+
+/** Trims a run, and returns its last frame. The run's next change stores the result, so a command costs one transaction. */
+export function trimUnstored(active: ActiveRun, at: LiveMoment): FrameIndex {
+  const { open } = active;
+  checkCanRunLive(active);
+  if ('frame' in at) checkFrame(open.track, at.frame, 'at.frame');
   else checkTime(at.nowMs, 'at.nowMs');
-  return await change(context, active, (track) => {
-    endLiveAt(track, at);
-    active.open.playhead = track.frameCount - 1;
-  });
+  endLiveAt(open.track, at);
+  open.playhead = open.track.frameCount - 1;
+  return open.playhead;
 }
 
 /** Where playback continues when it has fallen behind cluster time `toMs`. */
@@ -73,13 +79,17 @@ async function change(
   active: ActiveRun,
   action: (track: TrackHandle) => void,
 ): Promise<LiveResponse> {
-  const { open, role } = active;
-  if (role === 'reader') throw lockedByAnotherTab(open.run.title);
-  if (open.run.kind !== 'own' || undoneCount(open) > 0)
-    throw nothingTo('cannotRunLive', 'branchFirst');
+  const { open } = active;
+  checkCanRunLive(active);
   if (await open.writer?.isOutdated()) throw changedByAnotherTab(open.run.title);
   await context.runs.changeLive(active, action);
   return { type: 'live', ...(await context.snapshot(active)) };
+}
+
+function checkCanRunLive({ open, role }: ActiveRun): void {
+  if (role === 'reader') throw lockedByAnotherTab(open.run.title);
+  if (open.run.kind !== 'own' || undoneCount(open) > 0)
+    throw nothingTo('cannotRunLive', 'branchFirst');
 }
 
 function checkTime(ms: Ms, field: string): void {

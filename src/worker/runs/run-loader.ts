@@ -178,7 +178,7 @@ export class RunLoader {
     parent: ActiveRun,
     after: FrameIndex,
     commands: readonly Command[] = [],
-    isAttempt = false,
+    { isAttempt = false, goesOn = false } = {},
   ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
@@ -187,10 +187,10 @@ export class RunLoader {
     for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
     const { run } = parent.open;
-    // To go on after an Undo in the sandbox is no experiment beside the run. The old run keeps what was undone, for Redo.
-    const goesOn =
-      run.scenarioId === null && undoneCount(parent.open) > 0 && after >= endsFrom(track);
-    const next = goesOn ? this.named(run) : this.branchOf(run, fork.step, fork.frame, isAttempt);
+    // After Undo, the sandbox continues in a copy instead of a branch. The old run keeps the undone commands, for Redo.
+    const isSandbox = run.scenarioId === null && run.forkedFrom === null;
+    const isCopy = goesOn && isSandbox && undoneCount(parent.open) > 0 && after >= endsFrom(track);
+    const next = isCopy ? this.named(run) : this.branchOf(run, fork.step, fork.frame, isAttempt);
     return await this.runs.add(next, branch, { playhead: branch.frameCount - 1, from });
   }
 
@@ -230,7 +230,7 @@ export class RunLoader {
       await this.repository.refresh();
     }
     const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
-    return await this.branch(active, after, [...wait, command], isAttempt);
+    return await this.branch(active, after, [...wait, command], { isAttempt, goesOn: true });
   }
 
   /** Undoes the newest command or edit of a user's run. Commands that came from the scenario cannot be undone. */
