@@ -34,6 +34,22 @@ describe('a window of the logs', () => {
     return { from, logs: view.brokers.map(({ log }) => log) };
   };
 
+  test('keeps the newest epoch’s last record in view beside a deposed leader’s longer log', () => {
+    const deposed = openTrackOf(kafka, configOf({}));
+    const commands: readonly Command[] = [
+      { type: 'disconnect', node: 1 },
+      produce('1', 'a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'),
+      { type: 'advanceClock', ms: 15_000 },
+    ];
+    for (const command of commands) deposed.perform(command);
+    expect(windowOf(deposed.end.view, 4).from).toBe(5);
+    deposed.perform({ type: 'produce', acks: '1', values: ['x'], broker: 2 });
+    deposed.perform({ type: 'advanceClock', ms: 1_000 });
+    expect(windowOf(deposed.end.view, 4).view.brokers[1]?.log.records).toMatchObject([
+      { value: 'x' },
+    ]);
+  });
+
   test('ends at the next free offset of the longest log, for every log', () => {
     const { from, logs: windows } = logs(4);
     expect(from).toBe(2);

@@ -2,6 +2,7 @@ import { storedValuesOf, type ProduceRequests } from '#core/produce-requests';
 import { isClientRequest, type Offset, type StepNumber } from '#core/ids';
 import {
   batchIndexAbove,
+  newestEpoch,
   sameBatchAt,
   sequenceFieldOf,
   type Batch,
@@ -37,11 +38,12 @@ export interface WindowedView {
 
 /**
  * Cuts every log to the last `columns` (at least 1) offsets; the last of them is the next free one of the longest
- * log. With `heldAt` the window begins there, if that is earlier.
+ * log. The window begins earlier if it would otherwise miss the last record of the newest epoch, as it would beside a
+ * deposed leader's long log. With `heldAt` the window begins there, if that is earlier.
  */
 export function windowOf(view: ClusterView, columns: number, heldAt = Infinity): WindowedView {
   const to = Math.max(0, ...view.brokers.map(({ log }) => log.endOffset)) + 1;
-  const from = Math.max(0, Math.min(heldAt, to - columns));
+  const from = Math.max(0, Math.min(heldAt, to - columns, newestRecordOf(view)));
   const brokers = view.brokers.map((broker) => ({
     ...broker,
     log: cutLog(broker.log, from, from + columns),
@@ -50,6 +52,15 @@ export function windowOf(view: ClusterView, columns: number, heldAt = Infinity):
   if (clients === undefined) return { from, view: { ...view, brokers } };
   const shown = { ...clients, tallied: undefined, newestLoss: undefined };
   return { from, view: { ...view, brokers, clients: shown } };
+}
+
+/** The offset of the last record in the newest epoch. */
+function newestRecordOf({ brokers }: ClusterView): Offset {
+  const epochs = brokers.map(({ log }) => newestEpoch(log) ?? -1);
+  const newest = Math.max(...epochs);
+  return (
+    Math.max(...brokers.map(({ log }, index) => (epochs[index] === newest ? log.endOffset : 0))) - 1
+  );
 }
 
 /** The records of a log from `from` to `to` (exclusive). */

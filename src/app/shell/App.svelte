@@ -130,6 +130,8 @@
   $effect(() => {
     const { hash } = router;
     const { run, index, moment } = session;
+    // A goal is met only when playback has arrived at its frame.
+    dependOn(session.restsAt);
     untrack(() => {
       if (moment !== null && router.content === null) {
         progress.saw(run, index);

@@ -160,7 +160,7 @@
   }
 
   function scrollToTop(node: HTMLElement): void {
-    dependOn(prompts.current, ending.isSolved, awaitedLabel, session.generation);
+    dependOn(prompts.current, ending.isSolved, awaitedLabel, hasSidePanel);
     node.scrollTop = 0;
   }
 
@@ -589,6 +589,10 @@
     }
     .inspecting .picture {
       max-height: max(100dvh - 400px, 200px);
+    }
+    /* A panel that shows what the stage does takes most of its room. */
+    .inspecting:has(:global([data-replaces-stage])) .picture {
+      max-height: 130px;
     }
     .below {
       position: relative;

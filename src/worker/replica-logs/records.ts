@@ -14,14 +14,18 @@ export function replicaLogsResponse(track: TrackHandle, { frame, around }: Table
     .flatMap(({ brokers: pair, offset }) => (offset === null ? [] : { brokers: pair, offset }))
     .sort((one, other) => one.offset - other.offset);
   const end = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
+  const leader = replicas.find(({ role }) => role === 'leader');
+  // A log that goes on past the leader's will be truncated there, even though no two records differ yet.
+  const divergence =
+    divergences[0]?.offset ?? (leader && leader.logEndOffset < end ? leader.logEndOffset : null);
   const highWatermark =
-    replicas.find(({ role }) => role === 'leader')?.highWatermark ??
+    leader?.highWatermark ??
     Math.max(-1, ...replicas.map((replica) => replica.highWatermark ?? -1));
   const landmarks = {
     start: 0,
     end,
     ...(highWatermark >= 0 && { highWatermark: Math.min(highWatermark, end) }),
-    ...(divergences[0] && { divergence: divergences[0].offset }),
+    ...(divergence !== null && { divergence }),
   };
   const total = end + 1;
   const { from, to } = rangeAround(around, { total, landmarks });

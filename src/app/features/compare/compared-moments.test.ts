@@ -11,11 +11,14 @@ test('where one log lacks a record that is just arriving, that run is a still wi
   for (const command of [
     { type: 'configureProducer', client: 'producer', config: { acks: '1' } },
     { type: 'advanceClock', ms: 1_000 },
+    { type: 'disconnect', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
+    { type: 'reconnect', node: 1 },
+    { type: 'advanceClock', ms: 12_000 },
   ] as const) {
     await session.perform(command);
     await session.seek(session.lastFrame);
   }
-  await session.open({ type: 'experiment', experiment: 'lostDisk', after: session.index });
   const run = defined(session.run).runId;
   const source = { kind: 'changes', run, changes: { 'producer.acks': 'all' } } as const;
   const { comparison: info } = await session.request({ type: 'openComparison', source });

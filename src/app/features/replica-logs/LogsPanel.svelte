@@ -28,7 +28,7 @@
   }
 </script>
 
-<div class="top">
+<div class="top" data-replaces-stage={shown === 'records' || undefined}>
   <SegmentedSwitch
     label={t().tables}
     options={[

@@ -3,7 +3,7 @@
   import { paragraph } from '#i18n/words';
   import { getRunContext } from '../../run/context';
   import { latestResponse } from './latest-response.svelte';
-  import { divergenceSentences, recordsDiffer } from './layout/divergences';
+  import { divergenceSentences, recordsDiffer, surplusSentences } from './layout/divergences';
   import { replicaLogs as t } from './messages/replica-logs';
   import RecordCell from './RecordCell.svelte';
   import type { TablePosition } from './table-position.svelte';
@@ -22,6 +22,8 @@
 <p class="fine" hidden={table !== undefined} {@attach response.follow}>{t().loading}</p>
 {#if table !== undefined}
   {@const { replicas, divergences } = table}
+  {@const findings =
+    divergences.length > 0 ? divergenceSentences(divergences) : surplusSentences(replicas)}
   <WindowedTable
     label={t().recordsTable}
     {table}
@@ -44,7 +46,11 @@
       {/each}
     {/snippet}
     {#snippet cells(row, offset)}
-      <th scope="row" class:diverges={divergences.some((pair) => pair.offset === offset)}>
+      <th
+        scope="row"
+        class:diverges={offset === table.landmarks.divergence ||
+          divergences.some((pair) => pair.offset === offset)}
+      >
         {#if recordsDiffer(row)}
           <span class="error" role="img" aria-label={t().recordsDiffer}>≠</span>
         {/if}
@@ -55,8 +61,8 @@
       {/each}
     {/snippet}
   </WindowedTable>
-  <p class={divergences.length === 0 ? 'muted' : 'error'} data-testid="divergences">
-    {paragraph(divergenceSentences(divergences)) || t().noDivergence}
+  <p class={findings.length === 0 ? 'muted' : 'error'} data-testid="divergences">
+    {paragraph(findings) || t().noDivergence}
   </p>
 {/if}
 

@@ -22,7 +22,8 @@ export const stepWords = messages('step-words', {
   waitsForJoiner: 'The leader also waits for a follower that is about to join the ISR.',
   waitsFor: (who: Value) => `The leader waits for ${who}, which are in the ISR.`,
   acknowledgedAnyway: 'With acks=1, the leader acknowledges records all the same.',
-  needsWholeIsr: 'A record is committed only once every replica in the ISR has it.',
+  needsWholeIsr:
+    'The leader commits a record only once every follower in the ISR has fetched past it.',
 
   // The ISR.
   proposesShrink: (leader: Value, who: Value) =>

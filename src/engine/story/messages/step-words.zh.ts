@@ -19,7 +19,7 @@ export const stepWords: Translation<typeof english> = {
   waitsForJoiner: 'leader 也会等待即将加入 ISR 的 follower。',
   waitsFor: (who) => `leader 在等 ISR 中的 ${who}。`,
   acknowledgedAnyway: '在 acks=1 时，leader 仍然会确认记录。',
-  needsWholeIsr: '只有 ISR 中的每个副本都有了一条记录，它才算提交。',
+  needsWholeIsr: '只有 ISR 中的每个 follower 都从一条记录之后发起拉取，leader 才会提交它。',
 
   proposesShrink: (leader, who) => `broker ${leader} 请求 controller 把 ${who} 移出 ISR。`,
   proposesExpansion: (leader, who) => `broker ${leader} 请求 controller 把 ${who} 加入 ISR。`,

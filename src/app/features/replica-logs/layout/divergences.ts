@@ -27,3 +27,11 @@ export function recordsDiffer(row: RecordRow): boolean {
     ({ value, leaderEpoch }) => value !== first?.value || leaderEpoch !== first.leaderEpoch,
   );
 }
+
+/** Tells the logs that go on past the leader's end. */
+export function surplusSentences(replicas: ReplicaLogs['replicas']): readonly string[] {
+  const end = replicas.find(({ role }) => role === 'leader')?.logEndOffset ?? Infinity;
+  return replicas
+    .filter(({ logEndOffset }) => logEndOffset > end)
+    .map(({ brokerId, logEndOffset }) => t().surplus(brokerId, logEndOffset - end, end));
+}

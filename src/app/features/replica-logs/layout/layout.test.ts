@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { divergenceSentences } from './divergences';
+import { divergenceSentences, surplusSentences } from './divergences';
 import { gapsAround, middleRow, topFor } from './scrolling';
 
 test.each([100, 10_000, 20_000_000])('every row of %i can be scrolled into view', (total) => {
@@ -26,4 +26,25 @@ test('pairs that diverge at one offset share a sentence', () => {
     'Broker 3 diverges from brokers 1 and 2 at offset 2.',
     'Broker 1 diverges from broker 2 at offset 5.',
   ]);
+});
+
+test('a log that goes on past the leader’s is told, and one that lags is not', () => {
+  const replica = (
+    brokerId: number,
+    role: 'leader' | 'follower' | 'deposed',
+    logEndOffset: number,
+  ) => ({
+    brokerId,
+    role,
+    logEndOffset,
+    logStartOffset: 0,
+    highWatermark: 1,
+  });
+  expect(
+    surplusSentences([
+      replica(1, 'deposed', 9),
+      replica(2, 'leader', 2),
+      replica(3, 'follower', 1),
+    ]),
+  ).toEqual(['Broker 1 has 7 records that the leader lacks, from offset 2 on.']);
 });

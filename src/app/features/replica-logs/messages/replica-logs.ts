@@ -30,6 +30,8 @@ export const replicaLogs = messages('replica-logs', {
   aboveWatermark: 'not below the high watermark',
   deleted: 'deleted',
   recordsDiffer: 'The records differ.',
+  surplus: (broker: Value, count: number, offset: Value) =>
+    `Broker ${broker} has ${counted(count, 'record')} that the leader lacks, from offset ${offset} on.`,
   noDivergence: 'No logs diverge.',
   diverges: (broker: Value, others: Value, offset: Value) =>
     `Broker ${broker} diverges from ${others} at offset ${offset}.`,

@@ -29,6 +29,8 @@ export const replicaLogs: Translation<typeof english> = {
   aboveWatermark: '不低于高水位',
   deleted: '已删除',
   recordsDiffer: '这些记录不一致。',
+  surplus: (broker, count, offset) =>
+    `broker ${broker} 从偏移量 ${offset} 起有 ${count} 条 leader 没有的记录。`,
   noDivergence: '日志没有分叉。',
   diverges: (broker, others, offset) => `broker ${broker} 在偏移量 ${offset} 与 ${others} 分叉。`,
   legend: '如何阅读这张表',

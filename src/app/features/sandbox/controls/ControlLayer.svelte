@@ -168,6 +168,9 @@
         style:--height="{place.box.height * scale}px"
         {@attach key === controls.opened && holdFocus}
       >
+        {#if !isFree && key.startsWith('broker')}
+          <b aria-hidden="true">{capitalized(aboutThing(key).name)}</b>
+        {/if}
         {#each withMenu(place) as { id, name, parts, isAlarming } (id)}
           <div
             class={['line', name !== undefined && 'setting', isAlarming && 'error']}
@@ -271,6 +274,12 @@
     padding: var(--space-1);
     font-size: max(var(--type), var(--text-s));
     pointer-events: auto;
+  }
+  .popup.broker {
+    top: min(var(--y) + min(var(--height), 70px), 100% - 82px);
+  }
+  b {
+    padding-inline: var(--space-1);
   }
   .popup:is(.broker, .controller) {
     --own-width: min(24em, 100% - 8px);
