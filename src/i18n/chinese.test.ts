@@ -53,6 +53,13 @@ describe.each(AREAS)('Chinese of $area', ({ area, read }) => {
     }
   });
 
+  test('is what the area says once Chinese is chosen', async () => {
+    const chinese = await loadLanguage('zh');
+    choose(chinese);
+    const texts = (table: Area = {}) => Object.values(table).map(filled).sort();
+    expect(texts(read())).toEqual(texts(chinese.tables?.[area]));
+  });
+
   test('says nothing in English but words that stay', async () => {
     const given = read();
     const { tables } = await loadLanguage('zh');

@@ -237,6 +237,18 @@ test('Skip works after an undo, in a new run that is no branch', async () => {
   expect(session.run?.runId).not.toBe(undoneIn);
 });
 
+test('a second Skip on the way jumps to the step, instead of starting it over', async () => {
+  const { commands, story } = await playing(busyKafka(2_000));
+  await pass(12_000);
+  commands.perform({ type: 'crash', node: 1 });
+  await pass(500);
+  for (let press = 0; press < 2; press += 1) {
+    void story.skip();
+    await pass(5 * PAINT_MS);
+  }
+  expect(story.awaited?.name).toBe('Broker 2 is elected');
+});
+
 test('in a long wait without events, the caption says what is in the way', async () => {
   const { commands, caption } = await playing(modelOf('kafka').defaultConfig);
   await pass(1_000);

@@ -106,14 +106,19 @@ export class StoryPlayer {
     player.toggle();
   };
 
-  /** Runs the clock to the next step, and plays that step. */
+  /** Runs the clock to the next step, and plays that step. Called again on the way, it jumps there. */
   readonly skip = async (): Promise<void> => {
     const { session } = this;
+    const { playing, target } = this.player();
+    if (this.stop?.hasArrived === false && playing && target > session.wanted) {
+      this.player().seek(target);
+      return;
+    }
     const wasLive = this.player().isLive;
     this.stop = null;
     this.player().stop();
     await session.settled();
-    // Undone commands stay with their run, so the clock goes on in a branch.
+    // Undone commands stay with their run, so the clock goes on in another.
     if (session.run?.redo !== null && !(await session.branch({ goesOn: true }))) return;
     const { run, generation, index } = session;
     if (run === null) return;

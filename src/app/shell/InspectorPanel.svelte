@@ -38,7 +38,7 @@
     return () => {
       queueMicrotask(() => {
         if (document.activeElement === document.body)
-          document.getElementById('why-button')?.focus();
+          document.getElementById('why-button')?.focus({ preventScroll: true });
       });
     };
   }

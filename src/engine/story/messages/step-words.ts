@@ -22,8 +22,7 @@ export const stepWords = messages('step-words', {
   waitsForJoiner: 'The leader also waits for a follower that is about to join the ISR.',
   waitsFor: (who: Value) => `The leader waits for ${who}, which are in the ISR.`,
   acknowledgedAnyway: 'With acks=1, the leader acknowledges records all the same.',
-  needsWholeIsr:
-    'The leader commits a record only once every follower in the ISR has fetched past it.',
+  needsWholeIsr: 'The leader waits until every follower in the ISR has fetched past it.',
 
   // The ISR.
   proposesShrink: (leader: Value, who: Value) =>

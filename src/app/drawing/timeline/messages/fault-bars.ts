@@ -1,6 +1,6 @@
 import { messages, type Value } from '#i18n/messages';
 
-export const faultBars = messages('faultBars', {
+export const faultBars = messages('fault-bars', {
   faults: 'Faults',
   startOf: (fault: Value) => `Start: ${fault}`,
   repairOf: (fault: Value) => `Repair: ${fault}`,

@@ -1,7 +1,7 @@
 import { messages, type Value } from '#i18n/messages';
 
 /** The sandbox's goals and hints. A hint that ends in `Call` is MiniKafka's. */
-export const goals = messages('sandbox-goals', {
+export const goals = messages('goals', {
   goals: 'Goals',
   canYou: 'Can you…',
   count: (met: Value, all: Value) => `${met} of ${all}`,
