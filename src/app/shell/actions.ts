@@ -22,13 +22,19 @@ export async function switchLanguage({ session, notify }: RunContext): Promise<v
   await session.changeLanguage(next);
 }
 
-/** Runs the sandbox that is open, or else the last one, or else a new one, which is not stored until the user acts. `isCluster` asks for several partitions. */
-export async function openSandbox(context: RunContext, { isCluster = false } = {}): Promise<void> {
+/** Runs the sandbox that is open, or else the last one, or else a new one, which is not stored until the user acts. `isCluster` asks for several partitions, and `isLeft` tells whether the user has gone to another page since. */
+export async function openSandbox(
+  context: RunContext,
+  { isCluster = false, isLeft = (): boolean => false } = {},
+): Promise<void> {
   const { session, player, commands, runs } = context;
-  const { run } = session;
+  const { run, departures } = session;
   const isOpen = run !== null && isLiveSandbox(run) && (!isCluster || run.partitions.length > 0);
   const runId = isOpen ? run.runId : await lastSandboxId(session, isCluster);
-  if (runId !== undefined && (await runs.takeOver(runId))) {
+  if (isLeft() || departures !== session.departures) return;
+  const isTakenOver = runId !== undefined && (await runs.takeOver(runId));
+  if (isLeft()) return;
+  if (isTakenOver) {
     // Going on would end the chance to redo.
     if (session.run?.redo === null) player.goLive();
   } else if (!isOpen) {

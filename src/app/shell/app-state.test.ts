@@ -140,3 +140,13 @@ test('a partition that the user opens while a link is still loading stays open',
   run.player.stop();
   expect(session.partition).toBeNull();
 });
+
+test.each(['#/library', `#/minikafka/${breaking.id}/0`])(
+  'a sandbox that is still loading does not open after the user has gone to %s',
+  async (hash) => {
+    const { router, run } = await appAt(`#/minikafka/${lesson.id}/0`);
+    await Promise.all([router.follow('#/sandbox'), router.follow(hash)]);
+    expect(run.session.run?.scenarioId).toBe(hash === '#/library' ? lesson.id : breaking.id);
+    expect(run.player.isLive).toBe(false);
+  },
+);

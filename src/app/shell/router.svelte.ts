@@ -26,6 +26,8 @@ export class Router {
   );
   /** What was wrong with the last link. It is shown until the user goes elsewhere. */
   private linkFailure: Failure | null = null;
+  /** Counts the hashes that were followed, so that a slow one does not open over a later one. */
+  private follows = 0;
 
   constructor(
     private readonly run: RunContext,
@@ -52,6 +54,7 @@ export class Router {
 
   /** Follows a hash that changed by a link, by Back or by hand. */
   async follow(hash: string): Promise<void> {
+    this.follows += 1;
     if (hash === this.hash) return;
     const link = readRoute(hash);
     const { route, view } = link;
@@ -104,7 +107,9 @@ export class Router {
 
   private openSandbox({ route, partition }: ReadRoute): Promise<void> {
     const isCluster = 'isCluster' in route;
-    return this.withPartition(partition, () => openSandbox(this.run, { isCluster }));
+    const { follows } = this;
+    const isLeft = (): boolean => follows !== this.follows;
+    return this.withPartition(partition, () => openSandbox(this.run, { isCluster, isLeft }));
   }
 
   private openRun(link: ReadRoute): Promise<void> {
