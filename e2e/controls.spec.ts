@@ -39,6 +39,23 @@ test('a wire is disconnected and restored by a click or a key, and has its menu'
   await expect(page.getByTestId('link-cut')).toHaveCount(0);
 });
 
+test('a double click or a key that repeats toggles a control once', async ({ simulator, page }) => {
+  await simulator.open('#/sandbox');
+  await page.locator('[data-control="link 2 controller"] .sign').dblclick();
+  await simulator.idle();
+  await expect(page.getByTestId('link-cut')).toHaveCount(1);
+  for (const name of [/^Reconnect /, 'Crash broker 3']) {
+    await button(page, name).focus();
+    for (let time = 0; time < 2; time += 1) {
+      await page.keyboard.down('Enter');
+      await simulator.idle();
+    }
+    await page.keyboard.up('Enter');
+  }
+  await expect(page.getByTestId('link-cut')).toHaveCount(0);
+  await expect(button(page, 'Restart broker 3')).toBeVisible();
+});
+
 test('the cluster view and the projector have the same controls', async ({ simulator, page }) => {
   await simulator.open('#/sandbox/cluster');
   await button(page, 'Pause broker 4').click();
@@ -94,7 +111,7 @@ test('Sandbox continues the last run, and My runs and New are there', async ({
   await page.getByRole('menuitem', { name: 'MiniKafka' }).click();
   await expect(button(page, 'refresh_isr()')).toBeVisible();
   await button(page, 'My runs').click();
-  await button(page, 'Sandbox, Apache Kafka').click();
+  await button(page, /^Sandbox, Apache Kafka \d+ commands?$/).click();
   await expect(simulator.title).toHaveText('Sandbox, Apache Kafka');
 });
 

@@ -1,14 +1,14 @@
 import type { Snippet } from 'svelte';
-import type { EndPoint } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { Selection } from '#core/model';
 import type { Moment } from '../../run/moment';
-import type { Anchor, Box, Point } from '../../ui/layout/geometry';
+import type { Box, Point } from '../../ui/layout/geometry';
 import type { Card } from './layout/cards';
 import type { ControlNeeds, ControlPlace } from './layout/controls';
 import type { StagePlaces } from './layout/places';
 import type { Scene } from './layout/scene';
 import type { Wording } from './layout/wording';
+import type { StageContext } from './marks/context';
 
 export interface StageProps {
   readonly moment: Moment;
@@ -49,7 +49,7 @@ export interface StageControls {
   /** HTML over the stage. It gets the places, and the pixels for each of their units. */
   readonly layer: Snippet<[places: readonly ControlPlace[], scale: number]>;
   /** Called for a click on a wire, if links have controls. */
-  readonly onlink: (link: Record<'from' | 'to', EndPoint>, anchor: Anchor) => void;
+  readonly onlink: NonNullable<StageContext['toggleLink']>;
 }
 
 /** Where a column of the cluster view lies, in shares of the stage's width. */

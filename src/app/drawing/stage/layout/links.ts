@@ -3,7 +3,7 @@ import { groups, sort } from 'd3';
 import { stateOf } from '#engine/playback/route';
 import { linkControlId } from '#core/control';
 import { endsOf, isResponse, type Flight } from '#core/flight';
-import type { BrokerId, EndPoint } from '#core/ids';
+import type { BrokerId, EndPoint, NodeId } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
 import { nodeNamed, paragraph } from '#i18n/words';
 import type { CardName } from '#worker/protocol/index';
@@ -45,6 +45,8 @@ export interface LinkMark extends Point, Tweened {
   readonly direction?: number;
   /** The further links that share its sign. */
   readonly others?: readonly Pick<LinkMark, 'from' | 'to'>[];
+  /** The node whose faulty links are exactly those of a shared sign, so that one command restores them. */
+  readonly isolated?: NodeId;
   readonly description: string;
 }
 
@@ -184,7 +186,7 @@ export function linksOf(
   const shared = groups(signs, ({ x, y }) => `${x} ${y}`).flatMap(([, own]) =>
     own.slice(0, 1).map((first) => ({
       ...first,
-      ...(own.length > 1 && { others: own.slice(1).map(({ from, to }) => ({ from, to })) }),
+      ...(own.length > 1 && sharing(own, view)),
       description: paragraph(own.map(({ description }) => description)),
     })),
   );
@@ -216,6 +218,22 @@ export function linksOf(
       ({ state, isSilent }) => state === 'open' && !isSilent,
     ),
     links: hasControls ? asControls(links) : links,
+  };
+}
+
+function sharing(signs: readonly LinkMark[], view: View): Pick<LinkMark, 'others' | 'isolated'> {
+  const ends = signs.map(({ from, to }) => [from, to]);
+  const isolated = ends[0]?.find(
+    (node): node is NodeId =>
+      node !== 'client' &&
+      ends.every((pair) => pair.includes(node)) &&
+      view.links
+        .filter(({ from, to }) => from === node || to === node)
+        .every((link) => link.byZone !== true && ends.some((pair) => isBetween(link, pair))),
+  );
+  return {
+    others: signs.slice(1).map(({ from, to }) => ({ from, to })),
+    ...(isolated !== undefined && { isolated }),
   };
 }
 

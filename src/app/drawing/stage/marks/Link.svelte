@@ -2,8 +2,8 @@
 
 <script lang="ts">
   import { linkControlId } from '#core/control';
-  import { nodeNamed, series } from '#i18n/words';
-  import { boxAt, square, type Anchor } from '../../../ui/layout/geometry';
+  import { nodeNamed } from '#i18n/words';
+  import { boxAt, square } from '../../../ui/layout/geometry';
   import { isBetween } from '../layout/faults';
   import type { LinkMark, Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
@@ -31,20 +31,15 @@
   const { from, to, state: status } = $derived(link);
   const isHealthy = $derived(status === 'open' || status === 'heartbeat');
   const links = $derived([{ from, to }, ...(link.others ?? [])]);
+  /** A click gives one command, for one Undo. If no command restores just the links of a shared sign, each takes a click. */
   const action = $derived(
     stage.toggleLink && {
       id: linkControlId(from, to),
-      name: series(
-        links.map((each) =>
-          t()[isHealthy ? 'disconnectLink' : 'reconnectLink'](
-            nodeNamed(each.from),
-            nodeNamed(each.to),
-          ),
-        ),
-      ),
-      perform(anchor: Anchor) {
-        for (const each of links) stage.toggleLink?.(each, anchor);
-      },
+      name:
+        link.isolated === undefined
+          ? t()[isHealthy ? 'disconnectLink' : 'reconnectLink'](nodeNamed(from), nodeNamed(to))
+          : t().reconnectNode(nodeNamed(link.isolated)),
+      perform: stage.toggleLink.bind(null, link),
     },
   );
   const own = $derived(

@@ -61,7 +61,8 @@
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (selection !== null && (event.key === 'Enter' || event.key === ' ')) {
       const { x, width, top, bottom } = event.currentTarget.getBoundingClientRect();
-      press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
+      if (!event.repeat)
+        press({ x: x + Math.min(width / 2, 120), y: (top + bottom) / 2, top, bottom });
     } else if (!walk(event.key, event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -82,7 +83,8 @@
     data-testid={testId}
     {opacity}
     onclick={(event) => {
-      press(anchorOf(event));
+      // The second half of a double click would undo the action of the first.
+      if (action === undefined || event.detail < 2) press(anchorOf(event));
     }}
     oncontextmenu={(event) => {
       if (action === undefined) return;

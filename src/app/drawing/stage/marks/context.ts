@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
-import type { EndPoint } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Anchor } from '../../../ui/layout/geometry';
+import type { LinkMark } from '../layout/links';
 
 /** What every mark of one stage shares. */
 export interface StageContext {
@@ -14,7 +14,7 @@ export interface StageContext {
   readonly select?: ((selection: Selection, anchor: Anchor) => void) | undefined;
   /** With it, a click on a wire disconnects or restores its link. */
   readonly toggleLink?:
-    | ((link: Record<'from' | 'to', EndPoint>, anchor: Anchor) => void)
+    | ((link: Pick<LinkMark, 'from' | 'to' | 'isolated'>, anchor: Anchor) => void)
     | undefined;
 }
 

@@ -29,6 +29,7 @@ export const traffic = messages('traffic', {
   delayed: (seconds: string) => `Delayed by ${seconds} s`,
   link: (one: string, other: string, state: string) => `Link between ${one} and ${other}: ${state}`,
   disconnectLink: (one: string, other: string) => `Disconnect ${one} from ${other}`,
+  reconnectNode: (node: string) => `Restore all connections of ${node}`,
   reconnectLink: (one: string, other: string) => `Reconnect ${one} to ${other}`,
   oneWayLink: (from: string, to: string, state: string) => `Link from ${from} to ${to}: ${state}`,
   appended: (values: string, offset: number) => `${values} at offset ${offset}`,

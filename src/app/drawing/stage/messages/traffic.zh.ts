@@ -29,6 +29,7 @@ export const traffic: Translation<typeof english> = {
   delayed: (seconds) => `延迟 ${seconds} s`,
   link: (one, other, state) => `${one} 与 ${other} 之间的链路：${state}`,
   disconnectLink: (one, other) => `断开 ${one} 与 ${other} 的连接`,
+  reconnectNode: (node) => `恢复 ${node} 的所有连接`,
   reconnectLink: (one, other) => `恢复 ${one} 与 ${other} 的连接`,
   oneWayLink: (from, to, state) => `从 ${from} 到 ${to} 的链路：${state}`,
   appended: (values, offset) => `${values} 位于偏移量 ${offset}`,

@@ -19,7 +19,7 @@
     more: 'M4 8h8M8 4v8',
   };
   const text = $derived(icon === undefined || isSpelledOut ? label : undefined);
-  /** The second half of a double click would undo the first. */
+  /** The second half of a double click, or a key that repeats, would undo the first press. */
   const isToggle = $derived(icon === 'power' || icon === 'pause' || icon === 'resume');
 </script>
 
@@ -33,6 +33,9 @@
   aria-disabled={effect === null}
   onclick={({ currentTarget, detail }) => {
     if (isPressed !== true && !(isToggle && detail > 1)) onpress(currentTarget);
+  }}
+  onkeydown={(event) => {
+    if (isToggle && event.repeat && event.key === 'Enter') event.preventDefault();
   }}
 >
   {#if icon !== undefined}

@@ -12,7 +12,7 @@ import { shownFrame } from '../../../run/motion';
 /** The side of a button for a mouse and for a finger, in px. */
 export const BUTTON = { mouse: 30, finger: 44 };
 
-/** In px. */
+/** From this height of the window on, in px, a broker's controls stay under its name. */
 const HIGH_WINDOW = 880;
 const touch = new MediaQuery('pointer: coarse');
 
@@ -52,7 +52,11 @@ export function stageControls(
       size: BUTTON[isSmall || touch.current ? 'finger' : 'mouse'],
       isHigh: (innerHeight.current ?? 0) >= HIGH_WINDOW,
     }),
-    onlink({ from, to }, anchor) {
+    onlink({ from, to, isolated }, anchor) {
+      if (isolated !== undefined) {
+        commands.perform({ type: 'reconnect', node: isolated });
+        return;
+      }
       const shown = viewNow() ?? view;
       const [node, peer] = from === 'client' ? [to, from] : [from, to];
       const faults = [linkOf(shown, from, to), linkOf(shown, to, from)].flatMap(
@@ -63,8 +67,11 @@ export function stageControls(
         selector.activate({ kind: 'link', from, to }, anchor);
         return;
       }
-      const { command, repair } = KAFKA_FAULTS.disconnection(shown, node, peer);
-      for (const each of faults.length === 0 ? [command] : repair) commands.perform(each);
+      commands.perform(
+        faults.length === 0
+          ? KAFKA_FAULTS.disconnection(shown, node, peer).command
+          : { type: 'reconnect', node, peer },
+      );
     },
   };
 }
