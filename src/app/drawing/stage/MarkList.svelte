@@ -42,6 +42,7 @@
 
   const LINKS = {
     wire: 'open',
+    handle: 'open',
     disconnected: 'cut',
     oneWay: 'cut',
     held: 'held',
@@ -261,7 +262,7 @@
             }}
             <Wire
               wire={{ ...link, state: link.state === 'heartbeat' ? 'open' : link.state }}
-            /><Link {link} wires={[]} />
+            />{#if name !== 'wire'}<Link {link} wires={[]} />{/if}
           {/if}
         </svg>
       </span>

@@ -27,6 +27,7 @@ const SELECTORS: Readonly<Record<MarkName, string>> = {
   pending: testId('pending-outline'),
   leaderEpoch: testId('epoch'),
   wire: testId('wire'),
+  handle: testId('link-open'),
   fetch: testId('fetch'),
   watermarkResponse: testId('carried-watermark'),
   flag: testId('high-watermark'),

@@ -24,6 +24,7 @@ export const legend = messages('legend', {
   leaderEpoch:
     'A hexagon is the leader epoch that a broker knows or a request carries. A circle is a broker’s number.',
   wire: 'A network link. Requests travel on it. It is dashed while a process at its end does not run.',
+  handle: 'Click or tap the scissors to disconnect a link, and its sign to restore it.',
   fetch:
     'A fetch. A follower or a consumer sends it. It waits at the leader, and carries the records back. A dotted one was lost, and one with a cross was rejected.',
   watermarkResponse: 'A fetch response that brings only the high watermark',

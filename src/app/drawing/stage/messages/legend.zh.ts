@@ -21,6 +21,7 @@ export const legend: Translation<typeof english> = {
   pending: '等待 controller 的 ISR 变更',
   leaderEpoch: '六边形是 broker 所知或请求所带的 leader epoch。圆圈是 broker 的编号。',
   wire: '网络链路。请求沿着它传送。一端的进程没有运行时，它是虚线。',
+  handle: '点击剪刀可以断开链路，再点击链路上的标记即可恢复。',
   fetch:
     '拉取请求。它从 follower 或消费者空着出发，在 leader 处等待，再把记录带回。虚线表示它已丢失，带叉表示它被拒绝。',
   watermarkResponse: '只带回高水位的拉取响应',
