@@ -10,7 +10,7 @@ import { nextRecordValue } from '#models/common/commands';
 import { basicsOf } from '#models/basics';
 import { KAFKA_FAULTS as faults } from '#models/index';
 import type { Demonstration } from '../protocol';
-import { LOOK_AHEAD_MS, Script } from './script';
+import { HORIZONS_MS, Script } from './script';
 
 /** Long enough for a response, or for the brokers to hear of an election. */
 const SETTLE_MS = 500;
@@ -247,7 +247,7 @@ function attempt(
       followers,
       follower,
     });
-  for (const ms of capabilities.network ? LOOK_AHEAD_MS : [])
+  for (const ms of capabilities.network ? HORIZONS_MS : [])
     if (metAt() === undefined) script.wait(ms);
 
   const frame = metAt();

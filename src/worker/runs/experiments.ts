@@ -6,7 +6,7 @@ import { brokerOf, establishedLeader, type BrokerView, type ClusterView } from '
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import { KAFKA_FAULTS as faults } from '#models/index';
-import { LOOK_AHEAD_MS, Script } from './script';
+import { HORIZONS_MS, Script } from './script';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
 
@@ -26,7 +26,7 @@ function finishWrites(script: Script): void {
   script.waitUntil(
     (view) =>
       producersOf(view).every(({ oldestPending }) => (oldestPending?.id ?? Infinity) > newest),
-    LOOK_AHEAD_MS.slice(0, 1),
+    HORIZONS_MS.slice(0, 1),
   );
 }
 

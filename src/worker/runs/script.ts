@@ -7,7 +7,7 @@ import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 
 /** How far to look ahead for a condition. Near at first, since that is cheap. */
-export const LOOK_AHEAD_MS = [1_000, 4_000, 16_000, 64_000];
+export const HORIZONS_MS = [1_000, 4_000, 16_000, 64_000];
 const FINISHED: readonly ProducedRecordState[] = ['acknowledged', 'failed', 'lost'];
 
 /** Gives commands to a copy of a run. */
@@ -32,7 +32,7 @@ export class Script {
   }
 
   /** Runs the clock to the first moment at which a condition holds. If none is in sight, the clock stays. */
-  waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = LOOK_AHEAD_MS): boolean {
+  waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = HORIZONS_MS): boolean {
     if (holds(this.view)) return true;
     const found = this.firstAhead(holds, horizonsMs);
     if (found !== undefined) this.wait(found.nowMs - this.view.nowMs);
@@ -65,7 +65,7 @@ export class Script {
     return (
       partition === null ||
       isWriting(this.view) ||
-      this.firstAhead(isWriting, LOOK_AHEAD_MS) !== undefined
+      this.firstAhead(isWriting, HORIZONS_MS) !== undefined
     );
   }
 

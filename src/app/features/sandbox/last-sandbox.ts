@@ -6,7 +6,7 @@ import { isLiveSandbox } from './new-sandbox';
 
 const keyOf = (isCluster: boolean): string => `isrscope.last${isCluster ? 'Cluster' : ''}Sandbox`;
 
-/** A run that has never played live, such as an exercise or a file, is not continued. */
+/** Any stored sandbox that has played live is continued, also an imported one. A run that was only stepped, such as an exercise, is not. */
 export function isContinued(run: RunInfo): boolean {
   const isStored = run.isOwn && !run.isEphemeral && run.draftOf === null && !run.whatIf;
   return isStored && isLiveSandbox(run) && run.live.from !== null;

@@ -27,14 +27,19 @@ export interface ControlPlace extends Tweened {
   readonly isFree: boolean;
 }
 
-/** In the stage's units. `head` is the height that a name needs above its controls, and the others are widths of words. */
+/** In the stage's units. */
 export const CONTROL = {
+  /** The smallest side of a button. */
   least: 26,
   gap: 4,
+  /** The widths of MiniKafka's longer and shorter call on a broker. */
   call: 150,
   shortCall: 96,
+  /** The width of the words for the ISR's minimum. */
   minimum: 76,
+  /** The height that a broker's name needs above its controls. */
   head: { min: 44, max: 56 },
+  /** From this width on, the calls under MiniKafka's brokers fit on one line. */
   calls: 660,
 };
 

@@ -15,7 +15,7 @@
   import { shownFrame } from '../../../run/motion';
   import { rememberFocus } from '../../../ui/keep-focus';
   import { currentConfig } from '../live/current-config';
-  import { startSandbox } from '../live/replace-run';
+  import { startSandbox } from '../live/start-sandbox';
   import { controls as t } from '../messages/controls';
   import ControlButton from './ControlButton.svelte';
   import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';

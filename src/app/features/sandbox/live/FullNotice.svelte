@@ -3,7 +3,7 @@
   import { getRunContext } from '../../../run/context';
   import { liveSandbox as t } from '../messages/live-sandbox';
   import { currentConfig } from './current-config';
-  import { startSandbox } from './replace-run';
+  import { startSandbox } from './start-sandbox';
 
   /** Says at the end of a run that live play cannot go on. */
   const { run }: { run: RunInfo } = $props();

@@ -10,7 +10,7 @@
   import { newClusterSandbox, newSandbox } from '../new-sandbox';
   import { currentConfig, type Cluster, type ShownFrame } from './current-config';
   import { replayChoices } from './replay-choices';
-  import { startSandbox } from './replace-run';
+  import { startSandbox } from './start-sandbox';
   import type { Setting } from './setting';
   import { settingsOf } from './settings';
   import SettingsDialog from './SettingsDialog.svelte';

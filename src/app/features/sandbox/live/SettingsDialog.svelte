@@ -15,7 +15,7 @@
   import ClientSettings from './ClientSettings.svelte';
   import { currentConfig, type ShownFrame } from './current-config';
   import { rackWarning } from './read-setting';
-  import { startSandbox } from './replace-run';
+  import { startSandbox } from './start-sandbox';
 
   /** Every setting of the clients and the cluster, under Kafka's names. */
   const { run, frame, onclose }: { run: RunInfo; frame: ShownFrame; onclose: () => void } =

@@ -1,7 +1,7 @@
 import type { Translation } from '#i18n/messages';
-import type { sandboxBar as english } from './sandbox-bar';
+import type { runLabels as english } from './run-labels';
 
-export const sandboxBar: Translation<typeof english> = {
+export const runLabels: Translation<typeof english> = {
   newClusterTitle: '沙盒，整个集群',
   newRunTitle: (model) => `沙盒，${model}`,
   branchOfLesson: '你正在自己的分支上，课程保持不变。',
