@@ -57,11 +57,9 @@
   function settingItems(shown: ShownFrame): readonly MenuItem[] {
     const { stopsAtDiscoveries } = story;
     return [
-      ...settingsOf(run, shown).map(({ label, choices }) => ({
+      ...settingsOf(run, shown).map(({ label, title, choices }) => ({
         ...submenu(label, choices.map(choiceItem)),
-        ...(choices.every(({ change }) => typeof change === 'function') && {
-          description: t().startsNewCluster,
-        }),
+        description: title,
       })),
       submenu(t().replayWith, [
         ...replayChoices(shown).map(({ label, changes }) =>

@@ -69,7 +69,7 @@ export function readSettings(run: Cluster, view: View, restart: Restart): readon
       change: { type: 'configureConsumer', client: consumer.name, config, ...consumer.target },
     };
   });
-  return [{ id: 'reads', label: labelOf(current), title: RACK, choices }];
+  return [{ label: labelOf(current), title: RACK, choices }];
 }
 
 /** Why a consumer's client.rack would have no effect; null if it has one, or is not set. Kafka accepts it silently. */

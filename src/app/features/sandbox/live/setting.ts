@@ -8,17 +8,8 @@ export type Restart = (changes: FieldValues) => () => Cluster;
 
 /** One submenu of Settings. */
 export interface Setting {
-  readonly id:
-    | 'version'
-    | 'partitions'
-    | 'brokers'
-    | 'replicas'
-    | 'zones'
-    | 'logDirs'
-    | 'reads'
-    | 'unclean';
   readonly label: string;
-  /** The heading of its menu. */
+  /** Shown under the label: Kafka's name for the setting, or that any change starts a new cluster. */
   readonly title: string;
   readonly choices: readonly {
     readonly label: string;

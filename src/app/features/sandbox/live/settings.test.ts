@@ -148,7 +148,9 @@ it('moves a consumer whose partition the new cluster does not have', async () =>
 
 it('offers only numbers of partitions that leave every topic in place', async () => {
   const track = await openTrack('kafka', twoTopics.config);
-  const setting = settingsOf(track, lastFrame(track)).find(({ id }) => id === 'partitions');
+  const setting = settingsOf(track, lastFrame(track)).find(({ label }) =>
+    label.endsWith('partitions'),
+  );
   expect(setting?.choices[0]?.label).toBe('3 partitions');
   const replicas = eachPartition(await choose(track, '3 partitions')).map(
     ({ end }) => end.view.partition.replicas.length,
@@ -284,7 +286,8 @@ describe('follower reads', () => {
 
   it('are not offered in the leader’s zone at first, and later that zone is marked', async () => {
     const choicesOf = (track: Open) =>
-      settingsOf(track, lastFrame(track)).find(({ id }) => id === 'reads')?.choices ?? [];
+      settingsOf(track, lastFrame(track)).find(({ title }) => title === 'client.rack')?.choices ??
+      [];
     const plain = await openTrack('kafka', newSandbox().config);
     expect(choicesOf(plain).map(({ label }) => label.split(' ').at(-1))).toEqual([
       'leader',

@@ -77,13 +77,12 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
         }));
   const choices = [...versions, mini];
   const label = (choices.find(({ isCurrent }) => isCurrent) ?? mini).label;
-  return { id: 'version', label, title: t().startsNewCluster, choices };
+  return { label, title: t().startsNewCluster, choices };
 }
 
 function logDirsSetting({ brokers }: View, restart: Restart): Setting {
   const counts = brokers.map(({ logDirs }) => logDirs?.length ?? 1);
   return {
-    id: 'logDirs',
     label: new Set(counts).size > 1 ? t().mixedLogDirs : t().logDirs(counts[0] ?? 1),
     title: t().startsNewCluster,
     choices: [1, 2].map((count) => ({
@@ -120,7 +119,6 @@ function zonesSetting(view: View, restart: Restart): Setting {
     }),
   };
   return {
-    id: 'zones',
     label: t().zones(count),
     title: t().startsNewCluster,
     choices: [none, ...choices],
@@ -131,7 +129,6 @@ function uncleanSetting(topic: ShownTopic): Setting {
   const isOn = topic.uncleanLeaderElection;
   const labelOf = (on: boolean): string => (on ? t().uncleanOn : t().uncleanOff);
   return {
-    id: 'unclean',
     label: labelFor(topic, labelOf(isOn)),
     title: 'unclean.leader.election.enable',
     choices: [false, true].map((on) => ({

@@ -57,7 +57,6 @@ export function sizeSettings(
     (count) => !hasTopics || 'config' in parseChanges(run, resized(count)),
   );
   const setting = (id: 'partitions' | 'brokers' | 'replicas', current: number): Setting => ({
-    id,
     label: id === 'replicas' ? labelFor(topic, t()[id](current)) : t()[id](current),
     title: t().startsNewCluster,
     choices: (id === 'partitions' ? partitionCounts : REPLICA_COUNTS).map((count) => ({
@@ -93,7 +92,6 @@ function replicasSetting(view: View, restart: Restart): Setting {
   });
   const canReassign = view.controller !== null && current < REPLICA_COUNTS.length;
   return {
-    id: 'replicas',
     label: t().replicas(current),
     title: t().startsNewCluster,
     choices: [
