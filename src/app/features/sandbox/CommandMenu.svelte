@@ -240,7 +240,8 @@
             role="menuitem"
             class:active={isActive || (opens && expanded === index)}
             tabindex={isActive ? 0 : -1}
-            aria-labelledby={id}
+            aria-label={item.spoken}
+            aria-labelledby={item.spoken === undefined ? id : undefined}
             aria-describedby={(description ?? unavailable) === undefined
               ? undefined
               : `${id}-details`}

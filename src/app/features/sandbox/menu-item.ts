@@ -13,6 +13,8 @@ type MenuAction =
 
 export interface MenuItem {
   readonly label: string;
+  /** The accessible name, if the label has a symbol that needs words. */
+  readonly spoken?: string;
   readonly action: MenuAction;
   /** What the item does, where no command can be previewed. */
   readonly description?: string;

@@ -171,16 +171,20 @@
         {#if !isFree && key.startsWith('broker')}
           <b aria-hidden="true">{capitalized(aboutThing(key).name)}</b>
         {/if}
-        {#each withMenu(place) as { id, name, parts, isAlarming } (id)}
+        {#each withMenu(place) as { id, name, parts, alarm } (id)}
           <div
-            class={['line', name !== undefined && 'setting', isAlarming && 'error']}
+            class={['line', name !== undefined && 'setting', alarm !== undefined && 'error']}
             role={name === undefined ? undefined : 'group'}
             aria-label={name}
             data-control={id}
           >
             {#each parts as part, index (index)}
               {#if typeof part === 'string'}
-                <span aria-live="polite">{part}</span>
+                <span aria-live="polite">
+                  {#if alarm !== undefined}<span aria-hidden="true">✗</span>{/if}
+                  {part}
+                  {#if alarm !== undefined}<span class="visually-hidden">{alarm}</span>{/if}
+                </span>
               {:else}
                 <ControlButton
                   button={part}
@@ -252,12 +256,12 @@
     box-shadow: inset 0 0 0 1.5px var(--bad);
     font-weight: 600;
   }
-  span {
+  .line > span {
     flex: 1 1 auto;
     text-align: center;
     white-space: nowrap;
   }
-  span:first-child {
+  .line > span:first-child {
     flex: none;
     padding-inline: 0.5em;
     color: var(--ink2);

@@ -84,6 +84,14 @@ describe('in Kafka', () => {
     expect(user.names).not.toContain('Raise min.insync.replicas');
   });
 
+  test('an ISR below its minimum is said in words', async () => {
+    const user = new User(await sandboxWith({}));
+    await user.press('Raise min.insync.replicas', 'Crash broker 2');
+    expect(user.linesOf('isr')[0]?.alarm).toBeUndefined();
+    user.track.perform(wait(60_000));
+    expect(user.linesOf('isr')[0]?.alarm).toBe('The ISR is below the minimum.');
+  });
+
   test('at the lowest rate, only Send writes', async () => {
     const user = new User(await sandboxWith({}));
     const endAfter = async (...names: string[]) => {
@@ -147,6 +155,11 @@ describe('in MiniKafka', () => {
     expect(isSolved()).toBe(false);
     await user.press(...names.slice(-1));
     expect(isSolved()).toBe(true);
+  });
+
+  test('the calls are shown only where they are allowed', async () => {
+    const { track } = await atExercise();
+    expect(new User(track, ['send']).names).toEqual(['append()']);
   });
 
   test('a request with an older epoch is fenced', async () => {

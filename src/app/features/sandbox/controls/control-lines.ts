@@ -43,7 +43,8 @@ export interface ControlLine {
   readonly id: string;
   /** Only for one setting, whose parts are joined. */
   readonly name?: string;
-  readonly isAlarming?: boolean;
+  /** What is wrong with a setting. It is shown as a cross, and spoken. */
+  readonly alarm?: string;
   readonly parts: readonly (Button | string)[];
 }
 
@@ -67,7 +68,7 @@ export function controlLinesOf(
   const { view } = state.frame;
   if (thing === 'producer') return producerLines(state);
   if (thing === 'isr') return state.kinds.includes('minimum') ? [minimumLine(state)] : [];
-  if (thing === 'calls') return callLines(state);
+  if (thing === 'calls') return state.kinds.includes('calls') ? callLines(state) : [];
   const node = view.brokers.find(({ brokerId }) => thingOf(brokerId) === thing)?.brokerId;
   const parts =
     node !== undefined && !view.capabilities.network
@@ -89,7 +90,8 @@ function processButtons(node: NodeId, { frame: { view }, kinds }: ControlState):
   const { state } = (node === 'controller' ? view.controller : brokerOf(view, node)) ?? {};
   const name = nodeNamed(node);
   const [isDown, isPaused] = [!isUp(state), state === 'paused'];
-  const isAllowed = (kind: ControlKind) => kinds.includes(node === 'controller' ? node : kind);
+  const isAllowed = (type: 'crash' | 'start' | 'pause') =>
+    kinds.some((kind) => kind === controlOf({ type, node })?.kind);
   // Without a majority of its voters, the controller returns only by itself.
   const isStuck = node === 'controller' && lacksQuorum(view);
   const button = (type: 'crash' | 'start' | 'pause' | 'resume', isUsable: boolean): Button => ({
@@ -104,11 +106,9 @@ function processButtons(node: NodeId, { frame: { view }, kinds }: ControlState):
     ),
     ...((!isUsable || isStuck) && { effect: null }),
   });
-  const power = isDown
-    ? button('start', isAllowed('restart'))
-    : button('crash', isAllowed('crash'));
+  const power = isDown ? button('start', isAllowed('start')) : button('crash', isAllowed('crash'));
   return [
-    ...(isAllowed('crash') || isAllowed('restart') ? [power] : []),
+    ...(isAllowed('crash') || isAllowed('start') ? [power] : []),
     ...(isAllowed('pause')
       ? [button(isPaused ? 'resume' : 'pause', isPaused || state === 'running')]
       : []),
@@ -116,12 +116,12 @@ function processButtons(node: NodeId, { frame: { view }, kinds }: ControlState):
 }
 
 /** The model's rejections are part of what it teaches, so the leader's menu still has these calls. */
-function replicaCalls(broker: BrokerId, { frame: { view } }: ControlState): Button[] {
+function replicaCalls(broker: BrokerId, { frame: { view }, kinds }: ControlState): Button[] {
   const { leader, isr } = view.partition;
   const membership = isr.includes(broker)
     ? callButton({ type: 'removeFromIsr', broker }, `remove_from_isr(${broker})`)
     : callButton({ type: 'rejoin', broker }, `rejoin(${broker})`);
-  if (broker === leader) return [];
+  if (broker === leader || !kinds.includes('calls')) return [];
   return [callButton({ type: 'promote', broker }, `promote(${broker})`), membership];
 }
 
@@ -175,13 +175,16 @@ function minimumLine({ frame }: ControlState): ControlLine {
   const counts = Array.from({ length: replicationFactor }, (_, index) => index + 1);
   const isAlarming =
     frame.cluster === undefined && view.open && view.partition.isr.length < effectiveMinIsrOf(view);
-  const text = `${isAlarming ? '✗ ' : ''}${t().minimum(minimum)}`;
-  const line = stepper('minimum', text, neighboursOf(minimum, counts), (value) =>
+  const line = stepper('minimum', t().minimum(minimum), neighboursOf(minimum, counts), (value) =>
     view.capabilities.network
       ? { command: alterConfig(topic, 'min.insync.replicas', value) }
       : { restart: { minInsyncReplicas: String(value) } },
   );
-  return { ...line, name: labelFor(topic, t().minimumName), isAlarming };
+  return {
+    ...line,
+    name: labelFor(topic, t().minimumName),
+    ...(isAlarming && { alarm: t().belowMinimum }),
+  };
 }
 
 function producerLines(state: ControlState): readonly ControlLine[] {

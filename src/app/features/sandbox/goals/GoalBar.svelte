@@ -76,11 +76,12 @@
   }
 
   function allGoals(): readonly MenuItem[] {
-    return SANDBOX_GOALS.map((goal) =>
-      callItem(`${met.includes(goal) ? '✓' : '○'} ${t()[goal]}`, () => {
+    return SANDBOX_GOALS.map((goal) => ({
+      ...callItem(`${met.includes(goal) ? '✓' : '○'} ${t()[goal]}`, () => {
         choose(goal);
       }),
-    );
+      spoken: t()[met.includes(goal) ? 'metGoal' : 'openGoal'](t()[goal]),
+    }));
   }
 
   /** A wire is pointed at by its handle. */
@@ -89,8 +90,12 @@
     return control?.querySelector('.sign') ?? control;
   }
 
-  function takeFocus(hint: HTMLElement): void {
+  /** A hint takes the focus. Once its goal is met it stays closed, also after Undo or in a new run. */
+  function showHint(hint: HTMLElement): () => void {
     hint.focus({ preventScroll: true });
+    return () => {
+      asked = null;
+    };
   }
 </script>
 
@@ -139,7 +144,7 @@
     {@render children?.()}
   {:else}
     {@const goal = hinted}
-    <p data-testid="goal-hint" tabindex="-1" {@attach takeFocus}>
+    <p data-testid="goal-hint" tabindex="-1" {@attach showHint}>
       <b>{t()[goal]}</b>
       {#if !isInTopBar || demonstration.goal === null}
         {t()[`${goal}${run.capabilities.network ? 'Hint' : 'Call'}`]}{/if}

@@ -23,6 +23,7 @@ export const controls = messages('controls', {
   needsNewRun: 'MiniKafka reads this setting only when it starts, so this is a new run.',
   minimumName: 'min.insync.replicas',
   minimum: (count: Value) => `min ISR ${count}`,
+  belowMinimum: 'The ISR is below the minimum.',
   rateName: 'the rate of writes',
   onlyOnSend: 'only Send',
   every: (seconds: Value) => `every ${seconds} s`,

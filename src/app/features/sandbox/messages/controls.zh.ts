@@ -23,6 +23,7 @@ export const controls: Translation<typeof english> = {
   needsNewRun: 'MiniKafka 只在启动时读取这项设置，所以这是一次新的运行。',
   minimumName: '最小 ISR（min.insync.replicas）',
   minimum: (count) => `最小 ISR ${count}`,
+  belowMinimum: 'ISR 低于最小值。',
   rateName: '写入速率',
   onlyOnSend: '仅手动',
   every: (seconds) => `每 ${seconds} 秒`,

@@ -10,6 +10,7 @@ export const goals = messages('goals', {
   nextStep: 'Now try several partitions',
   allGoals: (met: Value, all: Value) => `All goals, ${met} of ${all} met`,
   metGoal: (goal: Value) => `Goal met: ${goal}`,
+  openGoal: (goal: Value) => `Goal not met yet: ${goal}`,
   replay: 'Replays the step that met this goal.',
   showHint: 'Shows a hint.',
   metEarlier: 'You have done this before.',

@@ -10,6 +10,7 @@ export const goals: Translation<typeof english> = {
   nextStep: '接着试试多个分区',
   allGoals: (met, all) => `全部目标，已达成 ${met}/${all}`,
   metGoal: (goal) => `已达成：${goal}`,
+  openGoal: (goal) => `尚未达成：${goal}`,
   replay: '重放达成这个目标的那一步。',
   showHint: '显示提示。',
   metEarlier: '你以前做到过。',
