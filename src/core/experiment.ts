@@ -31,7 +31,7 @@ export function subjectsOf(
   return isr.filter((id) => (id === leader) !== (SUBJECTS[experiment] === 'follower'));
 }
 
-type Obstacle = 'needsLeader' | 'needsFollower' | 'needsWrites' | 'needsFullIsr';
+type Obstacle = 'hasNoLeader' | 'needsLeader' | 'needsFollower' | 'needsWrites' | 'needsFullIsr';
 
 /** What keeps an experiment from starting in this cluster, or with this broker; null if nothing does. */
 export function obstacleTo(
@@ -41,7 +41,7 @@ export function obstacleTo(
 ): Obstacle | null {
   const { leader, isr, replicas } = view.partition;
   const isRunning = (id: typeof leader): boolean => brokerOf(view, id)?.state === 'running';
-  if (!isRunning(leader)) return 'needsLeader';
+  if (!isRunning(leader)) return 'hasNoLeader';
   if (SUBJECTS[experiment] === 'cluster')
     return replicas.every((id) => isr.includes(id) && isRunning(id)) ? null : 'needsFullIsr';
   if (!subjectsOf(experiment, view).some((id) => id === (broker ?? id)))

@@ -48,7 +48,7 @@
   <span class="visually-hidden">{t().hw}</span>
   <span class:changed={highWatermark !== above.highWatermark}>{highWatermark ?? '–'}</span>
   <small>
-    {#if role !== 'follower'}{t()[role === 'deposed' ? 'deposedShort' : role]}{/if}
+    {#if role !== 'follower'}{t()[role]}{/if}
     {#if remoteLogEndOffset !== undefined}
       <span class="remote" class:changed={remoteLogEndOffset !== above.remoteLogEndOffset}>
         {t().remote(remoteLogEndOffset ?? '?')}

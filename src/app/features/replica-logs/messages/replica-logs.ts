@@ -20,7 +20,7 @@ export const replicaLogs = messages('replica-logs', {
   offset: 'Offset',
   broker: (broker: Value) => `Broker ${broker}`,
   leader: 'Leader',
-  deposed: 'Thinks it leads',
+  deposed: 'Deposed',
   follower: 'Follower',
   down: 'Down',
   leo: 'LEO',
@@ -54,7 +54,6 @@ export const replicaLogs = messages('replica-logs', {
   failure: 'fetch fails',
   truncation: 'truncates',
   commit: 'raises HW',
-  deposedShort: 'Deposed',
   remote: (offset: Value) => `remote ${offset}`,
   fetchesLegend:
     'A row shows each replica’s log end offset (LEO) and high watermark (HW) after one frame of a fetch, a truncation or a rise of the high watermark. The circle names the follower, or the leader that raises its high watermark. Offsets that differ from the row above are underlined. Choose a row to go to its frame.',

@@ -19,7 +19,7 @@ export const replicaLogs: Translation<typeof english> = {
   offset: '偏移量',
   broker: (broker) => `Broker ${broker}`,
   leader: 'Leader',
-  deposed: '自认是 leader',
+  deposed: '已卸任',
   follower: 'follower',
   down: '已停机',
   leo: 'LEO',
@@ -50,7 +50,6 @@ export const replicaLogs: Translation<typeof english> = {
   failure: '拉取失败',
   truncation: '截断日志',
   commit: '推进 HW',
-  deposedShort: '旧 leader',
   remote: (offset) => `远程 ${offset}`,
   fetchesLegend:
     '每一行是拉取、截断或高水位推进的某一帧之后，各副本的日志末端偏移量（LEO）和高水位（HW）。圆圈里是 follower，或者推进高水位的 leader。与上一行不同的偏移量带下划线。选择一行即可转到它的帧。',

@@ -43,8 +43,9 @@ export const liveSandbox = messages('live-sandbox', {
   rollingRestart: 'Rolling restart',
   rollingRestartDescription:
     'Each broker in turn shuts down cleanly, restarts and rejoins the ISR.',
-  needsLeader: 'This happens to a running leader.',
-  needsFollower: 'This happens to a follower in the ISR.',
+  hasNoLeader: 'The partition has no running leader.',
+  needsLeader: 'This broker is not the leader.',
+  needsFollower: 'This broker is not a running follower in the ISR.',
   needsWrites: 'This needs a producer that is writing. Raise its rate first.',
   needsFullIsr: 'This needs every replica to be running and in the ISR.',
   anotherSetting: 'Another setting or version…',
