@@ -38,7 +38,7 @@ test('each tip appears once, at a stop @rest', async ({ simulator, page }) => {
   const callout = page.getByTestId('callout');
   const stepBack = () => page.getByRole('button', { name: 'Back' }).click();
   await simulator.open('#/sandbox');
-  await page.getByRole('button', { name: 'Crash broker 3' }).click();
+  await page.getByRole('button', { name: 'Pause broker 3' }).click();
   await expect(callout).toContainText('hold or drop');
   await page.getByRole('button', { name: 'Close the hint' }).click();
   await expect(callout).toHaveCount(0);

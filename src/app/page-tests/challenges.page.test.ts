@@ -72,7 +72,7 @@ test.each(sampled(COURSE, 12, 2))(
         await expectText('hint', next);
       }
       await choose(/^Try again/);
-      await expectText('verdict', 'Click a broker, a client or the controller');
+      await expectText('verdict', 'Make one or more moves with the controls');
     }
     await attempt(solution);
     await expectText('caption', 'Solved');
@@ -112,7 +112,7 @@ test('a checklist ticks in words too, and each move closes the hint', async () =
   await expectText('checklist', /To do: Broker 2 is out of the ISR.*To do: Broker 2 is back/);
   await choose(/^Show a hint/);
   await choose(/^Show the solution/);
-  await expectText('hint', 'Click broker 2 and pause it');
+  await expectText('hint', 'Pause broker 2, run the clock');
   await attempt([pause(2)]);
   await expectText('checklist', /Done: Broker 2 is out of the ISR.*To do: Broker 2 is back/);
   await expectText('verdict', RIGHT);

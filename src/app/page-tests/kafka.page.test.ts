@@ -221,7 +221,7 @@ test('a timeline that is too long for a playing axis marks the idle time that it
   await byRole('img', '5 s of idle time skipped before frame 1');
 });
 
-test('undo and redo survive a reload, and a new command starts a branch', async () => {
+test('undo and redo survive a reload, and a new command goes on in the next run', async () => {
   await newSandbox();
   await command('produce', { Records: 'a', acks: 'all' });
   await command('crash', { Process: '3' });
@@ -238,14 +238,16 @@ test('undo and redo survive a reload, and a new command starts a branch', async 
   expect(frame()).toBe(last);
   await button(/^Broker 3, crashed/, 'stage');
   await click(button('Undo: crash', byRole('banner')));
+  const { hash } = location;
   await command('pause', { Process: '2' });
-  await expectText('title', 'Branch 1 of Sandbox');
+  await expectText('title', 'Sandbox, Apache Kafka (2)');
+  await expectAbsent('branch-notice');
   await click('more');
   expect(textOf(await find('more-menu'))).not.toContain('Redo');
   await click('more');
-  await click(button('Back to the original run'));
+  await open(hash);
   await expectText('title', SANDBOX);
-  await press('End');
+  await press('Control+Shift+Z');
   expect(frame()).toBe(last);
 });
 
