@@ -3,13 +3,8 @@ import { EMPTY_SCOREBOARD } from '#core/scoreboard';
 import type { BrokerId } from '#core/ids';
 import type { FrameData, PartitionSummary, WholeCluster } from '#worker/protocol/index';
 import { bottomOf, grow, type Box } from '../../../ui/layout/geometry';
-import type { Card } from '../../stage/layout/cards';
-import {
-  cardControlPlaces,
-  CONTROL,
-  controlSize,
-  type ControlPlace,
-} from '../../stage/layout/controls';
+import { cardControlPlaces, type Card } from '../../stage/layout/cards';
+import { CONTROL, controlSize, type ControlPlace } from '../../stage/layout/controls';
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { widthOf, type Text } from '../../stage/layout/labels';
 import type { LinkMark, Wire } from '../../stage/layout/links';

@@ -2,7 +2,7 @@ import type { Selection } from '#core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
 import { cards as t } from '../messages/cards';
-import { CONTROL } from './controls';
+import { CONTROL, type ControlPlace } from './controls';
 import {
   fitted,
   flow,
@@ -244,4 +244,12 @@ function withShape(text: Text, { name, value }: Row): readonly Text[] {
     { ...text, ...name },
     { ...value, size: 14, x: text.x + widthOf(name) + 4, y: text.y },
   ];
+}
+
+export function cardControlPlaces(cards: readonly Card[]): readonly ControlPlace[] {
+  return cards.flatMap(({ name: key, box, controls }) =>
+    key === 'producer' || key === 'controller'
+      ? { key, box: controls ?? box, isFree: controls !== undefined }
+      : [],
+  );
 }

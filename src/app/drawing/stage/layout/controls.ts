@@ -1,7 +1,6 @@
 /** The places that either view keeps free for the page's controls. The controls themselves lie over the picture. */
 import type { ControlledThing } from '#core/control';
 import type { Box, Size } from '../../../ui/layout/geometry';
-import type { Card } from './cards';
 import type { Tweened } from './tween';
 
 /** What the page has controls for. */
@@ -79,12 +78,4 @@ export function rowControlSizes(needs: ControlNeeds, scale: number): readonly Ro
 /** The height of some lines of controls on a card. */
 export function linesHeight(needs: ControlNeeds | null, scale: number, lines: number): number {
   return needs === null ? 0 : lines * (controlSize(needs, scale) + CONTROL.gap);
-}
-
-export function cardControlPlaces(cards: readonly Card[]): readonly ControlPlace[] {
-  return cards.flatMap(({ name: key, box, controls }) =>
-    key === 'producer' || key === 'controller'
-      ? { key, box: controls ?? box, isFree: controls !== undefined }
-      : [],
-  );
 }
