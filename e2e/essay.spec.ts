@@ -137,7 +137,9 @@ test('an action straight after a changed choice opens that design', async ({ pag
       document.querySelector<HTMLElement>('[name="design-minIsr"][value="3"]')?.click();
       button.click();
     });
-  await expect(page.locator('#app').getByTestId('min-isr')).toContainText('3');
+  await expect(page.locator('#app').getByRole('group', { name: 'min.insync.replicas' })).toHaveText(
+    'min ISR 3',
+  );
 });
 
 for (const [path, width] of [
