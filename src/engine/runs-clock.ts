@@ -15,7 +15,10 @@ export function endsFrom(track: TrackHandle): FrameIndex {
   const last = track.frameCount - 1;
   const { nowMs } = track.rows;
   if (isLive(track.commands[step - 1])) {
-    return firstIndex(first, last, (frame) => nowMs[frame] === nowMs[last]);
+    // Live play that was paused before any time had passed adds nothing to the command before it.
+    const followsCommand = step > 1 && !isWait(track.commands[step - 2]);
+    const from = followsCommand ? (track.stepStarts[step - 1] ?? first) : first;
+    return firstIndex(from, last, (frame) => nowMs[frame] === nowMs[last]);
   }
   if (!runsClock(track, step)) return first;
   // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.

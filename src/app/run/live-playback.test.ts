@@ -99,6 +99,23 @@ test('a command in live play takes one change of the run, and the first picture 
   expect(requests.filter((type) => ['trimLive', 'perform'].includes(type))).toEqual(['perform']);
 });
 
+test.each(sampled([0, 1, 2, 3, 5, 8, 13, 21], 2, 1))(
+  'a command after a pause %i paints after another one continues the run',
+  async (paints) => {
+    const { session, player, commands } = await playing(busyKafka(1_000));
+    const runId = session.run?.runId;
+    await pass(3_000);
+    commands.perform({ type: 'configureProducer', client: 'producer', config: { acks: '1' } });
+    while (commands.isPending) await pass(1);
+    await pass(paints * PAINT_MS);
+    player.pause();
+    await pass(500);
+    commands.perform({ type: 'crash', node: 2 });
+    await pass(500);
+    expect([session.run?.runId, session.run?.undo]).toEqual([runId, 'crash']);
+  },
+);
+
 test('a command that is refused in live play ends the run at the moment shown', async () => {
   const { session, player, commands, shownMs } = await playing(busyKafka(1_000));
   await pass(3_000);

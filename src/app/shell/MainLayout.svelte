@@ -216,7 +216,9 @@
 
 {#snippet viewSwitch()}
   <div class="switch" class:space-time={inSpaceTime}>
-    {#if !inSpaceTime && (!stacked.current || debriefing.shown !== null)}<LegendButton />{/if}
+    <!-- The sandbox has enough buttons, so its legend is only in the ⋯ menu. -->
+    {#if !inSpaceTime && !inSandbox && (!stacked.current || debriefing.shown !== null)}<LegendButton
+      />{/if}
     {#if inSandbox && !inSpaceTime}
       <button
         type="button"
@@ -350,7 +352,7 @@
         {:else}
           <Caption
             {isLive}
-            hasLegend={(stacked.current || isNarrowed) && !inSpaceTime}
+            hasLegend={(stacked.current || isNarrowed) && !inSpaceTime && !inSandbox}
             hasPlay={stacked.current && (hasSidePanel || (isLive && pinned === 0))}
             showsLosses={!isLive && tryIt === null && ending.part !== 'challenge'}
             showsInvariants={ending.part !== 'challenge'}

@@ -7,8 +7,7 @@ import { metGoalsOf } from '#engine/story/goals';
 import { stepFrom } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
 import { nextRecordValue } from '#models/common/commands';
-import { basicsOf } from '#models/basics';
-import { KAFKA_FAULTS as faults } from '#models/index';
+import { KAFKA_FAULTS as faults, modelOf } from '#models/index';
 import type { Demonstration } from '../protocol';
 import { HORIZONS_MS, Script } from './script';
 
@@ -53,7 +52,7 @@ function isIdle({ clients }: ClusterView): boolean {
 
 function aimed({ track }: Script, command: Command): Command {
   const name = track.partitionNames[track.partition ?? 0];
-  return (name && basicsOf(track.modelId).partitions?.aimedAt(command, name)) || command;
+  return (name && modelOf(track.modelId).partitions?.aimedAt(command, name)) || command;
 }
 
 function disconnect(script: Script, leader: BrokerId, followers: readonly BrokerId[]): void {

@@ -105,9 +105,9 @@ export class Demonstration {
   /** A wait is live play, so that Undo passes over it and it can be trimmed. */
   private async advanceLive(ms: Ms, latest: number): Promise<boolean> {
     const { session } = this.context;
-    // Undone commands stay with their run, so the clock goes on in a branch.
+    // Undone commands stay with their run, so the clock goes on in another.
     if (session.run?.redo !== null) {
-      const branched = session.branch();
+      const branched = session.branch({ goesOn: true });
       this.departures = session.departures;
       if (!(await branched) || !this.isCurrent(latest)) return false;
     }
