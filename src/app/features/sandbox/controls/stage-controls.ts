@@ -3,7 +3,6 @@ import { MediaQuery } from 'svelte/reactivity';
 import { innerHeight } from 'svelte/reactivity/window';
 import type { ControlKind } from '#core/control';
 import { linkOf, type ClusterView } from '#core/view';
-import { KAFKA_FAULTS } from '#models/index';
 import type { StageControls } from '../../../drawing';
 import type { ControlNeeds } from '../../../drawing/layout';
 import type { RunContext } from '../../../run/context';
@@ -67,9 +66,10 @@ export function stageControls(
         selector.activate({ kind: 'link', from, to }, anchor);
         return;
       }
+      // Not from the table of faults, which would bring every command into the first frame.
       commands.perform(
         faults.length === 0
-          ? KAFKA_FAULTS.disconnection(shown, node, peer).command
+          ? { type: 'disconnect', node, peer, holds: true }
           : { type: 'reconnect', node, peer },
       );
     },
