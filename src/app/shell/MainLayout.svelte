@@ -216,7 +216,7 @@
 
 {#snippet viewSwitch()}
   <div class="switch" class:space-time={inSpaceTime}>
-    <!-- The sandbox has enough buttons, so its legend is only in the ⋯ menu. -->
+    <!-- The sandbox has enough buttons, so its legend is only in the menu. -->
     {#if !inSpaceTime && !inSandbox && (!stacked.current || debriefing.shown !== null)}<LegendButton
       />{/if}
     {#if inSandbox && !inSpaceTime}

@@ -186,9 +186,7 @@ function isHealthy(view: ClusterView): boolean {
   const isLed = ({ brokerId, internals }: ClusterView['brokers'][number]): boolean =>
     internals?.role !== 'leader' || brokerId === view.partition.leader;
   return (
-    isr.length === replicas.length &&
-    establishedLeader(view) !== undefined &&
-    view.brokers.every(isLed)
+    isr.length === replicas.length && establishedLeader(view) !== null && view.brokers.every(isLed)
   );
 }
 
