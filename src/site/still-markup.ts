@@ -14,7 +14,7 @@ export function stillMarkup<Props extends object>(
       .body.replace(/<!--.*?-->| data-testid="[^"]*"/g, '')
       .replace(/<svg [^>]*class="stage.*?<\/svg>/gs, stillStage)
       // Nobody hears the description of a picture that is hidden from screen readers.
-      .replace(/(aria-hidden="true"[^>]*><svg [^>]*) role="img" aria-label="[^"]*"/g, '$1')
+      .replace(/(aria-hidden="true"[^>]*>\s*<svg [^>]*) role="img" aria-label="[^"]*"/g, '$1')
       .replace(/ href="(#\/[^"]*)"/g, (_, hash: string) => ` href="${root}${readableAt(hash)}"`)
   );
 }

@@ -339,7 +339,7 @@
     }
     .text {
       align-content: start;
-      padding: 7px 14px 2px;
+      padding: 5px 14px 1px;
       overflow: visible;
     }
     h2,
@@ -350,7 +350,7 @@
       font-size: var(--text-m);
     }
     .controls {
-      padding: 4px 14px 5px;
+      padding: 4px 14px;
       background: var(--surface);
     }
     .buttons button {

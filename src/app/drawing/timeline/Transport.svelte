@@ -67,7 +67,7 @@
   role="group"
   aria-label={t().controlsName}
 >
-  <span class="play"><PlayButton {player} /></span>
+  <span class="play" class:raised={live === null}><PlayButton {player} /></span>
   <p class="clock" title={clockTooltip}>
     <span class="time" data-testid="clock">{clock}</span>
     <span data-testid="pace">{note}</span>
@@ -144,6 +144,10 @@
     top: 24px;
     left: 6px;
     z-index: 3;
+  }
+  /* A lesson shows only the top of its timeline, and has no names of steps in that corner. */
+  .compact .raised {
+    top: 6px;
   }
   svg {
     width: 24px;
