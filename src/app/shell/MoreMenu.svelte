@@ -38,7 +38,11 @@
   const article = $derived(currentSectionLink(context));
 
   /** The first buttons leave the menu open under their own, until one of them has changed the run or opened a dialog. */
-  const situation = $derived([context.session.generation, dialogs.current?.kind].join());
+  const situation = $derived.by(() => {
+    if (first === undefined || !inSandbox) return '';
+    const { run } = context.session;
+    return [run?.runId, run?.commands.at(-1)?.frame, dialogs.current?.kind].join();
+  });
   let isOpen = $derived.by(() => {
     dependOn(situation);
     return false;
