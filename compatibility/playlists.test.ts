@@ -61,7 +61,7 @@ describe.each(RELEASES_SINCE_0_2)('in $commit', (release) => {
     const text = release.text(file);
     const tab = openTab({ scenarios });
     const { id, problems } = await tab.ask({ type: 'addLesson', text, name: file, keep: true });
-    expect(problems).toBe(0);
+    expect(problems).toEqual([]);
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
     expect(run).toMatchObject({ title, frames });
     const exported = await tab.ask({ type: 'exportLesson', id });

@@ -6,11 +6,10 @@ import { stepsIn } from '#engine/story/step';
 import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
-import { positionOfField } from '#files/json';
 import { links } from '#files/messages/links';
 import { braces } from '#i18n/words';
 import { failedChecks } from '#lessons/check';
-import { invariantProblems, problemsOf } from '#lessons/problems';
+import { invariantProblems } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { FrameLines } from '#simulate/frame-lines';
 import { endStateOf, frameJson, partitionsOf } from '#simulate/run-json';
@@ -19,6 +18,7 @@ import { summaryOf } from '#simulate/summary';
 import { scenarioLoaders } from '#content/scenario-loaders';
 import type { Explained } from '#worker/debrief/explain-run';
 import { startMsOf } from '#worker/frames/frame-answer';
+import { fileProblems } from '#worker/lessons/file-problems';
 import { replayOf } from '#worker/lessons/review';
 import { differs } from '#worker/links/checksum';
 import { raisedValuesOf } from '#worker/runs/raised-values';
@@ -114,11 +114,8 @@ export async function printRun(
 function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
   if ('scenario' in playable) return failedExpectations(playable.scenario, track);
   if (!('lesson' in playable)) return [];
-  return problemsOf(playable.lesson, replayOf(track)).map(({ field, sentence }) => {
-    const position = positionOfField(playable.source.text, field);
-    const where = position === null ? field : `line ${position.line}`;
-    return oneLine(`${playable.label}, ${where}: ${sentence}`);
-  });
+  const { lesson, source, label } = playable;
+  return fileProblems(lesson, track, { text: source.text, label });
 }
 
 function eventLine(track: TrackHandle, { index, event, before, after }: Frame): string {

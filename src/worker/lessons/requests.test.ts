@@ -132,6 +132,15 @@ test('opening the file of a lesson that the library has adds nothing', async () 
   expect(await tab.ask({ type: 'addLesson', text, name, keep: true })).toMatchObject({ id });
 });
 
+test('each problem of a lesson file names the file and its line', async () => {
+  const text = writeLesson({
+    ...template,
+    checks: template.checks.map((check) => ({ ...check, after: 'gone' })),
+  });
+  const added = await openTab().ask({ type: 'addLesson', text, name: 'a.json', keep: false });
+  expect(added.problems[0]).toMatch(/^a\.json, line \d+: .+\.$/);
+});
+
 test('a lesson that the browser does not store lasts as long as the tab', async () => {
   const { tab, store, id } = await browserWithCopy();
   store.failWith = new Error('full');

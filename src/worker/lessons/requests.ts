@@ -11,7 +11,7 @@ import { number } from '#i18n/format';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import type { Cut } from '#lessons/edit';
 import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
-import { breaksOf, problemsOf } from '#lessons/problems';
+import { breaksOf } from '#lessons/problems';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '#lessons/user-lesson';
 import { checkTitle } from '../validation/check-input';
@@ -23,6 +23,7 @@ import { checkFrame } from '../validation/check-frame';
 import { notFound, Rejection, storageFailed } from '../validation/rejection';
 import { scenarioRunId } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
+import { fileProblems } from './file-problems';
 import { lessonFromRun, localizedCopy } from './from-run';
 import { checkVariations } from '../try-it/requests';
 import { tidyGuests } from './guests';
@@ -78,10 +79,11 @@ export async function copyLesson(context: RunContext, { id }: OfLesson): Promise
 export async function addLesson(
   context: RunContext,
   { text, name, keep }: Source & { keep: boolean },
-): Promise<LessonId & { readonly problems: number }> {
+): Promise<LessonId & { readonly problems: readonly string[] }> {
+  const label = name ?? t().theLesson;
   try {
     const lesson = asUserLesson(readAs('lesson', { text, name }), 'lesson');
-    const { length } = problemsOf(lesson, replayOf(await replayLesson(lesson)));
+    const problems = fileProblems(lesson, await replayLesson(lesson), { text, label });
     await checkVariations(lesson);
     const content = writeLesson(lesson);
     const store = context.scenarios.lessonStore;
@@ -94,13 +96,13 @@ export async function addLesson(
     const id = same?.id ?? (keep ? await freeId(context) : GUEST_PREFIX + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
     if (!keep) await tidyGuests(context, id);
-    return { type: 'lessonId', id, problems: length };
+    return { type: 'lessonId', id, problems };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const problem = locate(error, text);
     throw new Rejection({ kind: 'input', field: problem.field }, () => ({
       reason: problem.reason,
-      sentence: problem.sentence(name ?? t().theLesson),
+      sentence: problem.sentence(label),
       advice: files().nothingChanged,
     }));
   }

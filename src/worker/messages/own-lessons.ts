@@ -2,6 +2,8 @@ import { messages, type Value } from '#i18n/messages';
 
 export const ownLessons = messages('own-lessons', {
   theLesson: 'the lesson',
+  problemAtLine: (file: Value, line: Value, problem: Value) => `${file}, line ${line}: ${problem}`,
+  problemInField: (file: Value, field: Value, problem: Value) => `${file}, ${field}: ${problem}`,
   copyTitle: (title: Value) => `${title} (copy)`,
   startName: 'Start',
   startCaption: 'The cluster starts.',

@@ -3,6 +3,8 @@ import type { ownLessons as english } from './own-lessons';
 
 export const ownLessons: Translation<typeof english> = {
   theLesson: '该课程',
+  problemAtLine: (file, line, problem) => `${file} 第 ${line} 行：${problem}`,
+  problemInField: (file, field, problem) => `${file} 的 ${field}：${problem}`,
   copyTitle: (title) => `${title}（副本）`,
   startName: '开始',
   startCaption: '集群启动。',

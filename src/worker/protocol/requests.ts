@@ -250,7 +250,7 @@ export interface SimulatorRequests {
   ownLessons: Call<unknown, OwnLessons>;
   addLesson: Call<
     { text: string; name: string | null; keep: boolean },
-    LessonId & { readonly problems: number }
+    LessonId & { readonly problems: readonly string[] }
   >;
   lessonFromOpenRun: Call<OfRun, LessonId>;
   copyLesson: Call<OfLesson, LessonId>;

@@ -29,7 +29,7 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
     session.attempt(async () => {
       const { id, problems } = await session.request({ type: 'addLesson', text, name, keep: true });
       // The editor shows each problem at its step.
-      if (problems > 0) editing.open(id);
+      if (problems.length > 0) editing.open(id);
       runs.openScenario(id);
     }),
   work: openAllWork,
