@@ -47,6 +47,14 @@ const KAFKA_SETTINGS: Readonly<Record<string, Destination>> = {
   ],
 };
 
+export const KAFKA_NAMES = Object.keys(KAFKA_SETTINGS);
+
+/** Kafka's name for a field that has the same value, or else the field's own. */
+export function kafkaNameOf(field: string): string {
+  const named = KAFKA_NAMES.find((name) => KAFKA_SETTINGS[name] === field);
+  return named ?? matchingName(field, COMMON_SETTINGS) ?? field;
+}
+
 /** Kafka's settings whose fields are in a topic. The other names differ from those of its fields only in separators. */
 const TOPIC_SETTINGS = { ...UNCLEAN, 'num.partitions': 'partitions' };
 
@@ -138,6 +146,14 @@ function move(name: string, from: Level, to: Level, destination: Destination): v
     Object.keys(value).every((one) => fieldOf(old, one) === undefined);
   if (old !== undefined && !merges)
     throw new InputError(path, t().settingGivenTwice(`${to.path}.${field}`));
+  if (from === to && old === undefined) {
+    // The field keeps its place, because a built-in scenario's run id depends on the order.
+    const entries = Object.entries(from.fields);
+    to.fields = Object.fromEntries(
+      entries.map((each) => (each[0] === key ? [field, value] : each)),
+    );
+    return;
+  }
   from.fields = withoutField(from.fields, key);
   to.fields = { ...withoutField(to.fields, field), [field]: merges ? { ...old, ...value } : value };
 }

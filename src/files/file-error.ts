@@ -3,10 +3,10 @@ import { oneLine } from '#i18n/user-text';
 import { checks } from '#input/messages/checks';
 import { files as t } from './messages/files';
 
-/** A position in a text. Both numbers count from 1. */
+/** A position in a text. Both numbers count from 1. Markdown has only lines. */
 export interface Position {
   readonly line: number;
-  readonly column: number;
+  readonly column?: number;
 }
 
 /** Why a file cannot be opened. The field is `file` if the problem is not in a single field. */
@@ -22,9 +22,11 @@ export class FileError extends InputError {
   /** The whole message for a person: the file, the position, the field and the cause. */
   sentence(fileName: string): string {
     const cause = this.describeCause();
-    return this.position === null
-      ? t().cannotOpen(fileName, cause)
-      : t().cannotOpenAt(fileName, this.position.line, this.position.column, cause);
+    if (this.position === null) return t().cannotOpen(fileName, cause);
+    const { line, column } = this.position;
+    return column === undefined
+      ? t().cannotOpenAtLine(fileName, line, cause)
+      : t().cannotOpenAt(fileName, line, column, cause);
   }
 
   /** The field and the cause, as a clause. */

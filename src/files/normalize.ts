@@ -10,7 +10,7 @@ import { likelyName, matchingName } from './names';
 type Shape =
   | { type: 'object' | 'strict_object' | 'loose_object'; entries: Entries }
   | { type: 'array'; item: v.GenericSchema }
-  | { type: 'record'; value: v.GenericSchema }
+  | { type: 'record'; key: v.GenericSchema; value: v.GenericSchema }
   | { type: 'optional' | 'exact_optional' | 'nullable' | 'nullish'; wrapped: v.GenericSchema }
   | { type: 'union'; options: readonly v.GenericSchema[] }
   | { type: 'variant'; key: string; options: readonly v.GenericSchema[] }
@@ -21,7 +21,7 @@ type Shape =
 
 type Entries = Readonly<Record<string, v.GenericSchema>>;
 
-const shapeOf = (schema: v.GenericSchema): Shape => schema as unknown as Shape;
+export const shapeOf = (schema: v.GenericSchema): Shape => schema as unknown as Shape;
 
 /**
  * Rewrites what a person typed into the spelling that a schema expects: keys and enumerated values in any letter case,
@@ -176,7 +176,7 @@ function normalizeVariant(
   return found === undefined ? value : normalize(found.option, value, path);
 }
 
-function choicesOf(schema: v.GenericSchema | undefined): readonly unknown[] {
+export function choicesOf(schema: v.GenericSchema | undefined): readonly unknown[] {
   const shape = schema === undefined ? undefined : shapeOf(schema);
   if (shape?.type === 'literal') return [shape.literal];
   return shape?.type === 'picklist' ? shape.options : [];
@@ -220,7 +220,7 @@ function checkRecordValue(value: unknown, path: string): unknown {
   throw new InputError(path, t().unquotedRecordValue);
 }
 
-function isOptional(schema: v.GenericSchema): boolean {
+export function isOptional(schema: v.GenericSchema): boolean {
   return ['optional', 'exact_optional', 'nullish'].includes(schema.type);
 }
 

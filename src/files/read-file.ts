@@ -12,6 +12,7 @@ import {
 import { fileKinds, KINDS, type Content, type FieldReader, type Kind } from './kinds';
 import { textOfCode } from './link-code';
 import { linkRouteOf, type LinkRoute } from './link-route';
+import { hasLessonBlock, isMarkdown } from './markdown/is-markdown';
 import { files as t } from './messages/files';
 import { foldName } from './names';
 import { fieldOf, withoutField } from './normalize';
@@ -52,17 +53,21 @@ export async function identify(
   checkSize(input.length);
   const decoded = typeof input === 'string' ? input : decodeText(input);
   const link = linkRouteOf(decoded);
-  const text = withoutWrapping(link === null ? decoded : await textOfLink(link));
-  return { kind: kindOf(text), text, name, route: link?.hash ?? null };
+  const carried = link === null ? decoded : await textOfLink(link);
+  const route = link?.hash ?? null;
+  if (isMarkdown(carried, name)) return { kind: 'lesson', text: carried, name, route };
+  const text = withoutWrapping(carried);
+  return { kind: kindOf(text), text, name, route };
 }
 
 /** The kind of file that a text is. Throws FileError. */
 export function kindOf(text: string): string {
+  if (isMarkdown(text, null)) return 'lesson';
   const format = leadingFormat(text);
   return located(text, () => formatOf(format === null ? fieldsOf(text) : { format })).kind;
 }
 
-/** Reads a text that should be of this kind. Throws FileError. */
+/** Reads a JSON text that should be of this kind. lesson-file.ts reads Markdown too. Throws FileError. */
 export function readAs<Of extends Kind>(kind: Of, source: Source): Content<Of> {
   return readWith<unknown>(kind, KINDS[kind].read, source) as Content<Of>;
 }
@@ -101,7 +106,7 @@ export function looksLikeOurs(text: string): boolean {
   const names = ['isrscope-', ...fileKinds().map(({ identifiedBy }) => identifiedBy)];
   const lowerCase = text.toLowerCase();
   const isJson = text.includes('{') && names.some((name) => lowerCase.includes(name));
-  return isJson || linkRouteOf(text) !== null;
+  return isJson || hasLessonBlock(text) || linkRouteOf(text) !== null;
 }
 
 function located<Result>(text: string, read: () => Result): Result {

@@ -15,9 +15,22 @@ import { withPlacement } from './placement-shorthand';
 import { withTopicDefaults } from './topic-shorthand';
 
 /** The configuration in a run file, with the model's defaults for what the file omits. Throws InputError. */
-export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfig {
+export function readConfig(
+  model: ModelDefinition,
+  typed: unknown,
+  base?: ClusterConfig,
+): ClusterConfig {
+  return validate(model.configSchema, completeConfig(model, typed, base), 'config');
+}
+
+/** The same before its validation. `base` has the defaults. */
+export function completeConfig(
+  model: ModelDefinition,
+  typed: unknown,
+  base = model.defaultConfig,
+): unknown {
   const schema = model.configSchema;
-  if (!isObject(typed)) return validate(schema, typed, 'config');
+  if (!isObject(typed)) return typed;
   const isKafka = model.id === kafkaDefinition.id;
   const { config, version } = isKafka ? splitVersion(typed) : { config: typed, version: null };
   const listed = withBrokerList(config);
@@ -29,14 +42,14 @@ export function readConfig(model: ModelDefinition, typed: unknown): ClusterConfi
   // The validation reports malformed brokers.
   const brokers = v.is(commonConfigEntries.brokers, given['brokers'])
     ? given['brokers']
-    : model.defaultConfig.brokers;
+    : base.brokers;
   const defaults = {
-    ...model.defaultConfig,
-    minInsyncReplicas: Math.min(model.defaultConfig.minInsyncReplicas, brokers.length),
-    ...(isKafka ? { kafka: kafkaSettings(brokers.slice(0, BROKERS_MAX), version) } : {}),
+    ...base,
+    minInsyncReplicas: Math.min(base.minInsyncReplicas, brokers.length),
+    ...(isKafka ? { kafka: kafkaSettings(base, brokers.slice(0, BROKERS_MAX), version) } : {}),
   };
   const completed = withTopicDefaults(withBothClientLists(given), { ...defaults, brokers });
-  return validate(schema, withDefaults(schema, completed, defaults), 'config');
+  return withDefaults(schema, completed, defaults);
 }
 
 /** This is not among the defaults, which would give `clients` to a configuration that has none. */
@@ -47,8 +60,8 @@ function withBothClientLists(config: Fields): Fields {
   return { ...config, clients: { ...clients, ...lists } };
 }
 
-function kafkaSettings(brokers: readonly number[], version: string | null) {
-  const settings = settingsOf(kafkaDefinition.defaultConfig);
+function kafkaSettings(base: ClusterConfig, brokers: readonly number[], version: string | null) {
+  const settings = settingsOf(base);
   return {
     ...settings,
     replicas: brokers,

@@ -4,7 +4,10 @@ import { isBlank } from '#input/is-blank';
 /** The title in a file. If it is absent or invisible, the file's name without its extensions; null without either. */
 export function titleOf(given: string | undefined, fileName: string | null): string | null {
   if (given !== undefined && !isBlank(given)) return given;
-  const stem = (fileName ?? '').replace(/(\.(isrscope|playlist|lesson))?\.(jsonc?|txt)$/i, '');
+  const stem = (fileName ?? '').replace(
+    /(\.(isrscope|playlist|lesson))?\.(jsonc?|txt|md|markdown)$/i,
+    '',
+  );
   return isBlank(stem) ? null : stem.trim().slice(0, TITLE_LENGTH_MAX);
 }
 

@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 
 /** What a file picker offers. The reader goes by a file's content, not by its name. */
-export const ACCEPTED_FILES = '.json,.jsonc,.txt,application/json';
+export const ACCEPTED_FILES = '.json,.jsonc,.md,.markdown,.txt,application/json';
 
 /** A file, a pasted text, or a dropped folder. */
 export type Input = File | string | FileSystemEntry;

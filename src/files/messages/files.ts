@@ -5,6 +5,8 @@ export const files = messages('files', {
   cannotOpen: (name: Value, cause: Value) => `Cannot open ${name}: ${cause}.`,
   cannotOpenAt: (name: Value, line: Value, column: Value, cause: Value) =>
     `Cannot open ${name} (line ${line}, column ${column}): ${cause}.`,
+  cannotOpenAtLine: (name: Value, line: Value, cause: Value) =>
+    `Cannot open ${name} (line ${line}): ${cause}.`,
   causeInField: (field: Value, cause: Value) => `at “${field}”, ${cause}`,
   fieldMissing: (field: Value) => `the field “${field}” is missing`,
   pastedText: 'the pasted text',
@@ -22,7 +24,7 @@ export const files = messages('files', {
     `these bytes are not valid ${encoding}. Save the file again as UTF-8`,
   unknownEncoding: 'this text is not in UTF-8, UTF-16 or Windows-1252. Save the file as UTF-8',
   unknownKind:
-    'it is not an isrscope file. A run is a JSON object with “commands”, a lesson is one with “steps”, and a talk is one with “items”',
+    'it is not an isrscope file. A lesson is Markdown with a ```run block. In JSON, a run has “commands”, a lesson has “steps”, and a talk has “items”',
   otherKind: (given: Value, expected: Value) => `the format is “${given}”, not “${expected}”`,
   newerFormat: (format: Value, known: Value) =>
     `“${format}” needs a newer version of isrscope. Update isrscope, or reload its page, and try again. This version reads ${known}`,

@@ -6,6 +6,7 @@ export const files: Translation<typeof english> = {
   cannotOpen: (name, cause) => `无法打开 ${name}：${cause}。`,
   cannotOpenAt: (name, line, column, cause) =>
     `无法打开 ${name}（第 ${line} 行第 ${column} 列）：${cause}。`,
+  cannotOpenAtLine: (name, line, cause) => `无法打开 ${name}（第 ${line} 行）：${cause}。`,
   causeInField: (field, cause) => `在“${field}”处，${cause}`,
   fieldMissing: (field) => `缺少字段“${field}”`,
   pastedText: '粘贴的文本',
@@ -21,7 +22,7 @@ export const files: Translation<typeof english> = {
   invalidInEncoding: (encoding) => `这些字节不是有效的 ${encoding}。请重新保存为 UTF-8`,
   unknownEncoding: '这段文本的编码不是 UTF-8、UTF-16 或 Windows-1252。请将文件另存为 UTF-8',
   unknownKind:
-    '这不是 isrscope 文件。运行是含有“commands”的 JSON 对象，课程含有“steps”，讲座则含有“items”',
+    '这不是 isrscope 文件。课程是带有 ```run 代码块的 Markdown。在 JSON 中，运行含有“commands”，课程含有“steps”，讲座则含有“items”',
   otherKind: (given, expected) => `格式是“${given}”，而不是“${expected}”`,
   newerFormat: (format, known) =>
     `“${format}”需要更新版本的 isrscope。请更新 isrscope 或重新加载页面，然后重试。当前版本可读取 ${known}`,

@@ -10,7 +10,7 @@ import type { Failure } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { notFound, wrongInput } from '../validation/rejection';
 import { writeRunFile } from '../runs/run-file';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import type { RunContext } from '../runs/run-context';
 import { differs } from './checksum';
 import { withLink, type Link } from './read-link';

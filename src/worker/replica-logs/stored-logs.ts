@@ -7,7 +7,7 @@ import { fallBackToMemory } from '../runs/save-run';
 import { compareStored } from '../storage/compare-logs';
 import { readHead } from '../storage/read-stored';
 import type { RunStore } from '../storage/run-store';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import { anyTrouble, StoreProblem } from '../storage/store-problem';
 import { headKey, storedReplicas } from '../storage/stored-format';
 

@@ -17,7 +17,7 @@ import {
   type Puts,
 } from './save-run';
 import { anyTrouble, browserTrouble } from '../storage/store-problem';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import type { TabMessage } from '../tabs/tab-message';
 import type { Role, TabCoordinator } from '../tabs/tabs';
 

@@ -12,7 +12,7 @@ import { capitalized, roundedDuration } from '#i18n/words';
 import type { TrackHandle } from '#engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
 /** The scenario's narration and questions for the steps that a run shares with it. */

@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { Milestone } from '#lessons/scenario';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 
 const SETTLE_IN_0_3: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };
 

@@ -15,7 +15,7 @@ import { type Command, isWait } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
 import type { Verdict } from '../protocol';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
 import { progressOf, startStepOf } from './conclusion';

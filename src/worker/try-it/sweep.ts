@@ -15,7 +15,7 @@ import type { TryChart } from '../protocol';
 import { replayInput } from '../runs/replay';
 import { runCommands } from '../runs/run-commands';
 import { scenarioRun } from '../storage/run';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import { Cancelled } from '../tasks/long-task';
 import { checkConfig } from '../validation/check-input';
 import { failureOf, Rejection } from '../validation/rejection';

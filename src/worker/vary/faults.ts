@@ -3,7 +3,7 @@ import type { FaultKind } from '#core/fault';
 import type { Ms } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 
 /** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */
 export interface Fault extends FaultKind {

@@ -2,7 +2,7 @@ import { isLive, type Command } from '#core/command';
 import { freeTitle } from '#files/title';
 import { originalId, placeOf, renaming, type Merged } from '#files/work-merge';
 import type { RunRepository } from '../runs/run-repository';
-import { sameData } from '../storage/same-data';
+import { sameData } from '#core/same-data';
 import type { CarriedRun } from './entries';
 import { ownRun } from './own-run';
 

@@ -1,5 +1,6 @@
 import { isBundle } from '../bytes/sniff';
 import { linkRouteOf } from '#files/link-route';
+import { hasLessonBlock } from '#files/markdown/is-markdown';
 import { looksLikeOurs } from '#files/read-file';
 
 const HEAD_BYTES = 256 * 1024;
@@ -19,7 +20,7 @@ export async function isLog(input: File | string, isOnLogsPage: boolean): Promis
   if (isBundle(bytes)) return true;
   const head = isText ? input.slice(0, HEAD_BYTES) : new TextDecoder().decode(bytes);
   if (head.trim() === '') return !isText && (isOnLogsPage || LOG_NAME.test(input.name));
-  if (OWN_FORMAT.test(head) || linkRouteOf(head) !== null) return false;
+  if (OWN_FORMAT.test(head) || hasLessonBlock(head) || linkRouteOf(head) !== null) return false;
   if (KAFKA_OUTPUT.test(head)) return true;
   return !looksLikeOurs(head) && (isOnLogsPage || (!isText && LOG_NAME.test(input.name)));
 }

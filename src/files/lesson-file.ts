@@ -1,0 +1,35 @@
+import type { InputError } from '#core/model';
+import type { Scenario } from '#lessons/scenario';
+import type { FileError } from './file-error';
+import { positionOfField } from './json';
+import { isMarkdown } from './markdown/is-markdown';
+import { locate, readAs, type Source } from './read-file';
+
+/** A lesson, and where its parts are in its file. A field is a path as in JSON, such as `steps[2].command`. */
+export interface LessonFile {
+  readonly lesson: Scenario;
+  readonly isMarkdown: boolean;
+  lineOf(field: string): number | null;
+  /** Adds the position in the file to an error about one of the lesson's fields. */
+  locate(error: InputError): FileError;
+}
+
+/** Reads a lesson in JSON or in Markdown, whose reader is loaded only then. Rejects with a FileError. */
+export async function readLessonFile(source: Source): Promise<LessonFile> {
+  const { text, name } = source;
+  if (!isMarkdown(text, name)) {
+    return {
+      lesson: readAs('lesson', source),
+      isMarkdown: false,
+      lineOf: (field) => positionOfField(text, field)?.line ?? null,
+      locate: (error) => locate(error, text),
+    };
+  }
+  const { lesson, lines } = (await import('./markdown/read')).readMarkdown(source);
+  return {
+    lesson,
+    isMarkdown: true,
+    lineOf: (field) => lines.lineOf(field),
+    locate: (error) => lines.locate(error),
+  };
+}

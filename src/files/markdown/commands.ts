@@ -1,0 +1,99 @@
+/** A command as one line. Its syntax follows from its schema, so the table of commands is its only definition. */
+import type { Command } from '#core/command';
+import { InputError } from '#core/model';
+import { validate } from '#input/validate';
+import { anyCommand } from '#models/command-schema';
+import { ALL_COMMANDS, offeredTypes } from '#models/index';
+import type { Fields } from '../json';
+import { normalize } from '../normalize';
+import { completeCommand } from '../run-format';
+import { fieldsOf, usageOf } from './line-shape';
+import { markdownErrors as t } from './messages/markdown-errors';
+import { jsonOf, readLine, takeName } from './read-line';
+import { unknownName } from './unknown-name';
+import { quoted } from './words';
+import { readsBack, writeLine } from './write-line';
+
+/** The two commands that a line calls by another name. */
+const WAITS = new Map([
+  ['advanceClock', 'wait'],
+  ['runUntil', 'wait until'],
+]);
+
+const TYPES = new Map(
+  [...ALL_COMMANDS.keys()].flatMap((type) =>
+    [type, WAITS.get(type) ?? type].map((name) => [name, type]),
+  ),
+);
+
+function nameOf(type: string): string {
+  return WAITS.get(type) ?? type;
+}
+
+/** A command's type, and the fields that a file may leave out. */
+function givenFields(type: string): Fields {
+  return { type, ...(completeCommand({ type }) as Fields) };
+}
+
+/**
+ * The command, with its fields in the order in which they are written. For an unknown one, the error suggests a command
+ * of the model, or one of `otherWords`. Throws InputError.
+ */
+export function readCommand(
+  line: string,
+  modelId: string,
+  otherWords: readonly string[] = [],
+): Command {
+  const fields =
+    jsonOf(line) ?? fieldsOfLine(line, [...offeredTypes(modelId).map(nameOf), ...otherWords]);
+  const command = validate(anyCommand, completeCommand(normalize(anyCommand, fields, '')), '');
+  return inOrderOf(fields, command);
+}
+
+function fieldsOfLine(line: string, offered: readonly string[]): Fields {
+  const words = line.split(/\s+/, 4).map((text) => ({ text, isQuoted: false }));
+  const count = words.length;
+  const [, type = ''] = takeName(words, TYPES) ?? [];
+  const schema = ALL_COMMANDS.get(type)?.schema;
+  if (schema === undefined) throw unknownName('command', words[0]?.text ?? '', offered);
+  let rest = line.replace(new RegExp(`^(\\S+\\s*){${count - words.length}}`), '');
+  if (type === 'advanceClock' && /^for [a-z]/i.test(rest)) throw new InputError('', t().waitFor);
+  // Elsewhere, `2 s` could be two records.
+  if (WAITS.has(type))
+    rest = rest.replace(/^for /, '').replace(/(?<=\d) (?=(ms|s|sec|seconds?|min|minutes?)\b)/g, '');
+  return readLine(schema, rest, { start: nameOf(type), given: givenFields(type), tag: 'type' });
+}
+
+export function writeCommand(command: Command): string {
+  const { type } = command;
+  const schema = ALL_COMMANDS.get(type)?.schema;
+  const line =
+    `${nameOf(type)} ${schema ? writeLine(schema, command, givenFields(type)) : ''}`.trim();
+  return readsBack(command, () => readCommand(line, 'kafka')) ? line : quoted(command);
+}
+
+/** The form of a command's line, such as `crash NODE [keep=…]`. */
+export function commandUsage(type: string): string {
+  const schema = ALL_COMMANDS.get(type)?.schema;
+  return `${nameOf(type)} ${schema ? usageOf(fieldsOf(schema, 'type', givenFields(type))) : ''}`.trim();
+}
+
+/** A value with the keys of its objects in the order of another spelling of it. A validation sorts them. */
+export function inOrderOf<Value>(written: unknown, value: Value): Value {
+  if (
+    typeof value !== 'object' ||
+    value === null ||
+    typeof written !== 'object' ||
+    written === null
+  )
+    return value;
+  const at = (key: string | number): unknown => Reflect.get(written, key);
+  if (Array.isArray(value))
+    return value.map((item: unknown, index) => inOrderOf(at(index), item)) as Value;
+  const keys = [...new Set([...Object.keys(written), ...Object.keys(value)])].filter((key) =>
+    Object.hasOwn(value, key),
+  );
+  return Object.fromEntries(
+    keys.map((key) => [key, inOrderOf(at(key), Reflect.get(value, key))]),
+  ) as Value;
+}

@@ -1,0 +1,181 @@
+/** Reads a lesson in Markdown. It becomes the fields of a lesson file, which the one reader of those then checks. */
+import { InputError } from '#core/model';
+import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
+import { lessonSchema } from '#lessons/lesson-schema';
+import type { Scenario } from '#lessons/scenario';
+import { ALL_COMMANDS, MODELS } from '#models/index';
+import { modelFor } from '../command-types';
+import type { Fields } from '../json';
+import { readLesson } from '../lesson-format';
+import { matchingName } from '../names';
+import { checkSize, type Source } from '../read-file';
+import { markdownErrors as t } from './messages/markdown-errors';
+import { outlineOf, type Outline } from './sections';
+import { BASES, configOf } from './settings';
+import { errorAt, FieldLines } from './source-lines';
+import { stepsOf } from './steps';
+import { partOf, readTryIt } from './try-it';
+import { unknownName } from './unknown-name';
+import { fieldOfNode, readYaml, type Node, type Reading } from './yaml';
+
+const { entries } = lessonSchema;
+const conclusionEntries = entries.conclusion.wrapped.entries;
+
+/** The fields of a lesson file that the front matter has under their own names. */
+export const HEAD_FIELDS = [
+  'title',
+  'summary',
+  'id',
+  'number',
+  'chapter',
+  'level',
+  'keywords',
+  'sources',
+  'covers',
+  'internals',
+  'withholds',
+  'opensAt',
+  // The editor saves what has no place in a step here.
+  'afterEnd',
+  'unplaced',
+  'checks',
+  'breaks',
+] as const;
+
+/** GitHub shows an author and a date, and a lesson has no use for them. */
+const OTHER_FIELDS = ['model', 'base', 'related', 'config', 'author', 'date'] as const;
+const FIELDS = [...HEAD_FIELDS, ...OTHER_FIELDS];
+
+/** Long enough for every timeout at Kafka's defaults. */
+export const CHALLENGE_WAIT_MS = 120_000;
+
+export interface Document {
+  readonly lesson: Scenario;
+  readonly lines: FieldLines;
+  /** The lesson before its validation, with the fields of each object in the order in which they are written. */
+  readonly written: Fields;
+  readonly outline: Outline;
+}
+
+/** Throws FileError. */
+export function readMarkdown({ text, name }: Source): Document {
+  checkSize(text.length, LESSON_BYTES_MAX);
+  const lines = new FieldLines();
+  try {
+    const outline = outlineOf(text);
+    const written = fieldsOf(outline, lines);
+    return { lesson: readLesson(written, name), lines, written, outline };
+  } catch (error) {
+    throw error instanceof InputError ? lines.locate(error) : error;
+  }
+}
+
+function fieldsOf(outline: Outline, lines: FieldLines): Fields {
+  const { frontMatter, sections, takeaway, fences, title } = outline;
+  const head = readYaml(frontMatter, 1);
+  const reading = { modelId: modelIdOf(head, outline), lines };
+  const own = HEAD_FIELDS.flatMap((field) => {
+    const node = partOf(head, field);
+    return node === undefined
+      ? []
+      : [[field, fieldOfNode(entries[field], node, field, reading)] as const];
+  });
+  const config = configIn(head, FIELDS, reading);
+  const story = stepsOf(sections, reading);
+  if (
+    story.steps.length === 0 &&
+    !sections.some(({ heading }) => heading?.label) &&
+    partOf(head, 'base') === undefined
+  )
+    throw errorAt(sections.at(-1)?.line ?? 1, t().noCommands);
+  const fields: Record<string, unknown> = {
+    title,
+    modelId: reading.modelId,
+    config,
+    ...story,
+    ...Object.fromEntries(own),
+  };
+  for (const list of ['checks', 'breaks'] as const) {
+    if (fields[list] !== story[list] && story[list].length > 0)
+      throw errorAt(partOf(head, list)?.line ?? 1, t().givenTwice(list));
+  }
+  const [tryBlock, challenge, related] = [
+    fences.get('try'),
+    fences.get('challenge'),
+    partOf(head, 'related'),
+  ];
+  if (tryBlock !== undefined) {
+    const node = readYaml(tryBlock.lines, tryBlock.line);
+    const settings = partOf(node, 'settings');
+    fields['tryIt'] = {
+      ...readTryIt(node, reading),
+      ...(settings && { config: configIn(settings, ['base'], reading) }),
+    };
+  }
+  if (takeaway ?? challenge ?? related) {
+    if (takeaway !== undefined) lines.add('conclusion.takeaway', takeaway.line);
+    const node = challenge && { ...readYaml(challenge.lines, challenge.line), value: {} };
+    const given =
+      node &&
+      (fieldOfNode(conclusionEntries.challenge, node, 'conclusion.challenge', reading) as Fields);
+    fields['conclusion'] = {
+      takeaway: takeaway?.text ?? '',
+      ...(given && { challenge: { hint: '', success: '', waitMs: CHALLENGE_WAIT_MS, ...given } }),
+      ...(related && {
+        related: fieldOfNode(conclusionEntries.related, related, 'conclusion.related', reading),
+      }),
+    };
+  }
+  return fields;
+}
+
+/** Every field but `otherNames` is a setting. `config` has a whole configuration instead, as a JSON file does. */
+function configIn(node: Node, otherNames: readonly string[], reading: Reading): unknown {
+  const settings = new Map(
+    [...node.parts].filter(([key]) => matchingName(key, otherNames) === undefined),
+  );
+  const whole = partOf(node, 'config');
+  reading.lines.add('config', whole?.line ?? [...settings.values()][0]?.line ?? node.line);
+  if (whole === undefined)
+    return configOf(settings, baseOf(node)?.config, {
+      ...reading,
+      otherNames: otherNames.slice(0, 12),
+    });
+  const [other] = settings.values();
+  if (other !== undefined) throw errorAt(other.line, t().settingBesideConfig);
+  return whole.value;
+}
+
+function baseOf(head: Node) {
+  return BASES.get(choiceIn(head, 'base', [...BASES.keys()]) ?? '');
+}
+
+/** Kafka, unless only MiniKafka has all of the commands. */
+function modelIdOf(head: Node, { sections }: Outline): string {
+  const named = choiceIn(
+    head,
+    'model',
+    MODELS.map(({ id }) => id),
+  );
+  const ofBase = baseOf(head)?.modelId;
+  if (named !== undefined && ofBase !== undefined && named !== ofBase)
+    throw errorAt(partOf(head, 'base')?.line ?? 1, t().baseOfOtherModel);
+  const firstWords = new Set(
+    sections.flatMap(({ run }) =>
+      run.slice(0, 2_000).map(({ text }) => text.split(' ', 1)[0] ?? ''),
+    ),
+  );
+  const types = [...firstWords]
+    .slice(0, 200)
+    .flatMap((word) => matchingName(word, [...ALL_COMMANDS.keys()]) ?? []);
+  return named ?? ofBase ?? modelFor(types);
+}
+
+function choiceIn(head: Node, field: string, choices: readonly string[]): string | undefined {
+  const node = partOf(head, field);
+  if (node === undefined) return undefined;
+  const choice = matchingName(String(node.value), choices);
+  if (choice === undefined)
+    throw errorAt(node.line, unknownName('choice', String(node.value), choices).reason);
+  return choice;
+}

@@ -1,0 +1,213 @@
+/** The settings in the front matter. They are in one list, under Kafka's names where it has them. */
+import { InputError, type ClusterConfig } from '#core/model';
+import { sameData } from '#core/same-data';
+import { whole } from '#input/schemas';
+import { commonConfigEntries } from '#models/common/config';
+import { modelOf } from '#models/index';
+import { initialClients } from '#models/kafka/client-schemas';
+import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
+import { configSchema } from '#models/kafka/config-schema';
+import { kafkaCluster } from '#models/kafka/scenario-config';
+import { KAFKA_NAMES, kafkaNameOf } from '../config-shorthand';
+import { isObject, type Fields } from '../json';
+import { matchingName } from '../names';
+import { fieldOf, readField } from '../normalize';
+import { completeConfig, readConfig } from '../run-config';
+import { isTime } from './line-shape';
+import { markdownErrors as t } from './messages/markdown-errors';
+import { quantityOf, timeText } from './quantity';
+import { errorAt, readingLine } from './source-lines';
+import { unknownName } from './unknown-name';
+import { fieldOfNode, nodeValueOf, type Node, type Reading } from './yaml';
+
+const FIRST = kafkaCluster();
+
+/**
+ * What `base` can name. Without it, a document has the defaults of a new run, which a release may change. These never
+ * change, because links and stored branches depend on the runs of documents that name them.
+ */
+export const BASES: ReadonlyMap<string, { modelId: string; config: ClusterConfig }> = new Map([
+  [
+    'kafka/2',
+    {
+      modelId: 'kafka',
+      config: kafkaCluster({
+        kafka: { autoLeaderRebalance: true, startAtRest: true, orderedConnections: true },
+      }),
+    },
+  ],
+  ['kafka/1', { modelId: 'kafka', config: FIRST }],
+  [
+    'minikafka/1',
+    {
+      modelId: 'minikafka',
+      config: {
+        brokers: [1, 2, 3],
+        minInsyncReplicas: 2,
+        replicaLagMaxOffsets: 0,
+        replicaLagTimeMaxMs: 10_000,
+        replicaFetchMaxBytes: 1_048_576,
+        startMs: 0,
+      },
+    },
+  ],
+]);
+
+const KAFKA = configSchema.entries.kafka.wrapped.entries;
+const COMMON = Object.keys(commonConfigEntries);
+const FACTOR = ['replication.factor', 'default.replication.factor'];
+const CLIENTS = ['producers', 'consumers'] as const;
+
+/** The names of each part of a configuration, by its path. `startMs` is in two, and means the first. */
+const PARTS = new Map<string, readonly string[]>([
+  ['config', COMMON],
+  ['config.kafka', [...Object.keys(KAFKA), ...KAFKA_NAMES, ...FACTOR, 'version']],
+  ['config.kafka.behaviour', Object.keys(KAFKA.behaviour.entries)],
+  ['config.clients', CLIENTS],
+]);
+
+/** Kafka's settings that are modelled but are not settings of the cluster here, with an example of what to write. */
+const ELSEWHERE: readonly (readonly [
+  names: readonly string[],
+  advice: (name: string) => string,
+])[] = [
+  [['acks'], () => t().inRunBlock('produce a acks=1')],
+  [
+    ['retention.ms', 'log.retention.ms', 'log.retention.hours'],
+    () => t().inRunBlock('alterConfig retention.ms 60s'),
+  ],
+  [
+    ['num.partitions', 'partitions', 'topic'],
+    () => t().inFrontMatter('topics: [{name: orders, partitions: 3}]'),
+  ],
+  [['broker.rack'], () => t().inFrontMatter('zones: [a, b, c]')],
+  [Object.keys(PRODUCER_DEFAULTS), (name) => t().inFrontMatter(`producers: app ${name}=…`)],
+  [
+    [...Object.keys(CONSUMER_DEFAULTS), 'client.rack'],
+    (name) => t().inFrontMatter(`consumers: app ${name}=…`),
+  ],
+];
+
+/**
+ * The complete configuration, not yet validated. `otherNames` are the other fields of the front matter. Throws FileError,
+ * or InputError with a path that `reading` knows.
+ */
+export function configOf(
+  settings: ReadonlyMap<string, Node>,
+  base: ClusterConfig | undefined,
+  { otherNames, ...reading }: Reading & { otherNames: readonly string[] },
+): unknown {
+  const isKafka = reading.modelId === 'kafka';
+  const parts = [...PARTS].slice(0, isKafka ? undefined : 1);
+  const kafka: Record<string, unknown> = {};
+  const config: Record<string, unknown> = isKafka ? { kafka } : {};
+  for (const [given, node] of settings) {
+    const key = /^kafka$/i.test(given) ? 'version' : given.replace(/^kafka\./i, '');
+    const candidates = key === given ? parts : parts.slice(1);
+    const [path, names = []] = candidates.find(([, own]) => matchingName(key, own)) ?? [];
+    const name = matchingName(key, names);
+    if (path === undefined || name === undefined) {
+      const known = [...otherNames, ...parts.flatMap(([, own]) => own.map(kafkaNameOf))];
+      throw errorAt(node.line, unknownSetting(given, known, isKafka));
+    }
+    reading.lines.add(`${path}.${name}`, node.line, given);
+    const field = KAFKA_NAMES.includes(name)
+      ? Object.keys(KAFKA).find((each) => kafkaNameOf(each) === name)
+      : undefined;
+    if (field !== undefined) reading.lines.add(`${path}.${field}`, node.line, given);
+    const { value } = node;
+    if (name === 'producers' || name === 'consumers') {
+      const clients = fieldOfNode(initialClients.entries[name], node, `${path}.${name}`, reading);
+      config['clients'] = {
+        producers: [],
+        consumers: [],
+        ...(config['clients'] as Fields),
+        [name]: clients,
+      };
+    } else if (path.endsWith('behaviour')) {
+      kafka['behaviour'] = { ...(kafka['behaviour'] as Fields), [name]: value };
+    } else if (FACTOR.includes(name)) {
+      const brokers = fieldOf(
+        Object.fromEntries([...settings].map(([each, one]) => [each, one.value])),
+        'brokers',
+      );
+      kafka['replicas'] = readingLine(node.line, () => replicasOf(value, brokers ?? 3));
+    } else (path === 'config' ? config : kafka)[name] = settingValue(name, value);
+  }
+  return completeConfig(modelOf(reading.modelId), config, base);
+}
+
+function settingValue(name: string, value: unknown): unknown {
+  if (typeof value !== 'string') return value;
+  if (isTime(name) && quantityOf(value) !== null) return quantityOf(value)?.value;
+  return /^[\w-]+( *, *[\w-]+)+$/.test(value) ? value.split(/ *, */) : value;
+}
+
+function replicasOf(factor: unknown, brokers: unknown): readonly unknown[] {
+  const listed = settingValue('brokers', brokers);
+  const count = readField(whole(1, 100), factor, '');
+  const ids: readonly unknown[] = Array.isArray(listed)
+    ? listed
+    : Array.from({ length: Math.min(100, Number(listed)) }, (_, at) => at + 1);
+  if (count > ids.length) throw new InputError('', t().tooFewBrokers(count));
+  return ids.slice(0, count);
+}
+
+function unknownSetting(given: string, known: readonly string[], isKafka: boolean): string {
+  const [names = [], advice] = ELSEWHERE.find(([own]) => isKafka && matchingName(given, own)) ?? [];
+  return (
+    advice?.(matchingName(given, names) ?? given) ?? unknownName('setting', given, known).reason
+  );
+}
+
+/** The fewest settings that give a configuration, with their base. Null if no base leads to it. */
+export function settingsOf(modelId: string, config: ClusterConfig): Fields | null {
+  const spellings = [...BASES].flatMap(([base, frozen]) => {
+    if (frozen.modelId !== modelId) return [];
+    const from = readConfig(
+      modelOf(modelId),
+      { brokers: config.brokers, ...(modelId === 'kafka' && { kafka: {} }) },
+      frozen.config,
+    );
+    const differences = differencesOf({ ...from, brokers: frozen.config.brokers }, config);
+    return differences === null ? [] : [{ base, ...differences }];
+  });
+  return (
+    spellings.sort((one, other) => Object.keys(one).length - Object.keys(other).length)[0] ?? null
+  );
+}
+
+/** Null if a field would have to be taken out of `from`. */
+function differencesOf(from: Fields, to: Fields, prefix = ''): Fields | null {
+  if (Object.keys(from).some((key) => !(key in to))) return null;
+  const found: Record<string, unknown> = {};
+  for (const [key, value] of Object.entries(to)) {
+    const old = from[key];
+    if (sameData(value, old)) continue;
+    if (isObject(old) && isObject(value)) {
+      const inner = differencesOf(old, value, 'kafka.');
+      if (inner === null) return null;
+      Object.assign(found, inner);
+    } else if (key === 'clients' && isObject(value)) {
+      const used = CLIENTS.filter((name) => !sameData(value[name], []));
+      for (const name of used.length > 0 ? used : CLIENTS)
+        found[name] = nodeValueOf(initialClients.entries[name], value[name], name);
+    } else if (key === 'kafka') return null;
+    else
+      found[COMMON.includes(key) ? prefix + kafkaNameOf(key) : kafkaNameOf(key)] = spelled(
+        key,
+        value,
+      );
+  }
+  return found;
+}
+
+function spelled(key: string, value: unknown): unknown {
+  if (key === 'brokers' && Array.isArray(value) && value.every((id, at) => id === at + 1))
+    return value.length;
+  if (key === 'topics' && Array.isArray(value))
+    return value.map((topic: Fields) =>
+      Object.fromEntries(Object.entries(topic).map(([name, each]) => [kafkaNameOf(name), each])),
+    );
+  return typeof value === 'number' && isTime(key) ? timeText(value) : value;
+}

@@ -1,0 +1,162 @@
+/** A `try` block. It is a Try it in YAML, which names a command by its first words instead of by its position. */
+import type { Command } from '#core/command';
+import { InputError } from '#core/model';
+import { lessonSchema } from '#lessons/lesson-schema';
+import type { Cause, TryIt } from '#lessons/try-it/try-it';
+import { configSchema } from '#models/kafka/config-schema';
+import { commonConfigEntries } from '#models/common/config';
+import { kafkaNameOf } from '../config-shorthand';
+import { isObject, type Fields } from '../json';
+import { matchingName } from '../names';
+import { fieldOf } from '../normalize';
+import { readCommand, writeCommand } from './commands';
+import { lineName } from './line-shape';
+import { markdownErrors as t } from './messages/markdown-errors';
+import { quantityOf, timeText } from './quantity';
+import { readingLine } from './source-lines';
+import { readsBack } from './write-line';
+import { fieldOfNode, nodeValueOf, type Node, type Reading } from './yaml';
+
+const schema = lessonSchema.entries.tryIt.wrapped;
+const RANGE = ['from', 'to', 'step', 'start'] as const;
+/** What a Try it calls each setting, by Kafka's name. */
+const SETTINGS = new Map([
+  ...Object.keys(configSchema.entries.kafka.wrapped.entries).map(
+    (field) => [kafkaNameOf(field), `kafka.${field}`] as const,
+  ),
+  ...Object.keys(commonConfigEntries).map((field) => [kafkaNameOf(field), field] as const),
+]);
+
+/** The node of a field, whichever way its name is spelled. */
+export function partOf(node: Node | undefined, name: string): Node | undefined {
+  return node?.parts.get(matchingName(name, [...node.parts.keys()]) ?? '');
+}
+
+/** The node with other values for some of its fields. Undefined removes one. */
+export function withParts(node: Node, changes: Readonly<Record<string, Node | undefined>>): Node {
+  const kept = [...node.parts].filter(
+    ([key]) => matchingName(key, Object.keys(changes)) === undefined,
+  );
+  const added = Object.entries(changes).flatMap(([key, part]) =>
+    part === undefined ? [] : [[key, part] as const],
+  );
+  return { ...node, parts: new Map([...kept, ...added]) };
+}
+
+/** The fields of the Try it but its configuration. Throws FileError. */
+export function readTryIt(node: Node, reading: Reading): Fields {
+  const read = (part: Node) =>
+    fieldOfNode(schema, { ...part, value: {} }, 'tryIt', reading) as Fields;
+  const controls = ['slider', 'switch'].flatMap((name) => {
+    const control = partOf(node, name);
+    return control === undefined ? [] : [{ name, control, varies: partOf(control, 'varies') }];
+  });
+  const bare = controls.map(({ name, control, varies }) => [
+    name,
+    typeof varies?.value === 'string' ? withParts(control, { varies: undefined }) : control,
+  ]);
+  const tryIt: Record<string, unknown> = {
+    question: '',
+    ...read(withParts(node, { ...Object.fromEntries(bare), settings: undefined })),
+  };
+  const commands = (tryIt['commands'] ?? []) as readonly Command[];
+  for (const { name, control, varies } of controls) {
+    const fields = tryIt[name];
+    if (!isObject(fields)) continue;
+    const units = RANGE.flatMap(
+      (each) => quantityOf(String(fieldOf(control.value, each)))?.unit ?? [],
+    );
+    if (varies !== undefined) reading.lines.add(`tryIt.${name}.varies`, varies.line, 'varies');
+    tryIt[name] = {
+      ...(name === 'slider' && {
+        label: '',
+        unit: units[0] ?? 'count',
+        step: units[0] === 'ms' ? 1_000 : 1,
+      }),
+      ...fields,
+      ...(typeof varies?.value === 'string' && {
+        varies: readingLine(varies.line, () => causeOf(String(varies.value), commands)),
+      }),
+    };
+  }
+  return tryIt;
+}
+
+/** `length of pause 1`, `throttle of reassign` or a setting. `and` joins the first words of several commands. */
+function causeOf(text: string, commands: readonly Command[]): Cause {
+  const [, what, which] = /^(\S+) of (.+)$/.exec(text) ?? [];
+  if (what === undefined || which === undefined) {
+    if (text.includes(' ')) throw new InputError('', t().unknownCause);
+    return {
+      of: 'setting',
+      name: SETTINGS.get(matchingName(text, [...SETTINGS.keys()]) ?? '') ?? text,
+    };
+  }
+  const lines = commands.map((command) => `${writeCommand(command)} `.toLowerCase());
+  const positions = which.split(' and ').flatMap((start) => {
+    const spelled = wholeLine(start);
+    const found = [...lines.keys()].filter((at) =>
+      lines[at]?.startsWith(`${spelled.toLowerCase()} `),
+    );
+    if (found.length === 0) throw new InputError('', t().noSuchCommand(start.slice(0, 40)));
+    return found;
+  });
+  const of = matchingName(what, ['length', 'start', 'count'] as const);
+  if (of !== undefined) return { of, commands: positions };
+  const fields = Object.keys(commands[positions[0] ?? 0] ?? {});
+  const field = what === 'time' ? 'ms' : (fields.find((name) => lineName(name) === what) ?? what);
+  return { of: 'number', commands: positions, field };
+}
+
+/** A command as it is written back, so that `wait 2000ms` finds `wait 2s`. First words that are no command stay. */
+function wholeLine(start: string): string {
+  try {
+    return writeCommand(readCommand(start, 'kafka'));
+  } catch (error) {
+    if (error instanceof InputError) return start;
+    throw error;
+  }
+}
+
+/** The fields of a `try` block but its settings. */
+export function tryItFields({ config: _config, ...tryIt }: TryIt): Fields {
+  const fields = nodeValueOf(schema, tryIt, '') as Fields;
+  const { slider, commands } = tryIt;
+  const { unit, ...range } = fields['slider'] as Fields;
+  const times =
+    slider.unit === 'ms'
+      ? RANGE.flatMap((name) =>
+          slider[name] === undefined ? [] : [[name, timeText(slider[name])]],
+        )
+      : [];
+  return {
+    ...fields,
+    slider: {
+      ...range,
+      varies: causeText(slider.varies, commands),
+      ...Object.fromEntries(times),
+      ...(slider.unit === 'bytesPerSecond' && { unit }),
+    },
+    ...(tryIt.switch && {
+      switch: { ...(fields['switch'] as Fields), varies: causeText(tryIt.switch.varies, commands) },
+    }),
+  };
+}
+
+/** The cause itself if no words name exactly its commands. */
+function causeText(cause: Cause, commands: readonly Command[]): unknown {
+  const spellings = (): readonly string[] => {
+    if (cause.of === 'setting')
+      return [[...SETTINGS].find(([, name]) => name === cause.name)?.[0] ?? cause.name];
+    const what =
+      cause.of !== 'number' ? cause.of : cause.field === 'ms' ? 'time' : lineName(cause.field);
+    const lines = cause.commands.map((at) =>
+      commands[at] === undefined ? '' : writeCommand(commands[at]),
+    );
+    return [2, 1, Infinity].map(
+      (count) =>
+        `${what} of ${[...new Set(lines.map((line) => line.split(' ').slice(0, count).join(' ')))].join(' and ')}`,
+    );
+  };
+  return spellings().find((text) => readsBack(cause, () => causeOf(text, commands))) ?? cause;
+}

@@ -1,0 +1,51 @@
+import { InputError } from '#core/model';
+import { foldName, likelyName, nearestFirst } from '../names';
+import { markdownErrors as t } from './messages/markdown-errors';
+
+/** What people try first, and the names that may be meant. They are suggested, and never applied. */
+const SYNONYMS: readonly (readonly [tried: RegExp, ...names: string[]])[] = [
+  [/^(kill|die|fail)$/, 'crash'],
+  [/^(restart|recover|boot|revive)$/, 'start', 'restartCluster'],
+  [/^stop$/, 'shutdown'],
+  [/^(isolate|partition|cut|block)$/, 'disconnect'],
+  [/^(heal|restore|connect|unblock)$/, 'reconnect'],
+  [/^(freeze|stall|hang|gc)$/, 'pause'],
+  [/^(unpause|unfreeze|wake)$/, 'resume'],
+  [/^(write|publish|put)$/, 'produce'],
+  [/^(consume|fetch)$/, 'fetchFollowers', 'read'],
+  [/^(sleep|advance|tick|run)$/, 'wait'],
+  [/^(assert|check)$/, 'expect'],
+  [/^(set|config|configure)$/, 'alterConfig'],
+  [/^(hw|hwm|commit|committed)$/, 'highWatermark'],
+  [/^leo$/, 'logEndOffset'],
+  [/^epoch$/, 'leaderEpoch'],
+  [/^(log|records)$/, 'values'],
+  [/^(ack|acked|acknowledged)$/, 'acknowledgement', 'outcome'],
+  [/^(newleader|elected|failover)$/, 'election'],
+  [/^(error|rejected)$/, 'rejection', 'outcome'],
+  [/^(quiz|question|prediction)$/, 'predict'],
+  [/^description$/, 'summary'],
+  [/^tags$/, 'keywords'],
+];
+
+const LISTED_MAX = 16;
+
+/** The error for a name that is none of these, with the nearest one, or else with a list. */
+export function unknownName(
+  kind: 'command' | 'option' | 'choice' | 'setting' | 'field' | 'block',
+  given: string,
+  names: readonly string[],
+): InputError {
+  const shown = given.slice(0, 40);
+  const [, ...meant] = SYNONYMS.find(([tried]) => tried.test(foldName(shown))) ?? [];
+  const likely = meant.find((name) => names.includes(name)) ?? likelyName(given, names);
+  const listed =
+    names.length > LISTED_MAX ? [...nearestFirst(given, names).slice(0, 8), '…'] : names;
+  const advice =
+    likely !== undefined
+      ? t().mayMean(likely)
+      : names.length > 0
+        ? t().chooseFrom(listed.join(', '))
+        : t().removeIt;
+  return new InputError('', t()[`${kind}Unknown`](shown, advice));
+}

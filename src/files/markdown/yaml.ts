@@ -1,0 +1,269 @@
+/** The front matter, a Try it and a challenge are YAML, in which a line can stand for a command or a small object. */
+import type * as v from 'valibot';
+import { isMap, isScalar, isSeq, LineCounter, parseDocument, stringify } from 'yaml';
+import { InputError } from '#core/model';
+import type { Command } from '#core/command';
+import { validate } from '#input/validate';
+import { anyCommand } from '#models/command-schema';
+import { DEPTH_MAX, isObject, type Fields } from '../json';
+import { foldName, matchingName } from '../names';
+import { normalize, shapeOf } from '../normalize';
+import { readCommand, writeCommand } from './commands';
+import { alternativesOf, bare, fieldsOf, isTime, lineName } from './line-shape';
+import { markdownErrors as t } from './messages/markdown-errors';
+import { quantityOf, timeText } from './quantity';
+import { readLine, readValidLine } from './read-line';
+import { errorAt, readingLine, type FieldLines, type Line } from './source-lines';
+import { unknownName } from './unknown-name';
+import { quoted } from './words';
+import { readsBack, writeLine } from './write-line';
+
+/** A value of a YAML block, with its line and with those of its parts. */
+export interface Node {
+  readonly line: number;
+  /** As plain data. */
+  readonly value: unknown;
+  readonly parts: ReadonlyMap<string, Node>;
+}
+
+/** These have a sentence or a version, in which a colon, `#` or a last 0 must not mean what it means in YAML. */
+const TEXT_KEYS =
+  /^(title|summary|kafka|version|question|explanation|label|outcomelabel|name|headline|task|hint|success|nudge|transition|text)$/;
+const PAIR = /^( *(?:- +)?)([\w.\\-]+) *(?:[:：=] *|:$)(.*)$/;
+
+/** Throws FileError. `line` is that of the block's start. */
+export function readYaml(lines: readonly Line[], line: number): Node {
+  const counter = new LineCounter();
+  const text = lines.map((each, at) => repaired(each.text, lines[at + 1]?.text ?? '')).join('\n');
+  const lineAt = (offset = 0): number =>
+    (lines[0]?.line ?? line) + counter.linePos(offset).line - 1;
+  const deep = lines.find((each) => / {200}|[[{][[{ ]{60}|(- ){30}/.test(each.text));
+  if (deep !== undefined) throw errorAt(deep.line, t().notYaml);
+  const { contents, errors } = parseDocument(text, {
+    lineCounter: counter,
+    uniqueKeys: false,
+    prettyErrors: false,
+  });
+  if (errors[0] !== undefined)
+    throw errorAt(Math.min(lineAt(errors[0].pos[0]), lines.at(-1)?.line ?? line), t().notYaml);
+  const nodeOf = (yaml: unknown, at: number, depth: number): Node => {
+    const parts = new Map<string, Node>();
+    if (yaml === null || isScalar(yaml)) return { line: at, value: yaml?.value ?? null, parts };
+    if (depth > DEPTH_MAX || !(isMap(yaml) || isSeq(yaml))) throw errorAt(at, t().notYaml);
+    if (isSeq(yaml)) {
+      for (const item of yaml.items) {
+        const start = (item as { range?: number[] }).range?.[0];
+        parts.set(
+          String(parts.size),
+          nodeOf(item, start === undefined ? at : lineAt(start), depth + 1),
+        );
+      }
+      return { line: at, value: [...parts.values()].map(({ value }) => value), parts };
+    }
+    const seen = new Set<string>();
+    for (const { key, value } of yaml.items) {
+      if (!isScalar(key)) throw errorAt(at, t().notYaml);
+      const [name, own] = [String(key.value), lineAt(key.range?.[0])];
+      if (seen.size === seen.add(foldName(name)).size) throw errorAt(own, t().givenTwice(name));
+      parts.set(name, nodeOf(value, own, depth + 1));
+    }
+    return {
+      line: at,
+      value: Object.fromEntries([...parts].map(([name, { value }]) => [name, value])),
+      parts,
+    };
+  };
+  const root = nodeOf(contents, line, 0);
+  if (root.value !== null && !isObject(root.value))
+    throw errorAt(lineAt(contents?.range[0]), t().notYaml);
+  return root;
+}
+
+/** A line as YAML wants it, from how people type it: `key=value`, curly quotes, `*` for a list, a colon in a sentence. */
+function repaired(typed: string, next: string): string {
+  const line = typed.trimEnd().replace(/^( *)\\?[*+•–-] /, '$1- ');
+  const [, start, key = '', rest = ''] = PAIR.exec(line) ?? [];
+  if (start === undefined || rest.startsWith('//')) return line;
+  const name = key.replaceAll('\\', '');
+  const [, inQuotes] = /^(?:[“„]([^“”]*)[”“]|‘[^‘’]*’)$/.exec(rest) ?? [];
+  const isText =
+    TEXT_KEYS.test(name.toLowerCase()) &&
+    !/^($|"([^"\\]|\\.)*"$|'([^']|'')*'$|[|>][+-]?$|[{#])/.test(rest) &&
+    next.search(/\S/) <= start.length;
+  const value = inQuotes ?? (/^‘[^‘’]*’$/.test(rest) ? rest.slice(1, -1) : isText ? rest : null);
+  const plain = /^[[{]/.test(rest) ? rest.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'") : rest;
+  return `${start}${name}: ${value === null ? plain : JSON.stringify(value)}`;
+}
+
+export interface Reading {
+  readonly modelId: string;
+  readonly lines: FieldLines;
+}
+
+/** The value of a node as a lesson file has it at `path`. Throws FileError. */
+export function fieldOfNode(
+  schema: v.GenericSchema,
+  node: Node,
+  path: string,
+  reading: Reading,
+): unknown {
+  const { line, value, parts } = node;
+  reading.lines.add(path, line);
+  const inner = bare(schema);
+  const shape = shapeOf(inner);
+  const isScalarValue = typeof value !== 'object';
+  if (inner === anyCommand && isScalarValue)
+    return readingLine(line, () => readCommand(String(value), reading.modelId));
+  if (shape.type === 'array') {
+    const items = Array.isArray(value)
+      ? [...parts.values()]
+      : value === null
+        ? []
+        : itemsOf(shape.item, node);
+    return items.map((item, at) => fieldOfNode(shape.item, item, `${path}[${at}]`, reading));
+  }
+  if (isLineOf(inner) && isScalarValue)
+    return readingLine(line, () => readLine(inner, String(value), { start: '' }));
+  if ('entries' in shape && isObject(value)) {
+    const fields = fieldsOf(inner, null);
+    const entries = [...parts].map(([key, part]) => {
+      const field = fields.find(({ name }) => matchingName(key, [name, lineName(name)]));
+      if (field === undefined)
+        throw errorAt(
+          part.line,
+          unknownName(
+            'field',
+            key,
+            fields.map(({ name }) => lineName(name)),
+          ).reason,
+        );
+      return [
+        field.name,
+        fieldOfNode(field.schema, part, `${path}.${field.name}`, reading),
+      ] as const;
+    });
+    return Object.fromEntries(entries);
+  }
+  if (shape.type === 'string' && typeof value === 'boolean') return String(value);
+  return shape.type === 'number' && typeof value === 'string'
+    ? (quantityOf(value)?.value ?? value)
+    : value;
+}
+
+/** One item needs no list, and names can be separated by commas. */
+function itemsOf(item: v.GenericSchema, node: Node): readonly Node[] {
+  const isNames = typeof node.value === 'string' && ['string', 'picklist'].includes(item.type);
+  return isNames
+    ? String(node.value)
+        .split(',')
+        .map((name) => ({ ...node, value: name.trim() }))
+    : [node];
+}
+
+function isLineOf(schema: v.GenericSchema): boolean {
+  return 'entries' in shapeOf(schema) || alternativesOf(schema) !== null;
+}
+
+/** The reverse of {@link fieldOfNode}. An object with sentences or with lists of its own stays YAML. */
+export function nodeValueOf(schema: v.GenericSchema, value: unknown, name: string): unknown {
+  const inner = bare(schema);
+  const shape = shapeOf(inner);
+  if (inner === anyCommand) return writeCommand(value as Command);
+  if (shape.type === 'array' && Array.isArray(value))
+    return value.map((item) => nodeValueOf(shape.item, item, name));
+  if (typeof value === 'number' && isTime(name)) return timeText(value);
+  if (!isObject(value) || !isLineOf(inner)) return value;
+  const fields = fieldsOf(inner, null);
+  if (
+    !fields.some((field) => ['label', 'headline', 'question', 'task', 'text'].includes(field.name))
+  ) {
+    const line = writeLine(inner, value);
+    if (
+      line !== '' &&
+      !/^[\w.-]+ *[:=]/.test(line) &&
+      readsBack(value, () => readValidLine(inner, line, ''))
+    )
+      return line;
+  }
+  const entries = Object.entries(value).map(([key, each]) => {
+    const field = fields.find((one) => one.name === key);
+    return field === undefined
+      ? [key, each]
+      : [lineName(key), nodeValueOf(field.schema, each, key)];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The lines of a YAML block. Short lists and objects take one line. */
+export function writeYaml(fields: Fields, indent = ''): readonly string[] {
+  return Object.entries(fields).flatMap(([key, value]) => {
+    const start = `${indent}${/^[\w.-]+$/.test(key) ? key : quoted(key)}:`;
+    const short = inline(value, key);
+    if (short !== null) return `${start} ${short}`;
+    if (!Array.isArray(value)) return [start, ...writeYaml(value as Fields, `${indent}  `)];
+    const items = value.flatMap((item: unknown) => {
+      const [first = '', ...rest] =
+        isObject(item) && inline(item, '') === null
+          ? writeYaml(item, `${indent}    `)
+          : [inline(item, '') ?? quoted(item)];
+      return [`${indent}  - ${first.trimStart()}`, ...rest];
+    });
+    return [start, ...items];
+  });
+}
+
+const LINE_WIDTH = 160;
+
+/** Null for a list or an object that takes several lines. */
+function inline(value: unknown, key: string, isInFlow = false): string | null {
+  if (typeof value === 'string') {
+    const plain = stringify(isInFlow ? [value] : value, {
+      lineWidth: 0,
+      collectionStyle: 'flow',
+      flowCollectionPadding: false,
+    }).trim();
+    const isPlain =
+      plain === (isInFlow ? `[${value}]` : value) &&
+      quoted(value).slice(1, -1) === value.replaceAll('"', '\\"');
+    const isRepaired =
+      (isInFlow ? /[“”„‘’]/ : /^[“„‘].*[”“’]$|^[\w.\\-]+ *[:：=]/).test(value) &&
+      !(TEXT_KEYS.test(key) && /^\w/.test(value));
+    return isPlain && !isRepaired && !value.startsWith('//')
+      ? value
+      : quoted(value).replace(
+          isInFlow ? /[“”„‘’]/g : /$^/,
+          (mark) => `\\u${mark.charCodeAt(0).toString(16)}`,
+        );
+  }
+  if (isObject(value)) return Object.keys(value).length === 0 ? '{}' : null;
+  if (!Array.isArray(value)) return JSON.stringify(value);
+  const isLines =
+    ['commands', 'goal', 'solution', 'moves', 'sources', 'afterEnd'].includes(key) &&
+    value.length > 0;
+  const items = value.map((item) => inline(item, '', true));
+  const text = `[${items.join(', ')}]`;
+  return isLines ||
+    items.includes(null) ||
+    text.length > LINE_WIDTH ||
+    items.some((item) => item?.includes('='))
+    ? null
+    : text;
+}
+
+/** Reads and validates a whole block. Throws FileError, or InputError with a path that `reading` knows. */
+export function readBlock<Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  node: Node,
+  path: string,
+  reading: Reading,
+): Value {
+  try {
+    return validate(
+      schema,
+      normalize(schema, fieldOfNode(schema, node, path, reading), path),
+      path,
+    );
+  } catch (error) {
+    throw error instanceof InputError ? reading.lines.locate(error) : error;
+  }
+}
