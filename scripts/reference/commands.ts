@@ -16,6 +16,8 @@ import {
 
 const TARGET = 'src/models/common/target.ts';
 const CLIENTS = 'src/models/kafka/client-schemas.ts';
+const TIME = 'src/models/kafka/commands/time.ts';
+const AWAITED = 'src/models/kafka/commands/awaited-events.ts';
 
 export function commandsPage(): string {
   const targets = declarationsIn(TARGET)
@@ -69,7 +71,25 @@ function commandBlocks(
       const meaning = definitions.find((each) => each.name === name)?.comment ?? '';
       return `- ${fieldName(name, field)}: ${valuesOf(field)}. ${meaning}`.trimEnd();
     });
-  return [`### ${code(type)}`, comment, fields.join('\n')];
+  return [
+    `### ${code(type)}`,
+    comment,
+    fields.join('\n'),
+    ...(type === 'runUntil' ? conditionBlocks() : []),
+  ];
+}
+
+/** The values of `until.kind`. */
+function conditionBlocks(): readonly string[] {
+  const time = { name: 'time', comment: 'The clock reaches `atMs`.' };
+  return [
+    meanings('Kind', [time, ...membersOf(declaration(TIME, 'STATE_KINDS'))]),
+    'The other kinds wait for an event, and only files can have them. The clock stops right after the message or timer ' +
+      'that caused the event. An event from before the command does not count, even if the previous command stopped ' +
+      'at the same message. With `broker`, only an event about that broker counts. `topic` and `partition` narrow ' +
+      'every kind except `time`, `settled`, `fenced`, `unfenced` and `shutdown`.',
+    meanings('Kind', membersOf(declaration(AWAITED, 'AWAITED_EVENTS'))),
+  ];
 }
 
 /** The fields that a command shares with the clients of a configuration. */

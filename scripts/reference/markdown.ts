@@ -25,7 +25,7 @@ export function count(value: number): string {
 }
 
 /** A table of definitions and their comments. */
-export function meanings(title: string, definitions: readonly Definition[]): string {
+export function meanings(title: string, definitions: readonly Omit<Definition, 'node'>[]): string {
   return table(
     [title, 'Meaning'],
     definitions.map(({ name, comment }) => [code(name), comment]),

@@ -68,6 +68,8 @@ export interface FormContext {
   readonly startMs?: number;
   /** The names of the run's partitions; absent or empty in a run with one. */
   readonly partitions?: readonly string[];
+  /** The command that the form changes; absent for a new one. */
+  readonly original?: object | undefined;
   readonly view: Pick<
     ClusterView,
     'nowMs' | 'messages' | 'timers' | 'zones' | 'quorum' | 'clients'

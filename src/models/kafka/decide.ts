@@ -74,8 +74,10 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     else passTime(sim, (sim.resumedFrom ?? sim.state).nowMs + ms, stopAfter);
   },
   runUntil(sim, command) {
-    if (command.limitMs < 0 || isPast(sim, command)) reject(sim, command.type, null, 'VALUE_ERROR');
-    else runUntil(sim, command);
+    const { type, until, limitMs } = command;
+    const broker = 'broker' in until ? until.broker : undefined;
+    if (limitMs < 0 || isPast(sim, command)) reject(sim, type, null, 'VALUE_ERROR');
+    else if (broker === undefined || isKnown(sim, type, broker)) runUntil(sim, command);
   },
   setTimer(sim, command) {
     const { type, node, timer, ms } = command;

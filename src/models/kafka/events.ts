@@ -222,7 +222,12 @@ export interface RunEnded {
   readonly limitMs: Ms;
   readonly before: RunValues;
   readonly after: RunValues;
-  /** Only in a run with several: the one that changed, or else all that were watched. The values are of the first. */
+  /** The broker that the awaited event was about, if it came and was about one. */
+  readonly broker?: BrokerId;
+  /**
+   * Only in a run with several: the one that changed, or else all that were watched. The values are of the first.
+   * Absent if an awaited event concerns no partition, or came in none of the run's.
+   */
   readonly partitionNames?: readonly string[];
   /** Settled: so long from `toMs` on nothing but routine would follow; else null. */
   readonly quietMs: Ms | null;

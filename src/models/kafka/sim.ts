@@ -50,6 +50,9 @@ import { scopedTo } from './topics/scope';
 /** What routine there is: a frame only when the configuration asks for it. */
 type RoutineName = Extract<KafkaEvent, { type: 'Routine' }>['what'];
 
+/** Hears of an event. `partition` is null unless one of several is in scope, and `party` is as in `Sim.emit`. */
+type Listener = (fact: EventData, partition: PartitionIndex | null, party?: BrokerId) => void;
+
 /**
  * The state while one command is decided, and the only way to change it: the rules read `state`, replace parts of it
  * and tell what happened. A change without an event is seen with the next one.
@@ -63,6 +66,7 @@ export class Sim {
   #bundle: { readonly kind: Content['kind']; message: Message | null } | null = null;
   /** What waits for the last part of a message with several. */
   #afterParts: { readonly partition: PartitionIndex; readonly act: () => void }[] | null = null;
+  #listener: Listener | null = null;
 
   constructor(private readonly turn: StepContext<KafkaState>) {
     this.#state = turn.state;
@@ -353,13 +357,25 @@ export class Sim {
     this.turn.tell({ message: viewOf(message), change, nowMs: this.nowMs });
   }
 
-  /** Tells what happened: a frame. */
-  emit(fact: EventData, why: Why): void {
+  /** Runs `act`, and calls `listener` with each event that it emits. */
+  listening<Result>(listener: Listener, act: () => Result): Result {
+    this.#listener = listener;
+    const result = act();
+    this.#listener = null;
+    return result;
+  }
+
+  /**
+   * Tells what happened: a frame. `party` is a broker that the event is about but has no field for. Only a listener
+   * gets it, because a new field would change the events of stored runs.
+   */
+  emit(fact: EventData, why: Why, party?: BrokerId): void {
     this.turn.write(scopedTo(this.#state, 0));
     const context = this.#isScoped ? { why, partition: this.#state.scope } : { why };
     // In V8, adding a field after a spread is several times slower.
     this.turn.emit(Object.assign({}, fact, context));
     if (fact.type !== 'Routine') this.#facts += 1;
+    this.#listener?.(fact, this.#isScoped ? this.#state.scope : null, party);
   }
 
   /** Tells of routine: no frame unless the configuration asks for it. */

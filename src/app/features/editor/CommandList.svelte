@@ -43,6 +43,7 @@
       produced: frame.produceRequests.total,
       partitions: session.run?.partitions ?? [],
       isWholeCluster: frame.cluster !== undefined,
+      original: changed?.command,
     };
     const values = changed === null ? {} : formValuesOf(lesson.modelId, changed.command, context);
     dialog = { changed, frame: frame.index, context, values };

@@ -2,19 +2,42 @@ import * as v from 'valibot';
 import { CLUSTER_STEP_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '#core/limits';
 import { milliseconds, nodeNamed } from '#i18n/words';
 import * as common from '../../common/commands';
-import { duration, nodeId, signed, text, whole } from '#input/schemas';
-import { defineCommand } from '../../common/command-definition';
+import { brokerId, duration, nodeId, signed, text, whole } from '#input/schemas';
+import { defineCommand, type InputHints } from '../../common/command-definition';
 import { targets } from '../../common/messages/targets';
 import { partitionEntries } from '../../common/target';
 import { kafkaCommands as t } from '../messages/kafka-commands';
+import { runUntilEvent } from '../messages/run-until-event';
+import { AWAITED_KINDS, isAwaitedEvent } from './awaited-events';
 import { partitionInputs } from './target-inputs';
+
+/** The conditions on the cluster's state. The reference shows the comment on each. */
+const STATE_KINDS = [
+  // The controller's ISR differs from the one at the start of the command.
+  'isrChange',
+  // The controller names another leader, or none.
+  'leaderChange',
+  // The leader's high watermark moves.
+  'highWatermark',
+  // Only background traffic would follow.
+  'settled',
+] as const;
+
+const awaitedEvent = v.strictObject({
+  kind: v.picklist(AWAITED_KINDS),
+  broker: v.optional(brokerId),
+});
 
 const runCondition = v.variant('kind', [
   v.strictObject({ kind: v.literal('time'), atMs: signed }),
-  v.strictObject({ kind: v.picklist(['isrChange', 'leaderChange', 'highWatermark', 'settled']) }),
+  v.strictObject({ kind: v.picklist(STATE_KINDS) }),
+  awaitedEvent,
 ]);
 
-/** A time, a change of the registered ISR, leader or high watermark, or a state that only background traffic follows. */
+/**
+ * A time, a change of the registered ISR, leader or high watermark, a state that only background traffic follows, or
+ * an event.
+ */
 export type RunCondition = v.InferOutput<typeof runCondition>;
 
 /** Commands for the virtual clock and its timers. */
@@ -36,6 +59,11 @@ export const TIME_COMMANDS = [
     describe({ until, limitMs }) {
       const limit = milliseconds(limitMs);
       if (until.kind === 'time') return t().runUntilTime(limit);
+      if (isAwaitedEvent(until)) {
+        return until.broker === undefined
+          ? runUntilEvent()[until.kind](limit)
+          : runUntilEvent()[`${until.kind}OfBroker`](until.broker, limit);
+      }
       const sentences = {
         isrChange: t().runUntilIsrChange,
         leaderChange: t().runUntilLeaderChange,
@@ -44,18 +72,8 @@ export const TIME_COMMANDS = [
       };
       return sentences[until.kind](limit);
     },
-    form: ({ view, startMs = 0, partitions }) => ({
-      'until.kind': {
-        label: t().untilLabel,
-        start: 'settled',
-        choices: [
-          { value: 'isrChange', label: t().untilIsrChange },
-          { value: 'leaderChange', label: t().untilLeaderChange },
-          { value: 'highWatermark', label: t().untilHighWatermark },
-          { value: 'settled', label: t().untilSettled },
-          { value: 'time', label: t().untilTime },
-        ],
-      },
+    form: ({ view, startMs = 0, partitions, original }) => ({
+      'until.kind': conditionInput(original),
       'until.atMs': {
         label: t().timeLabel,
         hint: t().timeHint(milliseconds(view.nowMs - startMs)),
@@ -98,6 +116,26 @@ export const TIME_COMMANDS = [
     },
   }),
 ] as const;
+
+/** Only files can wait for an event. The form of such a command has that event as one more choice, with its broker. */
+function conditionInput(original: unknown): InputHints {
+  const choices = [
+    { value: 'isrChange', label: t().untilIsrChange },
+    { value: 'leaderChange', label: t().untilLeaderChange },
+    { value: 'highWatermark', label: t().untilHighWatermark },
+    { value: 'settled', label: t().untilSettled },
+    { value: 'time', label: t().untilTime },
+  ];
+  const input = { label: t().untilLabel, start: 'settled', choices };
+  if (!v.is(v.object({ until: awaitedEvent }), original)) return input;
+  const { until } = original;
+  const written = until.broker === undefined ? until.kind : `${until.kind} ${until.broker}`;
+  return {
+    ...input,
+    choices: [...choices, { value: until.kind, label: runUntilEvent().writtenChoice(written) }],
+    parse: (kind) => ({ until: kind === until.kind ? until : { kind } }),
+  };
+}
 
 /** One choice, such as `1/fetch`, names both a process and its timer. */
 function parseTimer(choice: string): object | string {

@@ -1,6 +1,7 @@
 import { runEnded as ended } from '../messages/run-ended';
+import { isAwaitedEvent } from '../commands/awaited-events';
 import type { RunEnded } from '../events';
-import { braces, paragraph, roundedDuration } from '#i18n/words';
+import { braces, namedPartitions, paragraph, roundedDuration } from '#i18n/words';
 import { targets } from '../../common/messages/targets';
 import { elapsedSentence } from '../../common/narration/events';
 
@@ -17,19 +18,25 @@ export function runEndedSentence(event: RunEnded): string {
 }
 
 /** With several partitions, a sentence about a change names its partition, or says that none of them changed. */
-function about({ until: { kind }, partitionNames = [] }: RunEnded, sentence: string): string {
+function about({ until, partitionNames = [] }: RunEnded, sentence: string): string {
   const [name, ...others] = partitionNames;
-  if (name === undefined || kind === 'time' || kind === 'settled') return sentence;
+  if (name === undefined || until.kind === 'time' || until.kind === 'settled') return sentence;
+  if (isAwaitedEvent(until)) return targets().about(namedPartitions(partitionNames), sentence);
   if (others.length === 0) return targets().about(name, sentence);
   const { noIsrChanged, noLeaderChanged, noHighWatermarkMoved } = ended();
   return {
     isrChange: noIsrChanged,
     leaderChange: noLeaderChanged,
     highWatermark: noHighWatermarkMoved,
-  }[kind];
+  }[until.kind];
 }
 
 function unmetSentence({ until, toMs, after }: RunEnded): string {
+  if (isAwaitedEvent(until)) {
+    return until.broker === undefined
+      ? ended()[`${until.kind}Unmet`]
+      : ended()[`${until.kind}UnmetByBroker`](until.broker);
+  }
   switch (until.kind) {
     case 'time':
       return ended().limitTime(roundedDuration(until.atMs - toMs));
@@ -46,7 +53,13 @@ function unmetSentence({ until, toMs, after }: RunEnded): string {
   }
 }
 
-function metSentence({ until, before, after }: RunEnded): string {
+function metSentence({ until, before, after, broker }: RunEnded): string {
+  if (isAwaitedEvent(until)) {
+    // Every other kind of event is about a broker.
+    return broker === undefined
+      ? ended().rejectionMetWithoutBroker
+      : ended()[`${until.kind}Met`](broker);
+  }
   switch (until.kind) {
     case 'time':
       return ended().metTime;

@@ -22,7 +22,7 @@
 //   those within 2 s.
 
 import type { CommandOf } from '#core/command';
-import { isClientRequest, type BrokerId, type EndPoint, type NodeId, type Offset } from '#core/ids';
+import { isClientRequest, type BrokerId, type NodeId, type Offset } from '#core/ids';
 import { boundaryAt, emptyLog } from '#core/log';
 import type { ControllerMeters } from '#core/controller-view';
 import type { BrokerMeters } from '#core/view';
@@ -112,14 +112,14 @@ function endProcess(sim: Sim, brokerId: BrokerId, process: 'crashed' | 'stopped'
 /** Lets the sender of an undeliverable message notice the failure. */
 export function messageLost(sim: Sim, message: Message): void {
   sim.forEachPart(partsOf(message), (content) => {
-    partLost(sim, message.from, content);
+    partLost(sim, message, content);
   });
   const { content } = message;
   if (content.kind === 'Fetch' || content.kind === 'ListOffsets')
     endInheritedFetch(sim, content.request.follower, content.request.id, 'lost');
 }
 
-function partLost(sim: Sim, from: EndPoint, content: Content): void {
+function partLost(sim: Sim, { from, to }: Message, content: Content): void {
   switch (content.kind) {
     case 'Fetch':
     case 'ListOffsets': {
@@ -140,7 +140,7 @@ function partLost(sim: Sim, from: EndPoint, content: Content): void {
       sim.updateBroker(content.broker, { heartbeatSentMs: null });
       return;
     case 'Produce':
-      abandon(sim, [content]);
+      if (typeof to === 'number') abandon(sim, to, [content]);
       return;
     default:
   }
@@ -195,7 +195,7 @@ export function crash(sim: Sim, node: NodeId, keep: Offset | null): void {
     if (lostFrom !== null && lostFrom < sim.replica(node).disk.log.endOffset)
       truncateReplica(sim, node, { offset: lostFrom, why, cause: 'lostLog' });
   });
-  abandonWaiters(sim, before);
+  abandonWaiters(sim, node, before);
   closeConnections(sim, node);
 }
 
@@ -204,22 +204,22 @@ export function halt(sim: Sim, node: BrokerId, why: Why): void {
   const before = replicasOn(sim.state, node);
   endProcess(sim, node, 'crashed');
   sim.emit({ type: 'NodeChanged', node, change: 'crashed', lostFrom: null, isHalt: true }, why);
-  abandonWaiters(sim, before);
+  abandonWaiters(sim, node, before);
   closeConnections(sim, node);
 }
 
 /** `replicas` are those of a broker, before its process ended. */
-function abandonWaiters(sim: Sim, replicas: readonly ReplicaState[]): void {
+function abandonWaiters(sim: Sim, brokerId: BrokerId, replicas: readonly ReplicaState[]): void {
   sim.forEachPartition((partition) => {
-    abandon(sim, itemsOf(replicas[partition]?.leading?.waiters ?? EMPTY_LIST));
+    abandon(sim, brokerId, itemsOf(replicas[partition]?.leading?.waiters ?? EMPTY_LIST));
   });
 }
 
-function abandon(sim: Sim, waiters: readonly { request: number }[]): void {
+function abandon(sim: Sim, brokerId: BrokerId, waiters: readonly { request: number }[]): void {
   for (const { request } of waiters) {
     // A simulated producer notices the broken connection by itself (PC-8).
     if (isClientRequest(request)) continue;
-    sim.emit({ type: 'ProduceAbandoned', request }, because(RULES.network));
+    sim.emit({ type: 'ProduceAbandoned', request }, because(RULES.network), brokerId);
   }
 }
 
@@ -244,7 +244,7 @@ export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
     { type: 'NodeChanged', node: brokerId, change: 'stopped', lostFrom: null },
     because(isClean ? RULES.shutdownStop : RULES.logDirRepair),
   );
-  abandonWaiters(sim, before);
+  abandonWaiters(sim, brokerId, before);
   closeConnections(sim, brokerId);
 }
 

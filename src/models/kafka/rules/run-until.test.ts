@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { AwaitedKind } from '../commands/awaited-events';
 import type { RunCondition } from '../commands/time';
 import { clock, link, produce, Run } from '../testing/play';
 import { view } from '../view';
@@ -6,7 +7,7 @@ import { messagesIn } from '../in-flight';
 import { textOf } from '#i18n/phrases';
 import { kafka } from '../model';
 
-type Change = Exclude<RunCondition['kind'], 'time'>;
+type Change = Exclude<RunCondition['kind'], 'time' | AwaitedKind>;
 
 const until = (kind: Change, limitMs = 60_000) =>
   ({ type: 'runUntil', until: { kind }, limitMs }) as const;

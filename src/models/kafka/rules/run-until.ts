@@ -3,10 +3,16 @@
 
 import type { CommandOf } from '#core/command';
 import type { RunValues } from '../events';
-import type { Ms, PartitionIndex } from '#core/ids';
+import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
 import { CLUSTER_STEP_MS_MAX } from '#core/limits';
 import { because } from '#core/why';
 import { outcomeDeadlines } from '../clients/run';
+import {
+  AWAITED_EVENTS,
+  isAboutPartition,
+  isAwaitedEvent,
+  type AwaitedEvent,
+} from '../commands/awaited-events';
 import { happenNext } from './clock';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
@@ -36,6 +42,8 @@ export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
     before: valuesOf(start, partition),
   }));
   let changed: (typeof watched)[number] | undefined;
+  let broker: BrokerId | undefined;
+  let namesPartitions = sim.state.layout.partitions.length > 1;
   const lastMs = fromMs + limitMs;
   let end: End;
   let quietMs: Ms | null = null;
@@ -45,6 +53,14 @@ export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
   } else if (until.kind === 'settled') {
     end = settle(sim, lastMs);
     if (end === 'met') quietMs = lookAheadMs(sim.state);
+  } else if (isAwaitedEvent(until)) {
+    const among = watched.map(({ partition }) => partition);
+    const outcome = runToEvent(sim, lastMs, until, among);
+    ({ end, broker } = outcome);
+    changed = watched.find(({ partition }) => partition === outcome.partition);
+    const isNarrowed = watched.length < sim.state.layout.partitions.length;
+    namesPartitions =
+      isAboutPartition(until.kind) && (end === 'met' ? changed !== undefined : isNarrowed);
   } else {
     const hasChanged = CHANGED[until.kind];
     end = runTo(sim, lastMs, () => {
@@ -62,7 +78,7 @@ export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
   const named = (changed === undefined ? watched : [changed]).flatMap(
     (one) => partitions[one.partition]?.name ?? [],
   );
-  const about = partitions.length > 1 && { partitionNames: named };
+  const about = namesPartitions && { partitionNames: named };
   sim.emit(
     {
       type: 'RunEnded',
@@ -74,6 +90,7 @@ export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
       before,
       after,
       quietMs,
+      ...(broker !== undefined && { broker }),
       ...about,
     },
     because(RULES.clock),
@@ -111,6 +128,37 @@ function runTo(sim: Sim, lastMs: Ms, isMet: () => boolean): End {
     if (isMet()) return 'met';
   }
   return 'suspended';
+}
+
+/** What the first matching event was about. */
+interface Match {
+  readonly broker: BrokerId | undefined;
+  readonly partition: PartitionIndex | null;
+}
+
+/**
+ * Runs until a message or timer emits the event. The clock then stops before it can be suspended, so a later part of
+ * the step needs to know nothing of an earlier one.
+ */
+function runToEvent(
+  sim: Sim,
+  lastMs: Ms,
+  { kind, broker }: AwaitedEvent,
+  among: readonly PartitionIndex[],
+): { readonly end: End } & Partial<Match> {
+  let match: Match | undefined;
+  const end = sim.listening(
+    (event, partition, party) => {
+      const named = match === undefined ? AWAITED_EVENTS[kind](event) : null;
+      if (named === null) return;
+      if (partition !== null && isAboutPartition(kind) && !among.includes(partition)) return;
+      const brokers = party === undefined ? named : [...named, party];
+      if (broker === undefined || brokers.includes(broker))
+        match = { broker: broker ?? brokers[0], partition };
+    },
+    () => runTo(sim, lastMs, () => match !== undefined),
+  );
+  return { end, ...match };
 }
 
 /** Runs to the last event before an interval with only background traffic. */

@@ -1,6 +1,7 @@
 import type { Command } from '#core/command';
 import { splitPartitionName } from '#core/partition-name';
 import type { Target } from '../../common/target';
+import { isAboutPartition } from '../commands/awaited-events';
 
 /** The commands that always concern a partition. */
 const OF_PARTITION: ReadonlySet<Command['type']> = new Set([
@@ -34,7 +35,7 @@ export function aimedAt<Aimed extends Command>(command: Aimed, partitionName: st
 }
 
 function concernsPartition(command: Command): boolean {
-  if (command.type === 'runUntil') return !['time', 'settled'].includes(command.until.kind);
+  if (command.type === 'runUntil') return isAboutPartition(command.until.kind);
   if (command.type === 'setTimer') return PARTITION_TIMERS.has(command.timer);
   return OF_PARTITION.has(command.type);
 }

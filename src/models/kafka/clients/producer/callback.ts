@@ -32,17 +32,25 @@ export function acknowledgeRecord(
   );
 }
 
-/** The callback gets an exception. */
+/** The callback gets an exception. `broker` is given if a request to it has failed. */
 export function failRecord(
   sim: Sim,
   name: string,
   index: number,
-  { why, ...failure }: Pick<ClientEventOf<'RecordFailed'>, 'exception' | 'reason'> & { why: Why },
+  {
+    why,
+    broker,
+    ...failure
+  }: Pick<ClientEventOf<'RecordFailed'>, 'exception' | 'reason'> & { why: Why; broker?: BrokerId },
 ): void {
   release(sim, name, index);
   updateRecord(sim, name, index, { state: 'failed', exception: failure.exception });
   updateProducer(sim, name, { lastFailure: index });
   setTally(sim, countFailure(tallyOf(sim)));
   const { id: record, value, brokerError } = recordOf(producerOf(sim, name), index);
-  sim.emit({ type: 'RecordFailed', client: name, record, value, brokerError, ...failure }, why);
+  sim.emit(
+    { type: 'RecordFailed', client: name, record, value, brokerError, ...failure },
+    why,
+    broker,
+  );
 }

@@ -96,7 +96,7 @@ function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): vo
   } else {
     // The producer's own acks value is always valid, which leaves one error that is not retriable.
     const thrown = exception ?? 'InvalidProducerEpochException';
-    failRecord(sim, name, batch.index, { reason: 'error', exception: thrown, why });
+    failRecord(sim, name, batch.index, { reason: 'error', exception: thrown, why, broker });
   }
   // PC-16: the gap is permanent if no earlier batch can still fill it.
   const isGap = error === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && !hasEarlierBatch(producer, batch);
