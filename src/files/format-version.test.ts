@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
+import type { Command } from '#core/command';
 import { kafkaDefaults } from '#models/kafka/defaults';
 import { writeRunFile } from '#worker/runs/run-file';
 import { unstoredRun } from '#worker/links/write-link';
+import { lessonVersionOf, runVersionOf } from './format-version';
 import { writeLesson } from './lesson-format';
 import { readAs } from './read-file';
-import { writePlaylist } from './write-playlist';
+import { CARRYING_FORMATS, writePlaylist } from './write-playlist';
 
 const TOPICS = [{ name: 'orders', minInsyncReplicas: 2, partitions: 3, replicationFactor: 3 }];
 const CLOCK = { type: 'advanceClock', ms: 10 };
@@ -68,6 +70,52 @@ test.each(['replicaList', 'logDirs', 'throttle'] as const)(
     expect(formatOf(writeLesson({ ...lesson, start }))).toBe('isrscope-lesson/2');
   },
 );
+
+test.each(['steps', 'unplaced'])('feedback in %s needs version 5, and is read back', (list) => {
+  const lessonWith = (words: object) => {
+    const question = { ask: '', about: { of: 'leader' }, choices: [{ answer: 2, ...words }] };
+    const item = list === 'steps' ? { command: CLOCK, question } : { question };
+    const start = { label: 'start', text: '' };
+    return readAs('lesson', source({ config: completed({}), start, steps: [], [list]: [item] }));
+  };
+  expect(lessonVersionOf(lessonWith({ ifOnly: 'it is in sync' }))).toBe(1);
+
+  const lesson = lessonWith({ feedback: 'Broker 2 is not in sync.' });
+  const lessonText = writeLesson(lesson);
+  expect(formatOf(lessonText)).toBe('isrscope-lesson/5');
+  expect(readAs('lesson', { text: lessonText, name: null })).toEqual(lesson);
+
+  const playlistText = writePlaylist({ title: 'T', items: [] }, [lessonText]);
+  expect(formatOf(playlistText)).toBe('isrscope-playlist/7');
+  expect(CARRYING_FORMATS).toContain('isrscope-playlist/7');
+  expect(readAs('playlist', { text: playlistText, name: null }).lessons).toEqual([lesson]);
+});
+
+test.each([
+  ...['time', 'isrChange', 'leaderChange', 'highWatermark', 'settled'].map((kind) => ({
+    kind,
+    versions: [1, 1, 3, 3],
+  })),
+  { kind: 'anyOther', versions: [5, 5, 5, 5] },
+])('a run until $kind, wherever it is, needs the versions $versions', ({ kind, versions }) => {
+  const command = { type: 'runUntil', until: { kind }, limitMs: 10 } as Command;
+  const lesson = lessonOf(completed({}), CLOCK);
+  const varies = { of: 'setting', name: 'minInsyncReplicas' } as const;
+  const slider = { label: '', varies, unit: 'count', from: 1, to: 2, step: 1 } as const;
+  const tryIt = {
+    question: '',
+    commands: [command],
+    slider,
+    outcome: 'lost',
+    regions: [],
+  } as const;
+  expect([
+    runVersionOf(lesson.config, [command]),
+    lessonVersionOf({ ...lesson, steps: [{ command }] }),
+    lessonVersionOf({ ...lesson, afterEnd: [command] }),
+    lessonVersionOf({ ...lesson, tryIt }),
+  ]).toEqual(versions);
+});
 
 test('only incomplete settings get ordered connections', () => {
   const read = (config: object) => readAs('run', source({ config, commands: [] })).config;

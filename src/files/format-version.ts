@@ -4,7 +4,7 @@ import { usesClusterFields } from '#lessons/cluster-fields';
 import { usesEndingFields } from '#lessons/ending';
 import type { Scenario } from '#lessons/scenario';
 
-type Version = 1 | 2 | 3 | 4;
+type Version = 1 | 2 | 3 | 4 | 5;
 
 /** The fields of commands and of clients that version 2 added. */
 const NEWER_FIELDS = ['topic', 'partition', 'key', 'keys', 'throttle'];
@@ -26,12 +26,16 @@ const NEWER_COMMANDS: readonly Command['type'][] = [
   'verifyReassignment',
 ];
 
+/** The conditions of `runUntil` that versions 1 to 4 have. */
+const OLDER_CONDITIONS = ['time', 'isrChange', 'leaderChange', 'highWatermark', 'settled'];
+
 /**
  * The oldest version of a run file, a lesson file or a stored run that can hold this run, so that older releases open
  * it if they can replay it. Version 2 added several partitions, log directories, follower reads and throttles.
- * Version 3 added outages that hold messages, and version 4 ordered connections.
+ * Version 3 added outages that hold messages, version 4 ordered connections, and version 5 more conditions of `runUntil`.
  */
 export function runVersionOf(config: ClusterConfig, commands: readonly Command[]): Version {
+  if (commands.some(hasNewerCondition)) return 5;
   if (namesConnectionOrder(config)) return 4;
   if (commands.some((command) => 'holds' in command)) return 3;
   const { producers = [], consumers = [] } = 'clients' in config ? config.clients : {};
@@ -43,14 +47,24 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
 }
 
 export function lessonVersionOf(lesson: Scenario): Version {
-  if ([lesson.config, lesson.tryIt?.config].some(namesConnectionOrder)) return 4;
-  if (lesson.tryIt !== undefined || usesEndingFields(lesson)) return 3;
-  const { config, steps } = lesson;
-  const version = runVersionOf(
-    config,
-    steps.map(({ command }) => command),
-  );
+  const { config, steps, afterEnd = [], tryIt } = lesson;
+  const commands = steps.map(({ command }) => command);
+  const allCommands = [...commands, ...afterEnd, ...(tryIt?.commands ?? [])];
+  if (hasFeedback(lesson) || allCommands.some(hasNewerCondition)) return 5;
+  if ([config, tryIt?.config].some(namesConnectionOrder)) return 4;
+  if (tryIt !== undefined || usesEndingFields(lesson)) return 3;
+  const version = runVersionOf(config, commands);
   return version === 1 && usesClusterFields(lesson) ? 2 : version;
+}
+
+function hasFeedback({ steps, unplaced = [] }: Scenario): boolean {
+  return [...steps, ...unplaced]
+    .flatMap(({ question }) => question?.choices ?? [])
+    .some(({ feedback }) => feedback !== undefined);
+}
+
+function hasNewerCondition(command: Command): boolean {
+  return command.type === 'runUntil' && !OLDER_CONDITIONS.includes(command.until.kind);
 }
 
 function namesConnectionOrder(config: ClusterConfig | undefined): boolean {

@@ -20,19 +20,19 @@ export type FieldReader<Result> = (
  */
 export const KINDS = {
   run: {
-    versions: [1, 2, 3, 4],
+    versions: [1, 2, 3, 4, 5],
     identifiedBy: 'commands',
     bytesMax: RUN_FILE_BYTES_MAX,
     read: readRun,
   },
   playlist: {
-    versions: [1, 2, 3, 4, 5, 6],
+    versions: [1, 2, 3, 4, 5, 6, 7],
     identifiedBy: 'items',
     bytesMax: PLAYLIST_BYTES_MAX,
     read: readPlaylistFields,
   },
   lesson: {
-    versions: [1, 2, 3, 4],
+    versions: [1, 2, 3, 4, 5],
     identifiedBy: 'steps',
     bytesMax: LESSON_BYTES_MAX,
     read: readLesson,

@@ -211,7 +211,7 @@ describe('an error gives the position and the cause', () => {
       '"__proto__":{},"startMs"',
       'there is no such field. The fields here are brokers',
     ],
-    ['run/1', 'run/5', '“isrscope-run/5” needs a newer version of isrscope'],
+    ['run/1', 'run/6', '“isrscope-run/6” needs a newer version of isrscope'],
     ['null', '['.repeat(100_000), 'nested more than 32 levels'],
   ])('case %#: %j', async (from, to, message) => {
     expect(await messageFor(changed(from, to))).toContain(message);

@@ -12,6 +12,8 @@ const FORMAT_WITH_PARTITIONS = 'isrscope-playlist/4';
 export const FORMAT_WITH_PICTURES = 'isrscope-playlist/5';
 /** The format of a playlist that carries a lesson of version 4, or has a decision. */
 export const FORMAT_WITH_DECISIONS = 'isrscope-playlist/6';
+/** The format of a playlist that carries a lesson of version 5. */
+const FORMAT_WITH_FEEDBACK = 'isrscope-playlist/7';
 
 /** The formats that may carry lessons. */
 export const CARRYING_FORMATS = [
@@ -20,6 +22,7 @@ export const CARRYING_FORMATS = [
   FORMAT_WITH_PARTITIONS,
   FORMAT_WITH_PICTURES,
   FORMAT_WITH_DECISIONS,
+  FORMAT_WITH_FEEDBACK,
 ];
 
 /**
@@ -41,6 +44,7 @@ function formatOf(items: readonly PlaylistItem[], lessons: readonly string[]): s
   const versions = lessons.map(
     (lesson) => /^\{\s*"format": "isrscope-lesson\/(\d+)"/.exec(lesson)?.[1],
   );
+  if (versions.includes('5')) return FORMAT_WITH_FEEDBACK;
   if (versions.includes('4') || items.filter(isSlide).some(({ slide }) => slide === 'decision'))
     return FORMAT_WITH_DECISIONS;
   if (versions.includes('3') || items.filter(isSlide).some(hasMoreThanText))

@@ -9,6 +9,8 @@ export interface BeatTexts {
     readonly ask: string;
     /** For each choice in its order; null where the scenario says nothing. */
     readonly ifOnly: readonly (string | null)[];
+    /** Whole sentences, in the same order. */
+    readonly feedback?: readonly (string | null)[];
   };
 }
 

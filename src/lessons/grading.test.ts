@@ -20,8 +20,8 @@ describe('gradeQuestions', () => {
   it('finds the choice that the model confirms, with words and the belief it corrects', () => {
     expect(gradeQuestions(template, question, frames)).toEqual({
       choices: [
-        { answer: [1, 2], label: '{1, 2}', ifOnly: null },
-        { answer: [2], label: '{2}', ifOnly: 'the leader were no member' },
+        { answer: [1, 2], label: '{1, 2}', ifOnly: null, feedback: null },
+        { answer: [2], label: '{2}', ifOnly: 'the leader were no member', feedback: null },
       ],
       right: 0,
       corrects: 'M17',
@@ -38,6 +38,15 @@ describe('gradeQuestions', () => {
       );
       expect(judged.choices.map(({ answer }) => answer)).toEqual([1, 2, 10, 'none']);
     }
+  });
+
+  it('keeps the feedback of a choice', () => {
+    const choices = [{ answer: [2], feedback: 'The leader is a member.' }, { answer: [1, 2] }];
+    const graded = gradeQuestions(template, { ...question, choices }, frames);
+    expect(graded.choices.map(({ feedback }) => feedback)).toEqual([
+      null,
+      'The leader is a member.',
+    ]);
   });
 
   it('throws when no choice is right', () => {

@@ -21,6 +21,7 @@ interface JudgedChoice {
   readonly answer: ProbeValue;
   readonly label: string;
   readonly ifOnly: string | null;
+  readonly feedback: string | null;
 }
 
 /** {@link grading}, as it is handed on: it comes with the content, not with the program. */
@@ -40,10 +41,11 @@ export function gradeQuestions(
   const right = choices.findIndex(({ answer }) => sameValue(answer, value));
   if (right === -1) throw new Error(`no choice of “${ask}” is ${JSON.stringify(value)}`);
   return {
-    choices: choices.map(({ answer, ifOnly }) => ({
+    choices: choices.map(({ answer, ifOnly, feedback }) => ({
       answer,
       label: labelOf(about, answer),
       ifOnly: ifOnly ?? null,
+      feedback: feedback ?? null,
     })),
     right,
     corrects: corrects ?? null,
@@ -61,6 +63,14 @@ export function rightChoiceOf(
   if (framesIn(frames, partitionNamedBy(about)).length === 0) return -1;
   const value = probeStep(about, frames, stepOf);
   return choices.findIndex(({ answer }) => sameValue(answer, value));
+}
+
+/** The sentence that a learner reads after wrongly guessing a choice; null if its author wrote none. */
+export function feedbackOf({
+  feedback = null,
+  ifOnly = null,
+}: Partial<JudgedChoice>): string | null {
+  return feedback ?? (ifOnly === null ? null : t().assumes(ifOnly));
 }
 
 /** Numbers ascend and stand before words, lists go member by member; no language or locale has a say. */

@@ -50,6 +50,7 @@ test('the published JSON Schema is current', async () => {
       'isrscope-lesson/2',
       'isrscope-lesson/3',
       'isrscope-lesson/4',
+      'isrscope-lesson/5',
     ]),
     ...lessonEntries(v.any()),
   });

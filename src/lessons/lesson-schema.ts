@@ -115,7 +115,10 @@ const question = v.strictObject({
   ask: prose,
   corrects: optional(v.picklist(MISCONCEPTION_IDS)),
   about: probe,
-  choices: list(v.strictObject({ answer: probeValue, ifOnly: optional(prose) }), CHOICES_MAX),
+  choices: list(
+    v.strictObject({ answer: probeValue, ifOnly: optional(prose), feedback: optional(prose) }),
+    CHOICES_MAX,
+  ),
 });
 
 const JMX_NAMES = MODELS.flatMap(({ metrics }) => jmxNamesOf(metrics));

@@ -51,7 +51,14 @@ export function localizeScenario({ id, title, summary, start }: Scenario): Local
       if (said === undefined) return question;
       const choices = question.choices.map((choice, at) => {
         const ifOnly = said.ifOnly[at] ?? null;
-        return ifOnly === null ? choice : { ...choice, ifOnly };
+        const feedback = said.feedback?.[at] ?? null;
+        if (ifOnly === null && feedback === null) return choice;
+        // Both English texts go, or an English `feedback` would hide a translated `ifOnly`.
+        return {
+          answer: choice.answer,
+          ...(ifOnly !== null && { ifOnly }),
+          ...(feedback !== null && { feedback }),
+        };
       });
       return { ...question, ask: said.ask, choices };
     },

@@ -209,7 +209,10 @@ export interface Question<Label extends string = string> {
   readonly corrects?: MisconceptionId;
   /** The value that the model computes after the command. The choice with that `answer` is right. */
   readonly about: Probe<Label>;
-  /** `ifOnly` is the false assumption behind a wrong choice, as a plain clause that follows “Your guess assumes that”. */
+  /**
+   * After a wrong guess, the learner reads its `feedback`, which is a whole sentence. Without one, `ifOnly` is the false
+   * assumption behind the choice, as a plain clause that follows “Your guess assumes that”.
+   */
   readonly choices: readonly Choice[];
 }
 
@@ -217,6 +220,7 @@ export interface Question<Label extends string = string> {
 interface Choice {
   readonly answer: ProbeValue;
   readonly ifOnly?: string;
+  readonly feedback?: string;
 }
 
 /** Something that can be read off a step. */

@@ -104,6 +104,32 @@ test('a step gets a subject, which can be undone and is exported', async () => {
   });
 });
 
+test('the assumption of a wrong choice becomes its feedback only when the author types', async () => {
+  const wrong = { answer: 2, ifOnly: 'the leader changes' };
+  const step = {
+    command: { type: 'produce', acks: '1', values: ['a'] },
+    beat: { label: 'write', text: 'Broker 1 still leads.' },
+    question: { ask: 'Who leads?', about: { of: 'leader' }, choices: [{ answer: 1 }, wrong] },
+  };
+  const lesson = { modelId: 'minikafka', start: { label: 'start', text: '' }, steps: [step] };
+  const feedback = () => field('Feedback for a learner who guesses “2” (optional)', 'editor');
+  const saved = async () => savedFile(button('Download as a file', 'editor'));
+  await open('#/library');
+  await upload(field('Open a file'), 'own.lesson.json', JSON.stringify(lesson));
+  await expectText('title', 'own');
+  await more('Edit lesson');
+  await press('End');
+  expect(await valueOf(feedback())).toBe('Your guess assumes that the leader changes.');
+  await edit('Details');
+  expect(await saved()).toContain(JSON.stringify(wrong));
+  await edit('Steps');
+  await fill(feedback(), 'A write elects nobody.');
+  await edit('Details');
+  const file = await saved();
+  expect(file).toContain('isrscope-lesson/5');
+  expect(file).toContain('{"answer":2,"feedback":"A write elects nobody."}');
+});
+
 test('the text of a lesson file stays text', async () => {
   const markup = '<u>x</u>';
   const beat = { name: markup, text: `${markup} --> & more.` };

@@ -1,7 +1,8 @@
-import { messages } from '#i18n/messages';
+import { messages, type Value } from '#i18n/messages';
 
-/** Labels for the answer choices that are not numbers, sets or error names. */
+/** The sentence around a choice's `ifOnly`, and labels for the choices that are not numbers, sets or error names. */
 export const grading = messages('grading', {
+  assumes: (assumption: Value) => `Your guess assumes that ${assumption}.`,
   nothing: 'nothing',
   noLeader: 'no leader',
   noError: 'no error',

@@ -3,6 +3,7 @@ import type { Translation } from '#i18n/messages';
 
 /** grading.ts in Chinese. */
 export const grading: Translation<typeof english> = {
+  assumes: (assumption) => `你的猜测假定：${assumption}。`,
   nothing: '什么都没有',
   noLeader: '没有 leader',
   noError: '没有错误',

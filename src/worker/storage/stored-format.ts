@@ -24,7 +24,7 @@ import type { Run } from './run';
  *
  * A head has the oldest version that can hold its run. This is the newest that can be read.
  */
-export const STORE_VERSION = 4;
+export const STORE_VERSION = 5;
 
 /** Commands or batches under one key. */
 export const SEGMENT_SIZE = 256;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { withQuestion } from '#lessons/edit';
+  import { feedbackOf } from '#lessons/grading';
   import { CHOICES_MAX, LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import type { ProbeValue, Question } from '#lessons/scenario';
   import ChoicePicker from './ChoicePicker.svelte';
@@ -17,10 +18,12 @@
     editor.type(`${step} ${field}`, withQuestion(editor.lesson, step, { ...question, ...changes }));
   }
 
-  function typeFeedback(index: number, ifOnly: string): void {
+  /** The typed sentence replaces an `ifOnly`, whose whole sentence can be longer than the limit. */
+  function typeFeedback(index: number, typed: string): void {
+    const feedback = typed.slice(0, LESSON_TEXT_MAX);
     const choices = question.choices.map((choice, at) => {
       if (at !== index) return choice;
-      return ifOnly === '' ? { answer: choice.answer } : { ...choice, ifOnly };
+      return { answer: choice.answer, ...(feedback !== '' && { feedback }) };
     });
     type(`choice ${index}`, { choices });
   }
@@ -63,7 +66,7 @@
             aria-label={t().feedbackLabel(label)}
             placeholder={t().feedbackPlaceholder}
             maxlength={LESSON_TEXT_MAX}
-            bind:value={() => choice.ifOnly ?? '', typeFeedback.bind(null, index)}
+            bind:value={() => feedbackOf(choice) ?? '', typeFeedback.bind(null, index)}
           />
           {#if question.choices.length > CHOICES_MIN}
             <button

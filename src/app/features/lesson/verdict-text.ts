@@ -1,11 +1,11 @@
 import { firstSentence } from '#i18n/words';
-import { labelOf } from '#lessons/grading';
+import { feedbackOf, labelOf } from '#lessons/grading';
 import { sameValue } from '#lessons/probe';
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
 import { lesson as t } from './messages/lesson';
 
-/** What is said once an answer has been played: the guess, the answer, and the assumption behind a wrong guess or else what has happened. */
+/** What is said once an answer has been played: the guess, the answer, and the feedback on a wrong guess or else what has happened. */
 export function verdictText(
   { about, choices, right }: Pick<QuestionInfo, 'about' | 'choices' | 'right'>,
   guess: ProbeValue,
@@ -15,11 +15,11 @@ export function verdictText(
     about.of === 'leader' && typeof value === 'number' ? t().broker(value) : labelOf(about, value);
   const choice = choices.findIndex(({ answer }) => sameValue(answer, guess));
   const isRight = choice === right;
-  const ifOnly = isRight ? null : (choices[choice]?.ifOnly ?? null);
+  const feedback = isRight ? null : feedbackOf(choices[choice] ?? {});
   return {
     isRight,
     headline: (isRight ? t().correct : t().incorrect)(named(guess)),
     correction: isRight ? '' : t().answer(named(choices[right]?.answer ?? '')),
-    reason: ifOnly === null ? firstSentence(caption) : t().assumes(ifOnly),
+    reason: feedback ?? firstSentence(caption),
   };
 }

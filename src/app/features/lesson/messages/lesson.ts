@@ -31,7 +31,6 @@ export const lesson = messages('lesson', {
   explainButton: 'Explain this step',
   incorrect: (guess: Value) => `✗ Your guess: ${guess}.`,
   answer: (answer: Value) => `Answer: ${answer}.`,
-  assumes: (assumption: Value) => `Your guess assumes that ${assumption}.`,
   broker: (id: Value) => `broker ${id}`,
   leftOut: '✗ Not in your guess',
 });

@@ -30,7 +30,6 @@ export const lesson: Translation<typeof english> = {
   explainButton: '解释这一步',
   incorrect: (guess) => `✗ 你的猜测：${guess}。`,
   answer: (answer) => `答案：${answer}。`,
-  assumes: (assumption) => `你的猜测假定：${assumption}。`,
   broker: (id) => `broker ${id}`,
   leftOut: '✗ 你漏选了',
 };

@@ -1,0 +1,32 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { readAs } from '#files/read-file';
+import { choose, ENGLISH } from '#i18n/messages';
+import { localizedCopy } from './from-run';
+
+test('a copy has the translated feedback of each choice, and no English that would hide it', () => {
+  const choices = [
+    { answer: 1, feedback: 'One.' },
+    { answer: 2, feedback: 'Two.' },
+    { answer: 3, ifOnly: 'three' },
+    { answer: 4, feedback: 'Four.' },
+  ];
+  const step = {
+    command: { type: 'advanceClock', ms: 10 },
+    beat: { label: 'later', text: '' },
+    question: { ask: 'Who leads?', about: { of: 'leader' }, choices },
+  };
+  const text = JSON.stringify({ id: 'own', start: { label: 'start', text: '' }, steps: [step] });
+  const lesson = readAs('lesson', { text, name: null });
+  const question = { ask: '谁？', ifOnly: [null, '二'], feedback: ['一。', null, '三。'] };
+  const own = { title: '', summary: '', beats: { later: { name: '', text: '', question } } };
+  choose({ ...ENGLISH, lessons: { chapters: {}, exercises: {}, scenarios: { own } } });
+  onTestFinished(() => {
+    choose(ENGLISH);
+  });
+  expect(localizedCopy(lesson).steps[0]?.question?.choices).toEqual([
+    { answer: 1, feedback: '一。' },
+    { answer: 2, ifOnly: '二' },
+    { answer: 3, feedback: '三。' },
+    { answer: 4, feedback: 'Four.' },
+  ]);
+});
