@@ -2,10 +2,9 @@ import { incidentSchema } from '#tools/logs/incident/schema';
 import { fileKinds } from '#files/kinds';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
 import { code, codeList, count, meanings, page, table } from './markdown';
-import { fieldTable, schemaAt, type Schema } from './schema';
-import { declaration, membersOf, variantsOf } from './source';
+import { fieldTable, schemaAt, variantTable, type Schema } from './schema';
+import { declaration, itemCommentsOf, membersOf } from './source';
 
-const SCENARIO = 'src/lessons/scenario.ts';
 const PLAYLIST = 'src/lessons/playlist.ts';
 const WORK = 'src/files/work-format.ts';
 const INCIDENT = 'src/tools/logs/incident/schema.ts';
@@ -37,64 +36,70 @@ export function filesPage(): string {
   ]);
 }
 
-/** lesson-schema.test.ts checks that the schema and the types with the comments have the same fields. */
+/** Describes the schemas that one file in src/lessons declares. */
+function schemasIn(file: string) {
+  const declared = (name: string) => declaration(`src/lessons/${file}.ts`, name);
+  return {
+    comment: (name: string) => declared(name).comment,
+    members: (name: string) => membersOf(declared(name)),
+    fields: (schema: Schema, ...names: readonly string[]) =>
+      fieldTable(schema, names.map(declared).flatMap(membersOf)),
+    variant: (title: string, schema: Schema, name: string) => [
+      declared(name).comment,
+      variantTable(title, schema, itemCommentsOf(declared(name))),
+    ],
+  };
+}
+
 function lessonBlocks(): readonly string[] {
-  const fields = (schema: Schema, ...types: readonly string[]) =>
-    fieldTable(
-      schema,
-      types.flatMap((type) => membersOf(declaration(SCENARIO, type))),
-    );
-  const variants = (...types: readonly string[]) =>
-    types
-      .flatMap((type) => variantsOf(declaration(SCENARIO, type)))
-      .filter(({ name }) => name.startsWith('{'))
-      .map((variant) => ({ ...variant, name: variant.name.replace(/<\w+>/g, '') }));
+  const lesson = schemasIn('lesson-schema');
+  const asked = schemasIn('schema/question');
+  const expected = schemasIn('schema/expectation');
+  const ending = schemasIn('schema/conclusion');
   const subject = (name: string) => membersOf(declaration('src/core/subject.ts', name));
   const { beat, question, expectation } = LESSON_PARTS;
+  const challenge = schemaAt(lessonSchema, 'conclusion', 'challenge');
   return [
     '## Lesson files',
     '[lesson.schema.json](../../public/lesson.schema.json) has every allowed name.',
-    fields(lessonSchema, 'Scenario'),
+    lesson.fields(lessonSchema, 'lessonEntries'),
     '### `steps`',
-    fields(schemaAt(lessonSchema, 'steps'), 'ScenarioStep'),
+    lesson.fields(schemaAt(lessonSchema, 'steps'), 'step'),
     '### `start` and `beat`',
-    fields(beat, 'LessonStep'),
+    lesson.fields(beat, 'beat'),
     '### `subject`',
     fieldTable(schemaAt(beat, 'subject'), subject('NamedSubject')),
     meanings('Highlight', subject('TOPICS')),
     '### `question`',
-    fields(question, 'Question'),
-    declaration(SCENARIO, 'PartitionProbe').comment,
-    meanings('`about`', variants('PartitionProbe', 'Probe')),
+    asked.fields(question, 'question'),
+    ...asked.variant('`about`', schemaAt(question, 'about'), 'probe'),
     '### `expect`',
-    declaration(SCENARIO, 'Expectation').comment,
-    fields(expectation, 'PartitionExpectation', 'Expectation'),
-    meanings('`PartitionCount`', membersOf(declaration(SCENARIO, 'PARTITION_COUNTS'))),
+    expected.comment('expectation'),
+    expected.fields(expectation, 'partitionExpectation', 'expectation'),
+    meanings('`PartitionCount`', schemasIn('lesson-names').members('PARTITION_COUNTS')),
     ...tryItBlocks(),
     '### `conclusion`',
-    fields(schemaAt(lessonSchema, 'conclusion'), 'Conclusion'),
+    ending.fields(schemaAt(lessonSchema, 'conclusion'), 'conclusion'),
     '### `challenge`',
-    fields(schemaAt(lessonSchema, 'conclusion', 'challenge'), 'Challenge'),
-    declaration(SCENARIO, 'Milestone').comment,
-    meanings('Milestone', variants('PartitionMilestone', 'Milestone')),
+    ending.fields(challenge, 'challenge'),
+    ...ending.variant('Milestone', schemaAt(challenge, 'goal'), 'milestone'),
   ];
 }
 
 function tryItBlocks(): readonly string[] {
-  const type = (name: string) => declaration('src/lessons/try-it/try-it.ts', name);
-  const parts = { slider: 'Slider', switch: 'Switch', regions: 'Region' };
+  const { fields, variant } = schemasIn('schema/try-it');
+  const tryIt = schemaAt(lessonSchema, 'tryIt');
+  const parts = { slider: 'slider', switch: 'optionSwitch', regions: 'region' };
   const measures = declaration('src/lessons/try-it/measure-names.ts', 'MEASURE_UNITS');
   return [
     '### `tryIt`',
-    fieldTable(schemaAt(lessonSchema, 'tryIt'), membersOf(type('TryIt'))),
+    fields(tryIt, 'tryIt'),
     ...Object.entries(parts).flatMap(([field, name]) => [
       `### ${code(field)}`,
-      fieldTable(schemaAt(lessonSchema, 'tryIt', field), membersOf(type(name))),
+      fields(schemaAt(tryIt, field), name),
     ]),
-    type('Cause').comment,
-    meanings('`varies`', variantsOf(type('Cause'))),
-    type('Shown').comment,
-    meanings('`shows`', variantsOf(type('Shown'))),
+    ...variant('`varies`', schemaAt(tryIt, 'slider', 'varies'), 'cause'),
+    ...variant('`shows`', schemaAt(tryIt, 'shows'), 'shown'),
     measures.comment,
     meanings('Measure', membersOf(measures)),
   ];

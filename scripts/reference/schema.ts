@@ -84,6 +84,20 @@ export function fieldTable(
   return table(['Field', 'Value', ...(defaults === undefined ? [] : ['Default']), 'Meaning'], rows);
 }
 
+/** A row for each option of a variant, whose first field tells them apart. `comments` are in the order of the options. */
+export function variantTable(title: string, variant: Schema, comments: readonly string[]): string {
+  const options = variant.options as readonly Schema[];
+  if (options.length !== comments.length)
+    throw new Error(`List each option of ${title} by itself.`);
+  const rows = options.map(({ entries = {} }, index) => {
+    const [tag = '', ...fields] = Object.entries(entries).map(
+      ([name, field]) => `${fieldName(name, field)}: ${valuesOf(field)}`,
+    );
+    return [tag, fields.join('; '), comments[index] ?? ''];
+  });
+  return table([title, 'Other fields', 'Meaning'], rows);
+}
+
 export function json(value: unknown): string {
   return code(JSON.stringify(value));
 }

@@ -63,6 +63,11 @@ export function variantsOf({ node }: Definition): readonly Definition[] {
   }));
 }
 
+/** The comment of each item of the outermost list inside a definition. */
+export function itemCommentsOf({ node }: Definition): readonly string[] {
+  return (outermost(node, ts.isArrayLiteralExpression)[0]?.elements ?? []).map(commentAbove);
+}
+
 /** The nodes of a kind below `node`, without those inside each other. */
 export function outermost<Found extends ts.Node>(
   node: ts.Node,

@@ -18,7 +18,7 @@ import { SITUATIONS } from '#lessons/situations';
 import { probeStep, sameValue } from '#lessons/probe';
 import { scenario as template } from './scenario-template';
 import { scenario as experiment } from './library/minikafka/01-shrink-recover-fence';
-import { CHAPTERS, defineScenario, type Scenario } from '#lessons/scenario';
+import { CHAPTERS, type Scenario } from '#lessons/scenario';
 import type { TimelineModel } from '#engine/timeline-model';
 
 const TEXT_MAX = 400;
@@ -232,14 +232,6 @@ describe('scenarios', () => {
 
   it('have eleven frames in the chapter’s experiment', () => {
     expect(play(experiment).frames).toHaveLength(11);
-  });
-
-  it('do not compile with a check after a label that no beat has', () => {
-    defineScenario({
-      ...template,
-      // @ts-expect-error: there is no such beat
-      checks: [{ after: 'nowhere', expect: { highWatermark: 1 } }],
-    });
   });
 });
 

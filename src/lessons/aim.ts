@@ -54,7 +54,7 @@ function aimOfEvent(event: Partial<SimulationEvent>, { partition }: ClusterView)
   return isRetry ? { of: 'recognizeRetry', broker } : null;
 }
 
-function aimOfState(expect: Expectation<never>, frame: LessonFrame): Aim | null {
+function aimOfState(expect: Expectation, frame: LessonFrame): Aim | null {
   const unmet = unmetFacts(expect, frame).map(({ field }) => field);
   const awaited = awaitedReplica(expect.replicas ?? [], frame.after.view);
   if (awaited !== undefined) return { of: 'joinIsr', broker: awaited };

@@ -46,7 +46,7 @@ export function risenCount(
 }
 
 /** The facts of an expectation that are not so after a frame. */
-export function unmetFacts(expect: Expectation<never>, frame: LessonFrame): readonly Fact[] {
+export function unmetFacts(expect: Expectation, frame: LessonFrame): readonly Fact[] {
   return factsOf(expect, [frame], () => undefined).filter(
     ({ expected, got }) => JSON.stringify(expected) !== JSON.stringify(got ?? null),
   );

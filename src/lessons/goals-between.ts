@@ -4,7 +4,7 @@ import type { LessonFrame } from './lesson-frame';
 import { partitionCountOf, partitionNamesOf, partitionViewsOf } from './partitions';
 import type { Expectation } from './scenario';
 
-type Goal = Expectation<never>;
+type Goal = Expectation;
 
 /** A goal that names more partitions is too long to read. A count covers the others. */
 const PARTITIONS_NAMED = 2;

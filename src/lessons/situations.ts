@@ -22,5 +22,3 @@ export const SITUATIONS = [
   'log deleted after a clean shutdown',
   'raised minimum ISR',
 ] as const;
-
-export type Situation = (typeof SITUATIONS)[number];

@@ -53,7 +53,7 @@ function clauseOfEvent({ type, ...rest }: Partial<SimulationEvent>): string {
   return clause === undefined ? t().otherEvent : qualified(clause, rest);
 }
 
-function clauseOfState(expect: Expectation<never>): string {
+function clauseOfState(expect: Expectation): string {
   const {
     leader,
     isr,

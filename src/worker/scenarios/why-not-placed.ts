@@ -7,7 +7,7 @@ import { challengeVerdict as t } from '../messages/challenge-verdict';
 
 /** `unmet` has the fields of the facts that are not so. Null if there is no advice on any of them. */
 export function whyNotPlaced(
-  { replicas = [], throttled, isr, readReplicas = {} }: Expectation<never>,
+  { replicas = [], throttled, isr, readReplicas = {} }: Expectation,
   unmet: readonly string[],
   view: ClusterView,
 ): WhyNot | null {

@@ -57,7 +57,7 @@ export function whyNotReached(
   return whyNotInNamed(milestone, track, partitionNamedBy(milestone));
 }
 
-function whyNotInState(expect: Expectation<never>, track: TrackHandle): Obstacle {
+function whyNotInState(expect: Expectation, track: TrackHandle): Obstacle {
   const frame = lastFrameOf(track);
   const { partitions = {}, counts = {}, leaderCounts = {}, ...ofFirst } = expect;
   if (unmetFacts(ofFirst, frame).length > 0)
