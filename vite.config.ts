@@ -1,7 +1,9 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
+import { LIBRARY } from '#content/library/order';
 import { buildStamp } from './vite/build-stamp.ts';
 import { documents } from './vite/documents.ts';
+import { lessons } from './vite/lessons.ts';
 import { collectLicences, licences } from './vite/licences.ts';
 import { offline } from './vite/offline.ts';
 import { portableNames } from './vite/portable-names.ts';
@@ -40,15 +42,15 @@ const oneChunkPerEntry = {
 };
 
 /**
- * Groups scenarios by chapter, going by the prefix of the file name (`k2-02-slow-follower.ts`), into chunks of a few
- * scenarios each. A lesson then waits for about 6 kB (gzip) at most, and the list does not take a request per scenario.
+ * Groups scenarios by chapter, into chunks of a few scenarios each. A lesson then waits for about 6 kB (gzip) at most, and
+ * the list does not take a request per scenario.
  */
 const scenariosByChapter = {
   name: (id: string) => {
-    if (/course[\\/][^\\/]+[\\/]lesson\.ts$/.test(id)) return 'kafka-course-scenarios';
-    const [file, model = '', chapter = ''] =
-      /content[\\/]library[\\/](\w+)[\\/]([a-z]+\d+-)?\d[^\\/]*$/.exec(id) ?? [];
-    return file === undefined ? null : `${model}-${chapter}scenarios`;
+    const [, folder, name = ''] = /content[\\/].*?(\w+)[\\/]([\w-]+)\.md$/.exec(id) ?? [];
+    if (folder === 'course') return 'kafka-course-scenarios';
+    const prefix = LIBRARY.find(({ names }) => names.includes(name))?.prefix.toLowerCase();
+    return prefix === undefined ? null : `${folder}-${prefix}-scenarios`;
   },
   debugName: 'scenarios',
   maxSize: 32_000,
@@ -65,6 +67,7 @@ export default defineConfig({
   plugins: [
     svelte(),
     documents(),
+    lessons(),
     contentSecurityPolicy(),
     portableNames(),
     licences(),
@@ -78,7 +81,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [workerEntry(), portableNames(), collectLicences()],
+    plugins: () => [lessons(), workerEntry(), portableNames(), collectLicences()],
     rolldownOptions: {
       checks: { bundlerTimings: false },
       output: {

@@ -6,6 +6,7 @@ import { IS_FULL } from '#testing/sweep';
 import { TEST_MS, WAIT_MS } from '#testing/time-limits';
 import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
+import { lessons } from './vite/lessons.ts';
 import { plainExports } from './vite/plain-exports.ts';
 import { tryCharts } from './vite/try-charts.ts';
 import { V8_FLAGS } from './vite/v8-flags.ts';
@@ -44,6 +45,7 @@ export default defineConfig({
             compilerOptions: { runes: true, dev: false, hmr: false },
           }),
           documents(),
+          lessons(),
           tryCharts(),
           workerScopes(),
           plainExports(),

@@ -38,9 +38,9 @@ for (const size of SIZES) {
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const scenarios = [
-      ...(await scenariosOfPart(1)),
-      ...(await scenariosOfModel('kafka')).filter(({ id }) => CLUSTER_LESSONS.includes(id)),
-      ...(await scenariosOfModel('minikafka')).slice(0, 1),
+      ...scenariosOfPart(1),
+      ...scenariosOfModel('kafka').filter(({ id }) => CLUSTER_LESSONS.includes(id)),
+      ...scenariosOfModel('minikafka').slice(0, 1),
     ];
     expect(new Set(scenarios.map(({ modelId }) => modelId)).size).toBe(2);
     const problems = await presentationProblems(simulator, scenarios, {
@@ -133,7 +133,7 @@ test('a presentation works on small screens', async ({ simulator, page }) => {
   await test.step('every step and question is readable', async () => {
     await page.keyboard.press('p');
     await expect(simulator.title).toBeVisible();
-    const sample = (await scenariosOfPart(1)).slice(-1);
+    const sample = scenariosOfPart(1).slice(-1);
     expect(
       await presentationProblems(simulator, sample, { minFontPx: MIN_FONT_PX, small: true }),
     ).toEqual([]);

@@ -23,7 +23,7 @@ for (const [width, height] of [
       simulator,
     }) => {
       await simulator.page.setViewportSize({ width, height });
-      const scenarios = await scenariosOfPart(part);
+      const scenarios = scenariosOfPart(part);
       expect(await presentationProblems(simulator, scenarios, { minFontPx: MIN_FONT_PX })).toEqual(
         [],
       );

@@ -73,7 +73,7 @@ for (const [width, height] of [
       await simulator.page.setViewportSize({ width, height });
       await simulator.page.emulateMedia({ reducedMotion: 'reduce' });
       const problems: string[] = [];
-      for (const scenario of await scenariosOfPart(part))
+      for (const scenario of scenariosOfPart(part))
         problems.push(...(await stageProblems(simulator, scenario, browserName)));
       expect(problems).toEqual([]);
     });

@@ -2,9 +2,13 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from 'vite';
+import { build, runnerImport } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
+
+export async function lessonsPlugin() {
+  return (await runnerImport(resolve(root, 'vite/lessons.ts'))).module.lessons();
+}
 
 /** The exports of a TypeScript file; `entry` is relative to the repository. */
 export async function importTypeScript(entry) {
@@ -18,6 +22,7 @@ export async function importTypeScript(entry) {
       root,
       configFile: false,
       logLevel: 'warn',
+      plugins: [lessonsPlugin()],
       build: {
         ssr: file,
         outDir,
@@ -25,7 +30,7 @@ export async function importTypeScript(entry) {
         sourcemap: 'inline',
         copyPublicDir: false,
         // One file, because the folder is gone by the time of a dynamic import.
-        rolldownOptions: { output: { entryFileNames: name, codeSplitting: false } },
+        rolldownOptions: { checks: { bundlerTimings: false }, output: { entryFileNames: name, codeSplitting: false } },
       },
     });
     return await import(pathToFileURL(resolve(outDir, name)).href);

@@ -8,6 +8,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig, type Rolldown } from 'vite';
 import type { SitePart } from '#site/page';
 import { documents } from './documents.ts';
+import { lessons } from './lessons.ts';
 import { previewPainter } from './previews.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
@@ -94,7 +95,7 @@ async function bundle(root: string, config: InlineConfig) {
 
 function bundleRenderer(root: string, outDir: string) {
   return bundle(root, {
-    plugins: [svelte({ compilerOptions: { dev: false } }), documents()],
+    plugins: [svelte({ compilerOptions: { dev: false } }), documents(), lessons()],
     ssr: { noExternal: true },
     build: {
       ssr: 'src/site/site.worker.ts',

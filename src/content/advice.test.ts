@@ -9,12 +9,13 @@ import {
   type Outage,
 } from '#models/kafka/testing/outages';
 import { produce, Run } from '#models/kafka/testing/play';
-import { scenario as election } from './course/09-unclean-leader-election/lesson';
-import { scenario as disk } from './course/15-disk-failure/lesson';
-import { texts as diskZh } from './course/15-disk-failure/lesson.zh';
-import { texts as electionZh } from './course/09-unclean-leader-election/lesson.zh';
+import election from './course/unclean-leader-election.md';
+import disk from './course/disk-failure.md';
+import { lessons } from './zh';
 import { questionGroups } from './questions';
 import { replaceABroker } from './questions/replace-a-broker';
+
+const { 'disk-failure': diskZh, 'unclean-leader-election': electionZh } = lessons.scenarios;
 
 describe.each([
   [1, 2],

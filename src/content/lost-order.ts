@@ -2,7 +2,6 @@
 import type { Command } from '#core/command';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import { send } from './course/cluster';
 
 export const ORDER = 'd';
 
@@ -11,6 +10,10 @@ export function orderCluster(acks: string): KafkaConfig {
     ...kafkaCluster({ kafka: { startAtRest: true } }),
     clients: { producers: [{ client: 'producer', config: { acks } }], consumers: [] },
   };
+}
+
+export function send(value: string): Command {
+  return { type: 'send', client: 'producer', value };
 }
 
 function linksToFollowers(state: 'held' | 'open'): readonly Command[] {

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
+import { linkNameOf } from '#input/scenario-aliases';
 import { scenarios } from './catalogue';
-import { scenarioLoaders } from './scenario-loaders';
 
-test('every scenario file is named after the id of its scenario', () => {
-  expect([...scenarioLoaders.keys()]).toEqual(scenarios.map(({ id }) => id));
-});
-
-test('no two scenario files have the same id', () => {
-  const files = Object.keys(import.meta.glob(['./course/*/lesson.ts', './library/*/*.ts']));
-  expect(scenarioLoaders.size).toBe(files.length);
+test('every document is named after its URL, and is listed once in course/order.ts or library/order.ts', () => {
+  const documents = import.meta.glob(['./course/*.md', './library/*/*.md', '!**/*.*.md']);
+  const listed = scenarios.map(
+    ({ id, modelId, chapter }) => `./${chapter === 'The course' ? 'course' : `library/${modelId}`}/${linkNameOf(id)}.md`,
+  );
+  expect(listed.toSorted()).toEqual(Object.keys(documents).toSorted());
 });

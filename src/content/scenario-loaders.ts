@@ -1,21 +1,28 @@
+import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
+import { COURSE } from './course/order';
+import { byScenario } from './document-name';
+import { LIBRARY } from './library/order';
 
-const files = import.meta.glob<Scenario>(['./course/*/lesson.ts', './library/*/*.ts'], {
-  import: 'scenario',
-});
+const documents = byScenario(
+  import.meta.glob<Scenario>(['./course/*.md', './library/*/*.md', '!**/*.*.md'], { import: 'default' }),
+);
 
-const nameOf = (path: string): string => path.replace(/(\/lesson)?\.ts$/, '').replace(/.*\//, '');
+const places = [
+  ...COURSE.map((id, at) => ({ id, number: `${at + 1}`, chapter: 'The course' as const })),
+  ...LIBRARY.flatMap(({ chapter, prefix, names }) =>
+    names.map((name, at) => ({ id: scenarioIdOf(name), number: `${prefix}.${at + 1}`, chapter })),
+  ),
+];
 
-/** The course comes before everything else. */
-const sortKey = (path: string): string =>
-  (path.startsWith('./course/') ? '00-' : '') + nameOf(path);
-
-/**
- * A loader for every scenario, by id, in the order of the list. A lesson's folder and any other scenario's file are
- * named `POSITION-ID`, such as `06-leader-failover/` or `k2-02-slow-follower.ts`, so both are known without loading it.
- */
+/** A loader for every scenario, by id, in the order of the list. */
 export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new Map(
-  Object.entries(files)
-    .sort(([one], [other]) => (sortKey(one) < sortKey(other) ? -1 : 1))
-    .map(([path, load]) => [nameOf(path).replace(/^([a-z]+\d+-)?\d+-/, ''), load]),
+  places.map((place) => [
+    place.id,
+    async () => {
+      const load = documents.get(place.id);
+      if (load === undefined) throw new Error(`${place.id} is in an order.ts, but has no document.`);
+      return { ...(await load()), ...place };
+    },
+  ]),
 );

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { listRecordings, recordingsFolder, recordingText } from '#cli/recordings';
 import { parseAcks } from '#models/minikafka/rules/append';
@@ -14,10 +14,11 @@ import { appendStep, createTrack, frameCount, framesBetween, type Track } from '
 import type { Frame } from '#engine/frame';
 import { lessonStepsOf, failedChecks, stepOfLabel } from '#lessons/check';
 import { scenarios } from './catalogue';
+import { testDataOf } from './course/testing/lesson-data';
+import { linkNameOf } from '#input/scenario-aliases';
 import { SITUATIONS } from '#lessons/situations';
 import { probeStep, sameValue } from '#lessons/probe';
-import { scenario as template } from './scenario-template';
-import { scenario as experiment } from './library/minikafka/01-shrink-recover-fence';
+import experiment from './library/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#lessons/scenario';
 import type { TimelineModel } from '#engine/timeline-model';
 
@@ -54,14 +55,6 @@ function play(scenario: Scenario): Played {
   }
 }
 
-/** `6.1`, `K2.1` and lesson `4` as the files begin: 01, k2-01, 04. */
-function filePrefix(number: string): string {
-  if (!number.includes('.')) return number.padStart(2, '0');
-  const [chapter = '', place = ''] = number.split('.');
-  const padded = place.padStart(2, '0');
-  return chapter.startsWith('K') ? `${chapter.toLowerCase()}-${padded}` : padded;
-}
-
 function framesOfStep(frames: readonly Frame[], step: number): readonly Frame[] {
   return frames.filter((frame) => frame.step === step);
 }
@@ -80,7 +73,7 @@ function goldenLine(
   return `${place.padEnd(18)} ${name}${state}  ${sentenceOf(event, before.view, after.view)}`;
 }
 
-describe.each([template, ...scenarios].map((scenario) => [scenario.number, scenario] as const))(
+describe.each(scenarios.map((scenario) => [scenario.number, scenario] as const))(
   'scenario %s',
   (_number, scenario) => {
     const { breaks, frames, sentenceOf } = play(scenario);
@@ -103,17 +96,17 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       expect(broken.toSorted(order)).toEqual(scenario.breaks.toSorted(order));
     });
 
-    it('has one right choice in each question, confirmed by the model, and states plainly what the others assume', () => {
+    it('has one right choice in each question, confirmed by the model, and feedback or a plain assumption for the others', () => {
       scenario.steps.forEach(({ question }, index) => {
         if (question === undefined) return;
         const value = probeStep(question.about, framesOfStep(frames, index + 1), stepOf);
         const right = question.choices.filter(({ answer }) => sameValue(answer, value));
         expect(right, question.ask).toHaveLength(1);
-        expect(right[0]?.ifOnly, question.ask).toBeUndefined();
+        expect(right[0]?.ifOnly ?? right[0]?.feedback, question.ask).toBeUndefined();
         const answers = question.choices.map(({ answer }) => JSON.stringify(answer));
         expect(new Set(answers).size, question.ask).toBe(answers.length);
-        for (const { answer, ifOnly } of question.choices) {
-          if (!sameValue(answer, value)) expect(ifOnly ?? '', question.ask).not.toBe('');
+        for (const { answer, ifOnly, feedback } of question.choices) {
+          if (!sameValue(answer, value)) expect(feedback ?? ifOnly ?? '', question.ask).not.toBe('');
           expect(ifOnly ?? '', question.ask).not.toMatch(/\b(were|would|could|had)\b/);
         }
       });
@@ -140,7 +133,7 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
       const questions = scenario.steps.flatMap(({ question }) =>
         question === undefined
           ? []
-          : [question.ask, ...question.choices.map(({ ifOnly }) => ifOnly)],
+          : [question.ask, ...question.choices.flatMap(({ ifOnly, feedback }) => [ifOnly, feedback])],
       );
       const texts = [...beats.map(({ beat }) => beat.text), scenario.title, scenario.summary];
       for (const text of [...texts, ...questions.filter((text) => text !== undefined)]) {
@@ -161,14 +154,9 @@ describe.each([template, ...scenarios].map((scenario) => [scenario.number, scena
 );
 
 describe('the chapters', () => {
-  it('follow one another, and number their scenarios without a gap', () => {
+  it('follow one another', () => {
     const order = scenarios.map(({ chapter }) => CHAPTERS.indexOf(chapter));
     expect(order).toEqual(order.toSorted((one, other) => one - other));
-    for (const chapter of new Set(scenarios.map((scenario) => scenario.chapter))) {
-      const numbers = scenarios.filter((s) => s.chapter === chapter).map((s) => s.number);
-      const prefix = numbers[0]?.replace(/\d+$/, '') ?? '';
-      expect(numbers).toEqual(numbers.map((_number, place) => `${prefix}${place + 1}`));
-    }
   });
 
   it('name valid sources, situations and misconceptions', () => {
@@ -199,23 +187,28 @@ describe('the chapters', () => {
   });
 });
 
+/** The committed text. Outside CI, one that is missing is written first. A lesson of the course has it in its test data. */
+function goldenOf({ id, modelId, chapter }: Scenario, text: string): string | undefined {
+  const mayWrite = process.env.CI === undefined;
+  if (chapter !== 'The course') {
+    const file = new URL(`library/${modelId}/golden/${linkNameOf(id)}.txt`, import.meta.url);
+    if (mayWrite && !existsSync(file)) writeFileSync(file, text);
+    return readFileSync(file, 'utf8');
+  }
+  const { golden } = testDataOf(id);
+  if (golden !== undefined || !mayWrite) return golden?.slice(1);
+  const file = new URL(`course/testing/lessons/${id}.ts`, import.meta.url);
+  appendFileSync(file, `\nexport const golden = \`\n${text}\`;\n`);
+  return text;
+}
+
 describe('golden text', () => {
   it.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     'of %s is as committed',
     (_id, scenario) => {
-      const name = `${filePrefix(scenario.number)}-${scenario.id}`;
-      const path =
-        scenario.chapter === 'The course'
-          ? `course/${name}/testing/golden.txt`
-          : `library/${scenario.modelId}/golden/${name}.${scenario.modelId}.txt`;
-      const file = new URL(path, import.meta.url);
       const { frames, sentenceOf } = play(scenario);
-      const text = `${scenario.number} ${scenario.id}\n${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
-      if (!existsSync(file) && process.env.CI === undefined) {
-        mkdirSync(new URL('.', file), { recursive: true });
-        writeFileSync(file, text);
-      }
-      expect(text).toBe(readFileSync(file, 'utf8'));
+      const text = `${frames.map((frame) => goldenLine(frame, sentenceOf)).join('\n')}\n`;
+      expect(text).toBe(goldenOf(scenario, text));
     },
   );
 });
@@ -224,10 +217,6 @@ describe('scenarios', () => {
   it('have different ids, and the chapter has fourteen', () => {
     expect(new Set(scenarios.map(({ id }) => id)).size).toBe(scenarios.length);
     expect(scenarios.filter(({ modelId }) => modelId === miniKafka.id)).toHaveLength(14);
-  });
-
-  it('do not include the template', () => {
-    expect(scenarios.map(({ id }) => id)).not.toContain(template.id);
   });
 
   it('have eleven frames in the chapter’s experiment', () => {

@@ -120,7 +120,7 @@ function withTopicNames(kafka: Fields): Fields {
     for (const [name, field] of Object.entries(TOPIC_SETTINGS)) move(name, topic, topic, field);
     return topic.fields;
   });
-  return { ...withoutField(kafka, 'topics'), topics };
+  return { ...kafka, [matchingName('topics', Object.keys(kafka)) ?? 'topics']: topics };
 }
 
 /** An object of the configuration, while settings move into it and out of it. */

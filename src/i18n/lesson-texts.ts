@@ -15,13 +15,15 @@ export interface BeatTexts {
 }
 
 /** The texts of a scenario in another language; its English stands in its own file. */
-export interface ScenarioTexts<Label extends string = string> {
+export interface ScenarioTexts {
   readonly title: string;
   /** One sentence: what one will see. */
   readonly summary: string;
-  readonly beats: Readonly<Record<Label, BeatTexts>>;
+  readonly beats: Readonly<Record<string, BeatTexts>>;
   readonly tryIt?: TryItTexts;
   readonly conclusion?: ConclusionTexts | Pick<ConclusionTexts, 'takeaway'>;
+  /** In the course, the words for each part of the challenge's goal. */
+  readonly guide?: readonly { readonly label?: string; readonly nudge: string }[];
 }
 
 /** The texts of a lesson's Try it. Lists are in the order of the English ones. */

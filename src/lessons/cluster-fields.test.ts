@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import { usesClusterFields } from './cluster-fields';
 import type { Expectation } from './scenario';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { miniKafka } from '#models/minikafka/model';
 import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
 import { gradeQuestions } from './grading';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import type { Question } from './scenario';
 
 const track = createTrack(miniKafka, template.config);

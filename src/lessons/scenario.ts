@@ -35,10 +35,3 @@ export type Belief = NonNullable<Expectation['beliefs']>[string];
 export type Conclusion = NonNullable<Scenario['conclusion']>;
 export type Challenge = NonNullable<Conclusion['challenge']>;
 export type Milestone = Challenge['goal'][number];
-
-/** The labels of a scenario's beats. */
-export type LabelOf<Of extends Scenario> = Of['start']['label'];
-
-export function defineScenario(scenario: Scenario): Scenario {
-  return scenario;
-}

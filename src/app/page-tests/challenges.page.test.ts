@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
 import { pause, RECIPES, RIGHT, type Action } from '#content/course/testing/clicks';
-import { clicksOf } from '#content/course/testing/lesson-data';
+import { testDataOf } from '#content/course/testing/lesson-data';
 import { defined } from '#core/testing/defined';
 import { sampled } from '#testing/sweep';
 import {
@@ -54,7 +54,7 @@ test.for(RECIPES)('the challenge of %s accepts the lesson’s own moves', async 
 test.each(sampled(COURSE, 12, 2))(
   'the challenge of %s judges attempts, keeps its advice behind the hint button, and accepts its solution',
   async (id) => {
-    const [solution, ...wrong] = clicksOf(id);
+    const [solution, ...wrong] = testDataOf(id).clicks;
     await open(`#/kafka/${id}/0`);
     await press('End');
     await choose(/^Try it/);

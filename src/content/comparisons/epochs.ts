@@ -1,11 +1,11 @@
 import { type Comparison, timed } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import { scenario as deadFollower } from '../library/kafka/k2-01-dead-follower';
-import { scenario as cutToHighWatermark } from '../library/kafka/k7-01-cut-to-high-watermark';
-import { scenario as answerWithoutEpoch } from '../library/kafka/k7-02-answer-without-epoch';
-import { scenario as behindTheEpochStart } from '../library/kafka/k7-03-behind-the-epoch-start';
-import { scenario as fetchWithoutEpoch } from '../library/kafka/k7-04-fetch-without-epoch';
-import { scenario as lateAnswer } from '../library/kafka/k7-09-a-late-answer';
+import deadFollower from '../library/kafka/dead-follower.md';
+import cutToHighWatermark from '../library/kafka/truncation-to-high-watermark.md';
+import answerWithoutEpoch from '../library/kafka/response-without-leader-epoch.md';
+import behindTheEpochStart from '../library/kafka/rejoin-before-leader-epoch-start.md';
+import fetchWithoutEpoch from '../library/kafka/fetch-without-epoch.md';
+import lateAnswer from '../library/kafka/stale-fetch-response.md';
 import { ruleOf } from './rules';
 
 /** Changes to how followers truncate their logs and how leader epochs are checked. */

@@ -1,12 +1,12 @@
 import { GENERATIONS } from '#models/kafka/versions';
 import { type Comparison, timed } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import { scenario as unconfirmedShrink } from '../library/kafka/k7-05-unconfirmed-shrink';
-import { scenario as fencedInTheIsr } from '../library/kafka/k7-06-fenced-in-the-isr';
-import { scenario as earlierStart } from '../library/kafka/k7-07-fetch-of-an-earlier-start';
-import { scenario as committedByOne } from '../library/kafka/k7-08-committed-by-one';
-import { scenario as lastReplica } from '../library/kafka/k7-10-last-replica-standing';
-import { scenario as fencedLeader } from '../library/kafka/k7-11-a-leader-that-is-fenced';
+import unconfirmedShrink from '../library/kafka/unconfirmed-shrink.md';
+import fencedInTheIsr from '../library/kafka/fenced-in-the-isr.md';
+import earlierStart from '../library/kafka/fetch-with-stale-broker-epoch.md';
+import committedByOne from '../library/kafka/commit-below-min-isr.md';
+import lastReplica from '../library/kafka/last-replica-standing.md';
+import fencedLeader from '../library/kafka/fenced-last-known-leader.md';
 import { ruleOf } from './rules';
 
 const KAFKA_4_0 = GENERATIONS['4.0'];

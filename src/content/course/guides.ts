@@ -1,28 +1,26 @@
+import { chosen } from '#i18n/messages';
 import { CHAPTER_LESSONS } from '../chapter';
-import { byLesson } from './by-lesson';
+import { byScenario } from '../document-name';
 import type { LessonGuide } from './guide';
 
-const guides = byLesson(
-  import.meta.glob<() => LessonGuide>('./*/guide.ts', { eager: true, import: 'guide' }),
+const guides = byScenario(
+  import.meta.glob<LessonGuide>(['./*.md', '!./*.*.md'], { eager: true, query: '?guide', import: 'default' }),
 );
 
 /** The guides to a lesson's goal, in its order and in the chosen language. None for a user's lesson. */
 export function guidesOf(scenarioId: string): LessonGuide['challenge'] {
-  return guides.get(scenarioId)?.().challenge ?? [];
+  const translated = chosen().lessons?.scenarios[scenarioId]?.guide;
+  return guides.get(scenarioId)?.challenge.map((part, at) => ({ ...part, ...translated?.[at] })) ?? [];
 }
 
 export function challengeControlsOf(scenarioId: string): LessonGuide['controls'] | null {
-  return guides.get(scenarioId)?.().controls ?? null;
-}
-
-export function transitionOf(scenarioId: string): string | undefined {
-  return guides.get(scenarioId)?.().transition;
+  return guides.get(scenarioId)?.controls ?? null;
 }
 
 /** The label of the step that shows a lesson's problem, in the course or in MiniKafka's chapter. */
 export function symptomOf(scenarioId: string | null): string | undefined {
   const inChapter = CHAPTER_LESSONS.find(({ id }) => id === scenarioId);
-  return (inChapter ?? guides.get(scenarioId ?? '')?.())?.symptom;
+  return (inChapter ?? guides.get(scenarioId ?? ''))?.symptom;
 }
 
 export function symptomFrame(
@@ -33,5 +31,5 @@ export function symptomFrame(
 }
 
 export function hasFigure(scenarioId: string, label: string): boolean {
-  return guides.get(scenarioId)?.().withoutFigure?.includes(label) !== true;
+  return guides.get(scenarioId)?.withoutFigure?.includes(label) !== true;
 }

@@ -10,7 +10,7 @@ import { Sweep } from '#worker/try-it/sweep';
 import { scenarios } from '../catalogue';
 import { lessons as chinese } from '../zh';
 import { COURSE } from './order';
-import { tryRuleOf } from './testing/lesson-data';
+import { testDataOf } from './testing/lesson-data';
 
 const lessonOf = (id: string) => defined(scenarios.find((each) => each.id === id));
 const wordsIn = (text = '') => text.split(' ').length;
@@ -23,7 +23,7 @@ test.each(COURSE)('the Try it of %s follows its rule, and reaches every region',
   const values = valuesOf(tryIt.slider);
   const reached = new Set();
   for (const option of optionsOf(tryIt)) {
-    const ruleAt = (value: number) => tryRuleOf(id)(value, option ?? '');
+    const ruleAt = (value: number) => testDataOf(id).tryRule(value, option ?? '');
     const isAtBorder = (value: number, at: number) =>
       [values[at - 1], values[at + 1]].some(
         (other = value) => ruleAt(other)[0] !== ruleAt(value)[0],

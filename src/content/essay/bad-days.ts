@@ -1,8 +1,7 @@
 /** What happens to the shop. Each day begins with the home page's three orders in place, and brings a fourth. */
 import type { Command } from '#core/command';
 import type { BrokerId, Ms } from '#core/ids';
-import { send } from '../course/cluster';
-import { ORDER } from '../lost-order';
+import { ORDER, send } from '../lost-order';
 import { clusterOf, producerConfigOf, type Design } from './design';
 
 const wait = (ms: Ms): Command => ({ type: 'advanceClock', ms });

@@ -45,17 +45,17 @@ export function readCommand(
   otherWords: readonly string[] = [],
 ): Command {
   const fields =
-    jsonOf(line) ?? fieldsOfLine(line, [...offeredTypes(modelId).map(nameOf), ...otherWords]);
+    jsonOf(line) ?? fieldsOfLine(line, () => [...offeredTypes(modelId).map(nameOf), ...otherWords]);
   const command = validate(anyCommand, completeCommand(normalize(anyCommand, fields, '')), '');
   return inOrderOf(fields, command);
 }
 
-function fieldsOfLine(line: string, offered: readonly string[]): Fields {
+function fieldsOfLine(line: string, offered: () => readonly string[]): Fields {
   const words = line.split(/\s+/, 4).map((text) => ({ text, isQuoted: false }));
   const count = words.length;
   const [, type = ''] = takeName(words, TYPES) ?? [];
   const schema = ALL_COMMANDS.get(type)?.schema;
-  if (schema === undefined) throw unknownName('command', words[0]?.text ?? '', offered);
+  if (schema === undefined) throw unknownName('command', words[0]?.text ?? '', offered());
   let rest = line.replace(new RegExp(`^(\\S+\\s*){${count - words.length}}`), '');
   if (type === 'advanceClock' && /^for [a-z]/i.test(rest)) throw new InputError('', t().waitFor);
   // Elsewhere, `2 s` could be two records.

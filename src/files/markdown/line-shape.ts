@@ -9,7 +9,7 @@ export interface Field {
   readonly isRequired: boolean;
   /** A line gives its value without its name, in the order of the schema. */
   readonly isUnnamed: boolean;
-  /** A line gives its fields as if they were the line's own. */
+  /** It is the only field with parts, so a line gives those as if they were its own. */
   readonly isNested: boolean;
 }
 
@@ -33,7 +33,7 @@ export function fieldsOf(
       const inner = bare(schema);
       const { type } = shapeOf(inner);
       const isRequired = !isOptional(schema);
-      const isNested = ['strict_object', 'record', 'variant'].includes(type);
+      const isNested = hasParts(schema) && all.filter(([, each]) => hasParts(each)).length === 1;
       // Any other optional field needs its name, or `crash 1 2` would mean `crash 1 keep=2`.
       const isObvious =
         all.length === 1 ||
@@ -42,9 +42,13 @@ export function fieldsOf(
         (index === 0 &&
           type === 'array' &&
           all.every(([, each]) => shapeOf(bare(each)).type === type));
-      const isUnnamed = !isNested && !(name in defaults) && (isRequired || isObvious);
+      const isUnnamed = !hasParts(schema) && !(name in defaults) && (isRequired || isObvious);
       return { name, schema, isRequired, isUnnamed, isNested };
     });
+}
+
+function hasParts(schema: v.GenericSchema): boolean {
+  return ['strict_object', 'record', 'variant'].includes(bare(schema).type);
 }
 
 /** The alternatives of a variant, by their tags. Null for any other schema. */

@@ -4,7 +4,7 @@ import { InputError } from '#core/model';
 import { brokerId, endPoint, nodeId, recordValue } from '#input/schemas';
 import { validate } from '#input/validate';
 import { isObject, parseJsonWithComments, type Fields } from '../json';
-import { matchingName } from '../names';
+import { foldName, matchingName } from '../names';
 import { booleanOf, choicesOf, normalize, shapeOf } from '../normalize';
 import {
   alternativesOf,
@@ -66,7 +66,7 @@ interface Taken {
   readonly names: readonly string[];
 }
 
-/** Takes the fields of an object out of the arguments. Required fields come first, and the others as they are written. */
+/** Takes the fields of an object out of the arguments. Those without a name or with a default come first, and the others as they are written. */
 function takeObject(
   schema: v.GenericSchema,
   args: Arguments,
@@ -103,11 +103,7 @@ function takeObject(
       if (isRequired || Object.keys(inner.object).length > 0) value = inner.object;
     }
     if (value === undefined && isRequired) throw new InputError('', t().missingWord(usage));
-    if (
-      value !== undefined &&
-      (isRequired || field.isUnnamed || field.isNested || !(name in named))
-    )
-      object[name] = value;
+    if (value !== undefined && (name in given || !(name in named))) object[name] = value;
   }
   return { object: { ...object, ...named }, usage, names };
 }
@@ -117,9 +113,10 @@ export function takeName<Value>(
   words: Word[],
   byName: ReadonlyMap<string, Value>,
 ): [string, Value] | null {
+  const names = new Map([...byName.keys()].map((name) => [foldName(name), name]));
   for (const count of [4, 3, 2, 1].filter((each) => each <= words.length)) {
     const given = words.slice(0, count).map(({ text }) => text);
-    const name = matchingName(given.join(''), [...byName.keys()]);
+    const name = names.get(foldName(given.join('')));
     if (name === undefined) continue;
     words.splice(0, count);
     return [name, byName.get(name) as Value];
@@ -132,7 +129,9 @@ function takeNamed(fields: readonly Field[], args: Arguments): Fields {
   args.named = args.named.filter((named) => {
     const [first = '', ...rest] = named.path;
     const field = fields.find(({ name }) => matchingName(first, [name, lineName(name)]));
-    if (field !== undefined) {
+    // `client.rack` is a setting of the nested field, although there is a field `client`.
+    const isSetting = rest.length > 0 && fields.some((each) => each.isNested && each !== field);
+    if (field !== undefined && !isSetting) {
       object = assigned(object, field.name, field.schema, { ...named, path: rest });
       return false;
     }
@@ -154,7 +153,7 @@ function takeNested(
   start: string,
 ): Omit<Taken, 'usage'> {
   const shape = shapeOf(bare(schema));
-  if (shape.type === 'record' && shapeOf(bare(shape.value)).type === 'union') {
+  if (shape.type === 'record') {
     const object = args.named.reduce<Fields>(
       (all, named) => assigned(all, named.path.join('.'), shape.value, { ...named, path: [] }),
       {},

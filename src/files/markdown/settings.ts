@@ -18,7 +18,8 @@ import { markdownErrors as t } from './messages/markdown-errors';
 import { quantityOf, timeText } from './quantity';
 import { errorAt, readingLine } from './source-lines';
 import { unknownName } from './unknown-name';
-import { fieldOfNode, nodeValueOf, type Node, type Reading } from './yaml';
+import { nodeValueOf } from './write-yaml';
+import { fieldOfNode, type Node, type Reading } from './yaml';
 
 const FIRST = kafkaCluster();
 

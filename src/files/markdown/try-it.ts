@@ -15,7 +15,8 @@ import { markdownErrors as t } from './messages/markdown-errors';
 import { quantityOf, timeText } from './quantity';
 import { readingLine } from './source-lines';
 import { readsBack } from './write-line';
-import { fieldOfNode, nodeValueOf, type Node, type Reading } from './yaml';
+import { nodeValueOf } from './write-yaml';
+import { fieldOfNode, type Node, type Reading } from './yaml';
 
 const schema = lessonSchema.entries.tryIt.wrapped;
 const RANGE = ['from', 'to', 'step', 'start'] as const;

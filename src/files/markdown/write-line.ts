@@ -30,9 +30,8 @@ export function writeLine(schema: v.GenericSchema, value: object, given: Fields 
     } else if (alternativesOf(field.schema) && isObject(each)) {
       unnamed[fields.indexOf(field)] = writeLine(field.schema, each);
     } else {
-      const isOnly = field.isNested && fields.filter(({ isNested }) => isNested).length === 1;
       named.push(
-        ...pairsOf(isOnly && !sameData(each, {}) ? [] : [lineName(name)], name, field.schema, each),
+        ...pairsOf(field.isNested && !sameData(each, {}) ? [] : [lineName(name)], name, field.schema, each),
       );
     }
   }

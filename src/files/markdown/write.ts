@@ -17,7 +17,7 @@ import { settingsOf } from './settings';
 import { tryItFields } from './try-it';
 import { quoted } from './words';
 import { readsBack, writeLine } from './write-line';
-import { nodeValueOf, writeYaml } from './yaml';
+import { nodeValueOf, writeYaml } from './write-yaml';
 
 const { entries } = lessonSchema;
 

@@ -1,22 +1,18 @@
 /** The front matter, a Try it and a challenge are YAML, in which a line can stand for a command or a small object. */
 import type * as v from 'valibot';
-import { isMap, isScalar, isSeq, LineCounter, parseDocument, stringify } from 'yaml';
+import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { InputError } from '#core/model';
-import type { Command } from '#core/command';
-import { validate } from '#input/validate';
 import { anyCommand } from '#models/command-schema';
-import { DEPTH_MAX, isObject, type Fields } from '../json';
+import { DEPTH_MAX, isObject } from '../json';
 import { foldName, matchingName } from '../names';
-import { normalize, shapeOf } from '../normalize';
-import { readCommand, writeCommand } from './commands';
-import { alternativesOf, bare, fieldsOf, isTime, lineName } from './line-shape';
+import { readField, shapeOf } from '../normalize';
+import { readCommand } from './commands';
+import { alternativesOf, bare, fieldsOf, lineName } from './line-shape';
 import { markdownErrors as t } from './messages/markdown-errors';
-import { quantityOf, timeText } from './quantity';
-import { readLine, readValidLine } from './read-line';
+import { quantityOf } from './quantity';
+import { readLine } from './read-line';
 import { errorAt, readingLine, type FieldLines, type Line } from './source-lines';
 import { unknownName } from './unknown-name';
-import { quoted } from './words';
-import { readsBack, writeLine } from './write-line';
 
 /** A value of a YAML block, with its line and with those of its parts. */
 export interface Node {
@@ -160,109 +156,15 @@ function itemsOf(item: v.GenericSchema, node: Node): readonly Node[] {
     : [node];
 }
 
-function isLineOf(schema: v.GenericSchema): boolean {
+export function isLineOf(schema: v.GenericSchema): boolean {
   return 'entries' in shapeOf(schema) || alternativesOf(schema) !== null;
 }
 
-/** The reverse of {@link fieldOfNode}. An object with sentences or with lists of its own stays YAML. */
-export function nodeValueOf(schema: v.GenericSchema, value: unknown, name: string): unknown {
-  const inner = bare(schema);
-  const shape = shapeOf(inner);
-  if (inner === anyCommand) return writeCommand(value as Command);
-  if (shape.type === 'array' && Array.isArray(value))
-    return value.map((item) => nodeValueOf(shape.item, item, name));
-  if (typeof value === 'number' && isTime(name)) return timeText(value);
-  if (!isObject(value) || !isLineOf(inner)) return value;
-  const fields = fieldsOf(inner, null);
-  if (
-    !fields.some((field) => ['label', 'headline', 'question', 'task', 'text'].includes(field.name))
-  ) {
-    const line = writeLine(inner, value);
-    if (
-      line !== '' &&
-      !/^[\w.-]+ *[:=]/.test(line) &&
-      readsBack(value, () => readValidLine(inner, line, ''))
-    )
-      return line;
-  }
-  const entries = Object.entries(value).map(([key, each]) => {
-    const field = fields.find((one) => one.name === key);
-    return field === undefined
-      ? [key, each]
-      : [lineName(key), nodeValueOf(field.schema, each, key)];
-  });
-  return Object.fromEntries(entries);
-}
 
-/** The lines of a YAML block. Short lists and objects take one line. */
-export function writeYaml(fields: Fields, indent = ''): readonly string[] {
-  return Object.entries(fields).flatMap(([key, value]) => {
-    const start = `${indent}${/^[\w.-]+$/.test(key) ? key : quoted(key)}:`;
-    const short = inline(value, key);
-    if (short !== null) return `${start} ${short}`;
-    if (!Array.isArray(value)) return [start, ...writeYaml(value as Fields, `${indent}  `)];
-    const items = value.flatMap((item: unknown) => {
-      const [first = '', ...rest] =
-        isObject(item) && inline(item, '') === null
-          ? writeYaml(item, `${indent}    `)
-          : [inline(item, '') ?? quoted(item)];
-      return [`${indent}  - ${first.trimStart()}`, ...rest];
-    });
-    return [start, ...items];
-  });
-}
-
-const LINE_WIDTH = 160;
-
-/** Null for a list or an object that takes several lines. */
-function inline(value: unknown, key: string, isInFlow = false): string | null {
-  if (typeof value === 'string') {
-    const plain = stringify(isInFlow ? [value] : value, {
-      lineWidth: 0,
-      collectionStyle: 'flow',
-      flowCollectionPadding: false,
-    }).trim();
-    const isPlain =
-      plain === (isInFlow ? `[${value}]` : value) &&
-      quoted(value).slice(1, -1) === value.replaceAll('"', '\\"');
-    const isRepaired =
-      (isInFlow ? /[“”„‘’]/ : /^[“„‘].*[”“’]$|^[\w.\\-]+ *[:：=]/).test(value) &&
-      !(TEXT_KEYS.test(key) && /^\w/.test(value));
-    return isPlain && !isRepaired && !value.startsWith('//')
-      ? value
-      : quoted(value).replace(
-          isInFlow ? /[“”„‘’]/g : /$^/,
-          (mark) => `\\u${mark.charCodeAt(0).toString(16)}`,
-        );
-  }
-  if (isObject(value)) return Object.keys(value).length === 0 ? '{}' : null;
-  if (!Array.isArray(value)) return JSON.stringify(value);
-  const isLines =
-    ['commands', 'goal', 'solution', 'moves', 'sources', 'afterEnd'].includes(key) &&
-    value.length > 0;
-  const items = value.map((item) => inline(item, '', true));
-  const text = `[${items.join(', ')}]`;
-  return isLines ||
-    items.includes(null) ||
-    text.length > LINE_WIDTH ||
-    items.some((item) => item?.includes('='))
-    ? null
-    : text;
-}
-
-/** Reads and validates a whole block. Throws FileError, or InputError with a path that `reading` knows. */
-export function readBlock<Value>(
-  schema: v.GenericSchema<unknown, Value>,
-  node: Node,
-  path: string,
-  reading: Reading,
-): Value {
+/** Reads and validates a block that is no part of a lesson file. Throws FileError. */
+export function readBlock<Value>(schema: v.GenericSchema<unknown, Value>, node: Node, reading: Reading): Value {
   try {
-    return validate(
-      schema,
-      normalize(schema, fieldOfNode(schema, node, path, reading), path),
-      path,
-    );
+    return readField(schema, fieldOfNode(schema, node, 'block', reading), 'block');
   } catch (error) {
     throw error instanceof InputError ? reading.lines.locate(error) : error;
   }

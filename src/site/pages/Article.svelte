@@ -4,7 +4,6 @@
   import type { Marked } from '#app/ui/glossary/glossary';
   import { lessonEnding } from '#app/ui/messages/lesson-ending';
   import { commentaryOf } from '#content/commentary';
-  import { transitionOf } from '#content/course/guides';
   import { COURSE } from '#content/course/order';
   import { foreign } from '#i18n/format';
   import { firstSentence } from '#i18n/words';
@@ -13,7 +12,7 @@
   import type { LibraryEntry } from '#worker/protocol/library';
   import { articleOfEntry, contents, playerAt } from '../links';
   import { site as t } from '../messages/site';
-  import { rationaleOf } from '../rationales';
+  import { articleWordsOf } from '../article-words';
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';
   import type { SiteTool } from '../site-tool';
@@ -52,7 +51,7 @@
     ),
   );
   const commentary = $derived(commentaryOf(entry.id));
-  const rationale = $derived(rationaleOf(entry.id));
+  const { rationale, transition } = $derived({ ...articleWordsOf(entry.id) });
   const sections = $derived([
     ...(commentary.length > 0
       ? commentary.map(({ question, title }) => ({ id: question, name: title }))
@@ -138,7 +137,7 @@
     </section>
   {/if}
   {#if lessonId !== undefined}
-    <p class="after">{transitionOf(lessonId)}</p>
+    <p class="after">{transition}</p>
     {#if next === undefined}
       {#each tools.filter(({ endsCourse }) => endsCourse) as { routes, texts } (routes)}
         <p><a href="#/{routes[0].page}">{texts().invitation}</a></p>

@@ -4,7 +4,7 @@ import { linkCode } from '#files/link-code';
 import { withCommand, withSubject } from '#lessons/edit';
 import { endAtLastStep, withChallenge, withRestOfRun, withTakeaway } from '#lessons/ending';
 import type { Scenario } from '#lessons/scenario';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { FailingKeyValue, openTab, type Tab } from '../testing/worlds';
 

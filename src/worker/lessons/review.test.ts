@@ -5,7 +5,7 @@ import { scenarios } from '#content/catalogue';
 import { moveToTime, place, removeCommand, splitAt, withCommand } from '#lessons/edit';
 import { sameValue } from '#lessons/probe';
 import type { Scenario } from '#lessons/scenario';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import { kafkaDefinition } from '#models/kafka/definition';
 import { sampled } from '#testing/sweep';
 import { replayLesson } from './replay-lesson';

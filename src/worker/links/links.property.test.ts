@@ -7,7 +7,7 @@ import { defined } from '#core/testing/defined';
 import { writeLesson } from '#files/lesson-format';
 import { writeShareCode } from '#files/share-code';
 import { EXPORTED_RUN } from '#files/testing/samples';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import { modelOf } from '#models/index';
 import { anyWalk, walk } from '#models/kafka/testing/walk';
 import { anyCluster } from '#models/kafka/testing/walk-clusters';

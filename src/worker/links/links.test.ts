@@ -5,7 +5,7 @@ import { linkRouteOf } from '#files/link-route';
 import { readShareCode, writeShareCode, type Shared } from '#files/share-code';
 import { EXPORTED_RUN } from '#files/testing/samples';
 import { defined } from '#core/testing/defined';
-import { scenario as template } from '#content/scenario-template';
+import template from '#content/testing/template.md';
 import { GUEST_DAYS } from '../lessons/guests';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { openTab, type Tab } from '../testing/worlds';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { scenario as keys } from '#content/course/11-topic-across-brokers/lesson';
-import { scenario as lessonSix } from '#content/course/06-leader-failover/lesson';
+import keys from '#content/course/topic-across-brokers.md';
+import lessonSix from '#content/course/leader-failover.md';
 import { without } from '#lessons/edit';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';

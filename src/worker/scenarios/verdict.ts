@@ -9,7 +9,6 @@
  * any of them left out. So a pause that does the work of a crash is right too. A first step that none of these can
  * follow is not recognized.
  */
-import { WRITE } from '#content/course/guide';
 import { guidesOf } from '#content/course/guides';
 import { type Command, isWait } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
@@ -20,6 +19,8 @@ import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
 import { progressOf, startStepOf } from './conclusion';
 import { solves } from './solution';
+
+const WRITE: Command = { type: 'produce', acks: 'all', values: ['x'] };
 
 /** Bounds the work for one state. It covers every choice among six moves. */
 const REPLAYS_MAX = 63;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario } from '#content/course/04-follower-leaves-the-isr/lesson';
+import scenario from '#content/course/follower-leaves-the-isr.md';
 import { defined } from '#core/testing/defined';
 import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scenario as lesson } from '#content/course/04-follower-leaves-the-isr/lesson';
+import lesson from '#content/course/follower-leaves-the-isr.md';
 import { waitUntil } from '#testing/wait-until';
 import { Discovery } from '../../run/discovery.svelte';
 import { RunPlayer } from '../../run/run-player.svelte';

@@ -1,28 +1,21 @@
-/** The test data in each lesson's folder. */
-import { byLesson } from '../by-lesson';
+/** Each lesson's test data, in lessons/. */
+import { byScenario } from '../../document-name';
 import type { Attempts } from './attempts';
 import type { Clicks } from './clicks';
 import type { Rule } from './try-rule';
 
-function lookUp<Value>(name: string, files: Readonly<Record<string, Value>>) {
-  return (id: string): Value => {
-    const found = byLesson(files).get(id);
-    if (found === undefined) throw new Error(`The folder of ${id} needs testing/${name}.ts.`);
-    return found;
-  };
+interface LessonData {
+  readonly attempts: Attempts;
+  readonly clicks: Clicks;
+  readonly tryRule: Rule;
+  /** Every frame of its run. scenarios.test.ts adds it to a file that lacks it. */
+  readonly golden?: string;
 }
 
-export const attemptsOf = lookUp(
-  'attempts',
-  import.meta.glob<Attempts>('../*/testing/attempts.ts', { eager: true, import: 'attempts' }),
-);
+const files = byScenario(import.meta.glob<LessonData>('./lessons/*.ts', { eager: true }));
 
-export const clicksOf = lookUp(
-  'clicks',
-  import.meta.glob<Clicks>('../*/testing/clicks.ts', { eager: true, import: 'clicks' }),
-);
-
-export const tryRuleOf = lookUp(
-  'try-rule',
-  import.meta.glob<Rule>('../*/testing/try-rule.ts', { eager: true, import: 'tryRule' }),
-);
+export function testDataOf(id: string): LessonData {
+  const found = files.get(id);
+  if (found === undefined) throw new Error(`The lesson needs course/testing/lessons/${id}.ts.`);
+  return found;
+}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CONTROL_KINDS } from '#core/control';
-import { scenario as twoTopics } from '#content/course/11-topic-across-brokers/lesson';
+import twoTopics from '#content/course/topic-across-brokers.md';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import { newRunSettings } from '#models/kafka/defaults';
