@@ -172,6 +172,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   mergeWork: lazy(async () => (await openWork()).mergeWork),
   ownLessons: lazy(async () => (await lessons()).ownLessons),
   addLesson: lazy(async () => (await lessons()).addLesson),
+  removeServedLessons: lazy(async () => (await lessons()).removeServedLessons),
   lessonFromOpenRun: lazy(async () => (await lessons()).lessonFromOpenRun),
   copyLesson: lazy(async () => (await lessons()).copyLesson),
   loadLesson: lazy(async () => (await lessons()).loadLesson),

@@ -1,3 +1,4 @@
+import { isServedLessonId } from '#input/served-lesson';
 import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { scenarioIdOf } from '../storage/run';
 import { GUEST_VISITS_KEY } from '../storage/stored-format';
@@ -15,7 +16,7 @@ const DAY_MS = 86_400_000;
  * while it is open, was open last, or gives its captions to a user's run.
  */
 export async function tidyGuests(context: RunContext, arrived: string | null): Promise<void> {
-  const { scenarios, repository, runs } = context;
+  const { scenarios, repository } = context;
   const { store } = repository;
   if (store === null) return;
   const lessons = scenarios.lessonStore;
@@ -27,16 +28,13 @@ export async function tidyGuests(context: RunContext, arrived: string | null): P
     const visits = guests
       .map(({ id }) => [id, id === arrived ? now : (known.get(id) ?? now)] as const)
       .toSorted(([, one], [, other]) => other - one);
-    await repository.refresh();
-    const needed = new Set([
-      arrived,
-      scenarioIdOf((await store.lastOpened()) ?? ''),
-      ...repository.summaries().map(({ scenarioId }) => scenarioId),
-      ...repository.storedIds().map((runId) => runs.find(runId)?.open.run.scenarioId),
-    ]);
+    const needed = await idsInUse(context, [arrived]);
     const kept = [];
-    for (const [rank, [id, atMs]] of visits.entries()) {
-      if (needed.has(id) || (rank < GUESTS_MAX && now - atMs < GUEST_DAYS * DAY_MS)) {
+    let links = 0;
+    for (const [id, atMs] of visits) {
+      // A version of the served file takes no link's place.
+      if (!isServedLessonId(id)) links += 1;
+      if (needed.has(id) || (links <= GUESTS_MAX && now - atMs < GUEST_DAYS * DAY_MS)) {
         kept.push([id, atMs]);
       } else {
         await lessons.delete(id);
@@ -47,6 +45,43 @@ export async function tidyGuests(context: RunContext, arrived: string | null): P
   } catch {
     // Storage failed, and the next visit tries again.
   }
+}
+
+/** Every save of the served file makes a guest, so the earlier ones go at once. A talk or a copy has its own lesson. */
+export async function removeServedGuests(
+  context: RunContext,
+  kept: readonly string[],
+): Promise<void> {
+  const { scenarios, repository } = context;
+  try {
+    const needed = await idsInUse(context, kept);
+    const ids = new Set([
+      ...(await scenarios.lessonStore.list()).map(({ id }) => id),
+      // Another window may have stored the run of a version again, after that version was deleted.
+      ...repository.storedIds().map(scenarioIdOf),
+    ]);
+    for (const id of ids) {
+      if (!isServedLessonId(id) || needed.has(id)) continue;
+      await scenarios.lessonStore.delete(id);
+      await deleteOutdatedRuns(context, id, null);
+    }
+  } catch {
+    // Storage failed, and the next save tries again.
+  }
+}
+
+/** `kept`, and the scenarios that are open, were open last, or give their captions to a user's run. */
+async function idsInUse(
+  { repository, runs }: RunContext,
+  kept: readonly (string | null)[],
+): Promise<ReadonlySet<string | null | undefined>> {
+  await repository.refresh();
+  return new Set([
+    ...kept,
+    scenarioIdOf((await repository.store?.lastOpened()) ?? ''),
+    ...repository.summaries().map(({ scenarioId }) => scenarioId),
+    ...repository.storedIds().map((runId) => runs.find(runId)?.open.run.scenarioId),
+  ]);
 }
 
 /** The arrival time of each guest in ms. If the stored value is damaged, all guests count as new. */

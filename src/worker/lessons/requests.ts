@@ -8,6 +8,7 @@ import { files } from '#files/messages/files';
 import { locate, readAs, type Source } from '#files/read-file';
 import { fileNameOf } from '#i18n/file-name';
 import { number } from '#i18n/format';
+import { isServedLessonId, SERVED_PREFIX } from '#input/served-lesson';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import type { Cut } from '#lessons/edit';
 import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
@@ -26,7 +27,7 @@ import type { RunContext } from '../runs/run-context';
 import { fileProblems } from './file-problems';
 import { lessonFromRun, localizedCopy } from './from-run';
 import { checkVariations } from '../try-it/requests';
-import { tidyGuests } from './guests';
+import { removeServedGuests, tidyGuests } from './guests';
 import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
@@ -75,10 +76,11 @@ export async function copyLesson(context: RunContext, { id }: OfLesson): Promise
 /**
  * Makes the lesson in a file or link available as a scenario. With `keep` it enters the library, unless the library has
  * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not in the library.
+ * With `isServed`, the guest is a version of the file that a local server has, and shares no id with a link's lesson.
  */
 export async function addLesson(
   context: RunContext,
-  { text, name, keep }: Source & { keep: boolean },
+  { text, name, keep, isServed = false }: Source & { keep: boolean; isServed?: boolean },
 ): Promise<LessonId & { readonly problems: readonly string[] }> {
   const label = name ?? t().theLesson;
   try {
@@ -90,10 +92,12 @@ export async function addLesson(
     const same = (await store.list()).find(
       (each) =>
         isOwnLessonId(each.id) === keep &&
+        isServedLessonId(each.id) === isServed &&
         each.lesson !== null &&
         writeLesson({ ...each.lesson, id: lesson.id }) === content,
     );
-    const id = same?.id ?? (keep ? await freeId(context) : GUEST_PREFIX + contentHash(content));
+    const prefix = isServed ? SERVED_PREFIX : GUEST_PREFIX;
+    const id = same?.id ?? (keep ? await freeId(context) : prefix + contentHash(content));
     if (same === undefined) await store.write(id, writeLesson({ ...lesson, id }));
     if (!keep) await tidyGuests(context, id);
     return { type: 'lessonId', id, problems };
@@ -106,6 +110,15 @@ export async function addLesson(
       advice: files().nothingChanged,
     }));
   }
+}
+
+/** Deletes the versions of the served file and their runs, apart from `kept` and those that are still in use. */
+export async function removeServedLessons(
+  context: RunContext,
+  { kept }: { kept: readonly string[] },
+) {
+  await removeServedGuests(context, kept);
+  return { type: 'done' } as const;
 }
 
 export async function loadLesson(context: RunContext, { id }: OfLesson): Promise<EditedLesson> {

@@ -249,9 +249,10 @@ export interface SimulatorRequests {
   // The user's lessons. lessons/requests.ts describes each request.
   ownLessons: Call<unknown, OwnLessons>;
   addLesson: Call<
-    { text: string; name: string | null; keep: boolean },
+    { text: string; name: string | null; keep: boolean; isServed?: boolean },
     LessonId & { readonly problems: readonly string[] }
   >;
+  removeServedLessons: Call<{ kept: readonly string[] }, Done>;
   lessonFromOpenRun: Call<OfRun, LessonId>;
   copyLesson: Call<OfLesson, LessonId>;
   loadLesson: Call<OfLesson, EditedLesson>;
