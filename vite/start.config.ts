@@ -1,11 +1,12 @@
 // `npm start` is Vite's preview server with this configuration. If anything has changed, it first builds the page, and
-// serves that while the articles are rendered.
+// serves that while the articles are rendered. `npm start -- FILE` also serves a lesson file, as `isrscope serve FILE` does.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { defineConfig, type Plugin, type ResolvedPreviewOptions } from 'vite';
+import { lessonUrl, serveLesson, whyNotServable } from '#cli/lesson-server';
 import { CACHE, inputsOf, isBuilt } from './build-stamp.ts';
 import { addSlash, waitForFiles } from './middleware.ts';
 import { V8_FLAGS } from './v8-flags.ts';
@@ -65,14 +66,30 @@ async function startBuild(): Promise<void> {
   await once(build, 'message');
 }
 
+/** The lesson file, with its path as the user typed it. */
+let lesson: { readonly path: string; readonly label: string } | null = null;
+
 const start: Plugin = {
   name: 'start',
+  // Vite takes a positional argument for the root. Here it is the lesson file, and the root stays.
+  config({ root: label, preview }) {
+    if (label === undefined) return null;
+    // npm starts a script in the project's root, but paths are relative to where the user typed the command.
+    lesson = { path: resolve(process.env['INIT_CWD'] ?? root, label), label };
+    const problem = whyNotServable(lesson.path, label);
+    if (problem !== null) {
+      console.error(problem);
+      process.exit(2);
+    }
+    return { root, ...(preview?.open === true && { preview: { open: lessonUrl('/') } }) };
+  },
   async configResolved({ preview }) {
     await checkPort(preview);
     if (isBuilt(root, folder)) console.log('Nothing has changed since the last build.');
     else await startBuild();
   },
   configurePreviewServer(server) {
+    if (lesson !== null) server.middlewares.use(serveLesson(lesson.path));
     server.middlewares.use(addSlash).use(waitForFiles(folder, () => isRendering));
     server.printUrls = () => {
       const { local = [], network = [] } = server.resolvedUrls ?? {};
@@ -84,8 +101,10 @@ const start: Plugin = {
         console.log(
           'The articles are still being rendered, so for the next minute one may be slow to open.',
         );
+      if (lesson !== null) console.log(`The page shows ${lesson.label}, and follows each save.`);
       console.log('Press Ctrl+C to stop.');
-      for (const url of [...network, ...local]) console.log(`isrscope is at ${url}`);
+      for (const url of [...network, ...(lesson === null ? local : local.map(lessonUrl))])
+        console.log(`isrscope is at ${url}`);
     };
   },
 };

@@ -68,6 +68,9 @@ test.each([
     ['run', file('twice.json', '{"commands": [],\n"config": {"brokers": [1, 1]}}')],
     '(line 2, column 12)',
   ],
+  [['serve', join(folder, 'missing.json')], 'There is no file'],
+  [['serve', folder], 'is a folder. Name a lesson file.'],
+  [['serve', 'a.json', 'b.json'], 'Unexpected argument “b.json”'],
   [['serve', '--port', '70000'], 'must be a number from 0 to 65535'],
 ])('rejects wrong input on stderr, case %#', async (args, message) => {
   const result = await cli(args);

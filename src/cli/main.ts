@@ -17,8 +17,8 @@ registerTools(CLI_TOOLS);
 /** Every subcommand of `isrscope`. To add one, add a row and its file. */
 export const SUBCOMMANDS: Readonly<Record<string, SubcommandRow>> = {
   serve: {
-    usage: '[--port N]',
-    summary: 'Serve the page on 127.0.0.1',
+    usage: '[FILE] [--port N]',
+    summary: 'Serve the page on 127.0.0.1, and reload a lesson file on every save',
     load: () => import('./serve'),
   },
   run: {

@@ -26,15 +26,33 @@ export function contentTypeOf(path: string): string {
   return CONTENT_TYPES[extname(path)] ?? 'application/octet-stream';
 }
 
+/** Responds to a request, or calls `next` to pass it on. Vite's servers take the same. */
+export type Middleware = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  next: () => void,
+) => void;
+
 export interface StaticServer {
   readonly url: string;
   close(): Promise<void>;
 }
 
-/** Serves the files in a folder and nothing outside it. Port 0 takes any free port. Rejects if the port is not free. */
-export async function serveFolder(folder: string, port: number): Promise<StaticServer> {
+/**
+ * Serves the files in a folder and nothing outside it, apart from what `first` responds to. Port 0 takes any free port.
+ * Rejects if the port is not free.
+ */
+export async function serveFolder(
+  folder: string,
+  port: number,
+  first?: Middleware,
+): Promise<StaticServer> {
   const root = await realpath(folder);
-  const server = createServer((request, response) => void respond(root, request, response));
+  const server = createServer((request, response) => {
+    const next = (): void => void respond(root, request, response);
+    if (first === undefined) next();
+    else first(request, response, next);
+  });
   await once(server.listen(port, HOST), 'listening');
   return {
     url: `http://${HOST}:${(server.address() as AddressInfo).port}/`,
