@@ -95,7 +95,12 @@
     const letSleep = keepAwake();
     wake();
     presentation.begin();
+    mode.onreplaced = () => {
+      navigation.asking = false;
+      presentation.link.tell();
+    };
     return () => {
+      mode.onreplaced = null;
       clearTimeout(idleTimer);
       presentation.end();
       letScreenGo();

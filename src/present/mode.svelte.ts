@@ -11,6 +11,8 @@ export class PresentationMode {
   active = $state(false);
   /** Whether the view must wait, because what it begins with is still being loaded. */
   isLoading = $state(false);
+  /** Called when a newer version of the served lesson has replaced the run. The audience view sets it. */
+  onreplaced: (() => void) | null = null;
   private next: SavedPresentation | null = null;
 
   /** Presents a playlist, or the open run if there is none. */

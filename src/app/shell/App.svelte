@@ -15,11 +15,18 @@
   import { setFileOpener } from '../ui/file-opener';
   import { actionOf, pressOf } from '../ui/keys';
   import { pageLanguage } from '../ui/language.svelte';
-  import { isPresenterWindow, isRecorded } from '../ui/routes/window-url';
+  import { isPresenterWindow, isRecorded, isWatching } from '../ui/routes/window-url';
   import { AddressBar } from './address-bar.svelte';
   import { createAppState } from './app-state';
   import Banners from './Banners.svelte';
-  import { chunkOfPage, dialogHost, prefetched, presentationViews, spaceTimeView } from './chunks';
+  import {
+    chunkOfPage,
+    dialogHost,
+    prefetched,
+    presentationViews,
+    servedLesson,
+    spaceTimeView,
+  } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
   import MainLayout from './MainLayout.svelte';
@@ -46,7 +53,8 @@
   app.run.story.mayStop = windowKind !== 'recording';
   if (windowKind !== 'recording') session.enablePins();
   presentation.active = windowKind === 'recording';
-  const started = router.start(location.hash, {
+  const firstHash = location.hash;
+  const started = router.start(firstHash, {
     hasHome: windowKind === 'audience',
     needsRun: wasPresenting(),
   });
@@ -199,6 +207,13 @@
 <svelte:window onkeydown={keydown} onclickcapture={beforeClick} onhashchange={hashchange} />
 
 <div class="page" class:reading={router.content !== null} data-idle={idle ? 'true' : undefined}>
+  {#if windowKind === 'audience' && isWatching()}
+    <ChunkOutlet chunk={servedLesson}>
+      {#snippet children({ default: ServedLessonBanner })}
+        <ServedLessonBanner {router} {presentation} {started} {firstHash} />
+      {/snippet}
+    </ChunkOutlet>
+  {/if}
   {#if !presentation.active || windowKind === 'presenter' || router.content !== null}<ProgressHost
     />{/if}
   {#if router.content !== null}

@@ -47,6 +47,10 @@ export const inspectorPanel = new Chunk(() => import('./InspectorPanel.svelte'))
 
 export const dialogHost = new Chunk(() => import('./DialogHost.svelte'));
 
+export const servedLesson = new Chunk(
+  () => import('../features/served-lesson/ServedLessonBanner.svelte'),
+);
+
 export const investigate = new Chunk(() => import('./investigate'));
 
 /**

@@ -1,4 +1,5 @@
 import { SANDBOX_GOALS, type SandboxGoal } from '#core/sandbox-goal';
+import { isServedLessonId } from '#input/served-lesson';
 import type { RunInfo } from '#worker/protocol/index';
 import { GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { fieldsOf, joinWords } from '../../ui/saved-work/parse';
@@ -43,6 +44,8 @@ export class LessonProgress {
     if (run === null || scenarioId === null) return;
     if (index >= (run.conclusion?.solvedAt ?? Infinity))
       this.work.update(SOLVED_KEY, (solved) => joinWords(solved, scenarioId));
+    // Every save of a served file would add an entry.
+    if (isServedLessonId(scenarioId)) return;
     const next = index >= run.frames - 1 ? 'finished' : 'begun';
     if (run.isOwn || run.tryIt || [next, 'finished'].includes(this.progressOf(scenarioId))) return;
     this.work.update(PROGRESS_KEY, (text) => {

@@ -1,3 +1,5 @@
+import { WATCH_PARAMETER } from '#input/served-lesson';
+
 const PRESENTATION_ID = /^[\w-]{1,40}$/;
 
 /** Whether this is the presenter window, whose URL has `?presenter` or `?presenter=ID`. */
@@ -8,6 +10,11 @@ export function isPresenterWindow(): boolean {
 /** Whether the page is being recorded: its URL has `?film`, and a recorder moves the playhead. */
 export function isRecorded(): boolean {
   return new URLSearchParams(location.search).has('film');
+}
+
+/** Whether the page follows the lesson file of its server: its URL has `?watch`. */
+export function isWatching(): boolean {
+  return new URLSearchParams(location.search).has(WATCH_PARAMETER);
 }
 
 /** The presentation that a presenter URL names. With null, the window joins the first one that it finds. */
