@@ -1,3 +1,4 @@
+import { COURSE } from '#content/course/order';
 import { violations, violationsInBothThemes } from './axe';
 import { BLANK_PAGE } from './blank-page';
 import { goBack, goForward } from './history';
@@ -23,7 +24,9 @@ test('a newcomer starts the course, and is offered the same step on the next vis
 
   // Neither the run on the home page nor a look at the library counts as a visit.
   await simulator.library();
-  await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(17);
+  await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(
+    COURSE.length,
+  );
   expect(await violationsInBothThemes(page), 'library').toEqual([]);
   await goBack(page);
   await page.reload();
@@ -91,7 +94,7 @@ test('the home page leads to the chapter, and Learn lists the course', async ({
   await test.step('the whole course fits on one screen, and marks where to begin', async () => {
     await simulator.open('#/library/course');
     const course = page.getByTestId('course');
-    await expect(course.getByRole('listitem')).toHaveCount(17);
+    await expect(course.getByRole('listitem')).toHaveCount(COURSE.length);
     for (const list of await course.getByRole('list').all())
       await expect(list).toBeInViewport({ ratio: 1 });
     await expect(course.locator('[aria-current]')).toContainText('Leader and followers');

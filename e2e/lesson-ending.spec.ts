@@ -47,7 +47,7 @@ test('live play in a cluster becomes a lesson whose challenge a learner solves',
   await editor.locator('.content').evaluate((node) => (node.scrollTop = node.scrollHeight));
   expect(await violationsInBothThemes(page)).toEqual([]);
   await button('Details').click();
-  const file = await savedFile(page, () => button('Download as a file').click());
+  const file = await savedFile(page, () => button('Download as JSON').click());
   // The challenge starts at the last step before the crash, which is the first commit.
   expect(JSON.parse(file)).toMatchObject({ conclusion: { challenge: { from: 'step-1' } } });
   const link = await sharedLink(page);

@@ -1,4 +1,5 @@
 import { LINK_BYTES_MAX } from '#core/limits';
+import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
 import { linkCode } from '#files/link-code';
 import { LONG_LINK } from '#input/share-code';
@@ -6,9 +7,10 @@ import { readAs, type Source } from '#files/read-file';
 import { writePlaylist } from '#files/write-playlist';
 import { linkNameOf } from '#input/scenario-aliases';
 import { scenarioLoaders } from '#content/scenario-loaders';
+import { lessonIn } from '#worker/lessons/file-problems';
 import { shareCodeOf, type LinkContent } from '#worker/links/write-link';
 import { DEFAULT_PAGE_URL } from './serve';
-import { inputOf, playablesIn, replay, type Playable } from './sources';
+import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
 import {
   CliError,
   EXIT,
@@ -26,7 +28,7 @@ export const subcommand: Subcommand = {
   --base URL   Where the page is served (${DEFAULT_PAGE_URL}, as by isrscope serve)
   --frame N    The frame at which a run or lesson opens (0), or "end"
 
-Exits with 1 if the file is too large for a link, and with 2 if it cannot be read.`,
+Exits with 1 if the file is too large for a link or is Markdown with a failed expectation, and with 2 if it cannot be read.`,
 
   async run(args, context) {
     const { values, positionals } = parseOptions(args, {
@@ -63,6 +65,7 @@ async function runHash(
   context: Context,
 ): Promise<string> {
   const track = await replay(playable, context);
+  checkProblems(playable, track);
   const last = track.frameCount - 1;
   const linked = 'link' in playable ? Math.min(playable.link.frame ?? 0, last) : 0;
   const frame = wanted === 'end' ? last : Number(wanted ?? linked);
@@ -73,13 +76,16 @@ async function runHash(
   }
   if ('scenario' in playable)
     return `/${track.modelId}/${linkNameOf(playable.scenario.id)}/${frame}`;
-  const code = await shareCodeOf(contentOf(playable), track, frame);
+  const code = await shareCodeOf(contentOf(playable, track), track, frame);
   if (code === null) throw tooLarge();
   return `/${track.modelId}/${code}`;
 }
 
-function contentOf(playable: Exclude<Playable, { scenario: unknown }>): LinkContent {
-  if ('lesson' in playable) return { run: null, lesson: playable.lesson };
+function contentOf(
+  playable: Exclude<Playable, { scenario: unknown }>,
+  track: TrackHandle,
+): LinkContent {
+  if ('lesson' in playable) return { run: null, lesson: lessonIn(playable, track) };
   const { run, link } = playable;
   const text = link?.lessonText ?? null;
   return {

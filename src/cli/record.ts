@@ -8,7 +8,7 @@ import type { Scenario } from '#lessons/scenario';
 import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import { optionsOf } from '#lessons/try-it/try-it';
 import { differs } from '#worker/links/checksum';
-import { inputOf, playablesIn, replay, type Playable } from './sources';
+import { checkProblems, inputOf, playablesIn, replay, type Playable } from './sources';
 import {
   CliError,
   type Context,
@@ -89,6 +89,8 @@ function splitPosition(name: string): { base: string; tryAt: string | null } {
 async function wholeOf(playable: Playable, taken: Set<string>, context: Context): Promise<Whole> {
   if ('scenario' in playable) return { ...playable, subject: playable.scenario.id };
   const { source, link } = playable;
+  if ('lesson' in playable && playable.isMarkdown)
+    checkProblems(playable, await replay(playable, context));
   if (link !== undefined && differs(await replay(playable, context), link)) {
     context.warn(`isrscope: ${links().differentResult}`);
   }

@@ -114,8 +114,7 @@ export async function printRun(
 function failuresOf(playable: Playable, track: TrackHandle): readonly string[] {
   if ('scenario' in playable) return failedExpectations(playable.scenario, track);
   if (!('lesson' in playable)) return [];
-  const { lesson, source, label } = playable;
-  return fileProblems(lesson, track, { text: source.text, label });
+  return fileProblems(playable, track, playable.label);
 }
 
 function eventLine(track: TrackHandle, { index, event, before, after }: Frame): string {

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { InputError } from '#core/model';
 import type { TrackHandle } from '#engine/track-handle';
 import { isOwnKind, type Kind } from '#files/kinds';
+import { readLessonFile, type LessonFile } from '#files/lesson-file';
 import { writeLesson } from '#files/lesson-format';
 import { linkRouteOf } from '#files/link-route';
 import { likelyName, matchingName } from '#files/names';
@@ -28,19 +29,20 @@ import { replayInput, type ReplayOptions } from '#worker/runs/replay';
 import { TRY_LABEL } from '#input/try-position';
 import { checkVariations } from '#worker/try-it/requests';
 import { figureLoaders } from '#worker/essay/figure-lessons';
+import { fileProblems } from '#worker/lessons/file-problems';
 import { replayLesson } from '#worker/lessons/replay-lesson';
 import { unstoredRun } from '#worker/links/write-link';
 import { scenarioRun } from '#worker/storage/run';
 import { STORED_IN_BROWSER, wrongLinkError } from './link-advice';
 import { showingProgress } from './progress';
-import { CliError, codeOf, type Context } from './subcommand';
+import { CliError, codeOf, EXIT, type Context } from './subcommand';
 
 const SCENARIO_NAMES = [...scenarioLoaders.keys(), ...SCENARIO_ALIASES.values()];
 
 /** Something that can be replayed or recorded. `label` names its file in messages. */
 export type Playable =
   | { readonly scenario: Scenario }
-  | ({ readonly lesson: Scenario } & FromFile)
+  | (LessonFile & FromFile)
   | ({ readonly run: RunFile } & FromFile);
 
 interface FromFile {
@@ -62,7 +64,7 @@ const PLAYABLES: Record<
   (source: Source, label: string, context: Context) => Promise<readonly Playable[]>
 > = {
   run: (source, label) => Promise.resolve([{ run: readAs('run', source), source, label }]),
-  lesson: (source, label) => Promise.resolve([{ lesson: readAs('lesson', source), source, label }]),
+  lesson: async (source, label) => [{ ...(await readLessonFile(source)), source, label }],
   async playlist(source, label, context) {
     const { items, lessons } = readAs('playlist', source);
     const ids = items.map((item) => (isSlide(item) ? null : item.scenarioId));
@@ -75,7 +77,12 @@ const PLAYABLES: Record<
       if (lesson !== undefined) {
         // Lines and columns then refer to the lesson as it would be in a file of its own.
         const own = { text: writeLesson(lesson), name: null };
-        playables.push({ lesson, source: own, label: `the lesson ${id} in ${label}` });
+        playables.push({
+          ...(await readLessonFile(own)),
+          lesson,
+          source: own,
+          label: `the lesson ${id} in ${label}`,
+        });
         continue;
       }
       const scenario = await (scenarioLoaders.get(id) ?? figureLoaders.get(id))?.();
@@ -196,8 +203,17 @@ export async function replay(
         : replayInput(unstoredRun(playable.run), options),
     );
   } catch (error) {
-    throw fileError(error, { text: playable.source.text, label: playable.label });
+    const located =
+      'lesson' in playable && error instanceof InputError ? playable.locate(error) : error;
+    throw fileError(located, { text: playable.source.text, label: playable.label });
   }
+}
+
+/** Keeps a link or a video from being made of Markdown that disagrees with its run. Throws CliError. */
+export function checkProblems(playable: Playable, track: TrackHandle): void {
+  if (!('lesson' in playable) || !playable.isMarkdown) return;
+  const problems = fileProblems(playable, track, playable.label);
+  if (problems.length > 0) throw new CliError(problems.join('\nisrscope: '), EXIT.failed);
 }
 
 /** Turns an InputError about a file into a CliError with its line and column. Other errors stay as they are. */

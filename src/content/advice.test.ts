@@ -15,7 +15,8 @@ import { lessons } from './zh';
 import { questionGroups } from './questions';
 import { replaceABroker } from './questions/replace-a-broker';
 
-const { 'disk-failure': diskZh, 'unclean-leader-election': electionZh } = lessons.scenarios;
+const diskZh = defined(lessons.scenarios['disk-failure']);
+const electionZh = defined(lessons.scenarios['unclean-leader-election']);
 
 describe.each([
   [1, 2],

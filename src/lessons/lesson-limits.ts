@@ -2,6 +2,8 @@
 
 /** Characters of a lesson file. */
 export const LESSON_BYTES_MAX = 1024 * 1024;
+/** Lines of a lesson in Markdown. */
+export const LESSON_LINES_MAX = 20_000;
 /** Commands of a lesson, and items of a list of record values. */
 export const LESSON_COMMANDS_MAX = 2_000;
 /** Characters of a caption, a question, a summary or any other prose. */

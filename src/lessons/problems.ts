@@ -131,16 +131,14 @@ export function invariantProblems(lesson: Scenario, replay: Replay): readonly Le
   const actual = breaksOf(lesson, replay);
   const undeclared = actual
     .filter(({ invariant }) => !lesson.breaks.some((each) => each.invariant === invariant))
-    .map(({ invariant, at }) => t().undeclaredViolation(invariant, at));
-  const absent = lesson.breaks
-    .filter(
-      ({ invariant, at }) => !actual.some((one) => one.invariant === invariant && one.at === at),
-    )
-    .map(({ invariant, at }) => t().absentViolation(invariant, at));
-  return [...undeclared, ...absent].map((sentence) => ({
-    kind: 'invariant',
-    index: 0,
-    field: 'breaks',
-    sentence,
-  }));
+    .map(({ invariant, at }) => ({
+      field: 'breaks',
+      sentence: t().undeclaredViolation(invariant, at),
+    }));
+  const absent = lesson.breaks.flatMap(({ invariant, at }, index) =>
+    actual.some((one) => one.invariant === invariant && one.at === at)
+      ? []
+      : { field: `breaks[${index}]`, sentence: t().absentViolation(invariant, at) },
+  );
+  return [...undeclared, ...absent].map((problem) => ({ kind: 'invariant', index: 0, ...problem }));
 }

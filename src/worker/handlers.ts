@@ -179,6 +179,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
   saveLesson: lazy(async () => (await lessons()).saveLesson),
   checkLesson: lazy(async () => (await lessons()).checkLesson),
   renameLesson: lazy(async () => (await lessons()).renameLesson),
+  exportMarkdown: lazy(async () => (await lessons()).exportMarkdown),
   exportLesson: lazy(async () => (await lessons()).exportLesson),
   deleteLesson: lazy(async () => (await lessons()).deleteLesson),
   restoreLesson: lazy(async () => (await lessons()).restoreLesson),

@@ -51,7 +51,7 @@ test('a lesson is written, reloaded, shared, presented and carried by a playlist
 
   await edit('Details');
   await fill(field('Title', 'editor'), 'My failover');
-  const file = await savedFile(button('Download as a file', 'editor'));
+  const file = await savedFile(button('Download as JSON', 'editor'));
   expect(JSON.parse(file)).toMatchObject({ format: 'isrscope-lesson/3', title: 'My failover' });
   await edit('Done');
   await reload();
@@ -98,7 +98,7 @@ test('a step gets a subject, which can be undone and is exported', async () => {
   await expect.poll(summary).toBe(named);
   await edit('Details');
   await click(field('High watermark', 'editor'));
-  expect(JSON.parse(await savedFile(button('Download as a file', 'editor')))).toMatchObject({
+  expect(JSON.parse(await savedFile(button('Download as JSON', 'editor')))).toMatchObject({
     withholds: ['highWatermark'],
     start: { subject: { topics: ['heartbeats'], brokers: [2], metrics: ['FencedBrokerCount'] } },
   });
@@ -113,7 +113,7 @@ test('the assumption of a wrong choice becomes its feedback only when the author
   };
   const lesson = { modelId: 'minikafka', start: { label: 'start', text: '' }, steps: [step] };
   const feedback = () => field('Feedback for a learner who guesses “2” (optional)', 'editor');
-  const saved = async () => savedFile(button('Download as a file', 'editor'));
+  const saved = async () => savedFile(button('Download as JSON', 'editor'));
   await open('#/library');
   await upload(field('Open a file'), 'own.lesson.json', JSON.stringify(lesson));
   await expectText('title', 'own');

@@ -2,6 +2,8 @@
  * Divides a document into its blocks. It goes line by line, because it accepts more than CommonMark does: what chat
  * programs and word processors make of a document must mean the same.
  */
+import { number } from '#i18n/format';
+import { LESSON_LINES_MAX } from '#lessons/lesson-limits';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { errorAt, type Line } from './source-lines';
 
@@ -33,6 +35,8 @@ export function startsBlock(text: string): boolean {
 /** Throws FileError for a block that never ends. */
 export function blocksOf(document: string): { frontMatter: readonly Line[]; blocks: Block[] } {
   const lines = withoutWrapping(linesOf(document));
+  if (lines.length > LESSON_LINES_MAX)
+    throw errorAt(LESSON_LINES_MAX, t().tooManyLines(number(LESSON_LINES_MAX)));
   const blocks: Block[] = [];
   let frontMatter: readonly Line[] | null = null;
   let isInParagraph = false;
@@ -119,5 +123,5 @@ function endOfFence(lines: readonly Line[], start: number, fence: string): numbe
     if (text.endsWith(fence)) return at;
     if (text.startsWith(fence) || text.startsWith('## ')) break;
   }
-  throw errorAt(lines[start]?.line ?? 1, t().openFence(fence));
+  throw errorAt(lines[start]?.line ?? 1, t().openFence(fence.slice(0, 20)));
 }

@@ -35,7 +35,7 @@ export function readPrediction(fence: Fence, path: string, lines: FieldLines): F
   );
   const { ask, choices } = readChoices(fence, about);
   if (choices.length < 2) throw errorAt(fence.line, t().tooFewChoices);
-  for (const [at, { line }] of choices.entries()) lines.add(`${path}.choices[${at}]`, line);
+  for (const [at, { line }] of choices.entries()) lines.add(`${path}.choices[${at}]`, line, '');
   const corrects = CORRECTS.exec(info)?.[1];
   return {
     ask,
@@ -129,7 +129,7 @@ export function writePrediction(
     : { info: 'predict', lines: [quoted(question)] };
 }
 
-export function choiceLines(
+function choiceLines(
   { answer, ifOnly, feedback }: Question['choices'][number],
   { of }: Probe,
 ): readonly string[] {

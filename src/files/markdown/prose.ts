@@ -6,7 +6,7 @@ import { startsBlock } from './blocks';
 import { markdownErrors as t } from './messages/markdown-errors';
 
 /** No spelling of a text within the limit is longer, and the time that Markdown's emphasis takes grows with the square. */
-const SPELLING_MAX = 8 * LESSON_TEXT_MAX;
+const SPELLING_MAX = 10 * LESSON_TEXT_MAX;
 const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }));
 const CHINESE = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
 const BREAK_IN_CHINESE = new RegExp(`(?<=${CHINESE})\\n(?=${CHINESE})`, 'gu');
@@ -28,14 +28,18 @@ export function plainText(markdown: string): string {
 
 /** The Markdown whose plain text this is, on one line. */
 export function markdownOf(text: string): string {
-  const isPlain = plainText(text) === text && !/<[a-z/!]/i.test(text);
-  const escaped = (isPlain ? text : text.replace(/[\\*_`<[\]&~:@.]/g, '\\$&')).replace(
-    /^ | $|(?<= ) |[^\S ]|[\p{Cc}\u200b\u2060]|\{(?=#|-\})|(?<= )#(?=#*$)/gu,
-    entityOf,
+  const spellings = [text, text.replace(/[\\*_`<[\]&~]/g, '\\$&')].filter(
+    (spelling) =>
+      !startsBlock(spelling) &&
+      // These would be changed with the document's spaces, be taken for HTML, or end a heading.
+      !/^ | $|[^\S ]|[\p{Cc}\u200b\u2060]|(?<!\\)<[a-z/!]|\{\\?[#-]|(^| )#+$|\\$/iu.test(
+        spelling,
+      ) &&
+      plainText(spelling) === text,
   );
-  return startsBlock(escaped)
-    ? escaped.replace(/^\\?(.)/u, (_, first: string) => entityOf(first))
-    : escaped;
+  return (
+    spellings[0] ?? text.replace(/^\S|[^\p{L}\p{N} ,.“”’]|^ | $|(?<= ) |(?<=www)\./giu, entityOf)
+  );
 }
 
 function entityOf(character: string): string {

@@ -36,7 +36,8 @@ export function readLine(schema: v.GenericSchema, line: string, options: LineOpt
   const { object, usage, names } = takeObject(schema, args, options);
   const [[word], [named]] = [args.unnamed, args.named];
   if (named !== undefined) throw unknownName('option', named.path.join('.'), names);
-  if (word !== undefined) throw new InputError('', t().extraWord(word.text.slice(0, 40), usage));
+  const form = usage.endsWith('expect [NAME=…]') ? 'expect leader=2 isr=2,3' : usage;
+  if (word !== undefined) throw new InputError('', t().extraWord(word.text.slice(0, 40), form));
   return object;
 }
 
@@ -75,6 +76,9 @@ function takeObject(
   const alternatives = alternativesOf(schema);
   if (alternatives !== null) {
     const tags = [...alternatives.byTag.keys()];
+    // The usual goal is a state, so its tag may be left out.
+    if (args.unnamed.length === 0 && args.named.length > 0 && tags.includes('state'))
+      args.unnamed.push({ text: 'state', isQuoted: false });
     const [name, option] = takeName(args.unnamed, alternatives.byTag) ?? [];
     if (option === undefined) {
       const word = args.unnamed[0]?.text;
@@ -172,6 +176,8 @@ function takeUnnamed({ name, schema }: Field, words: Word[]): unknown {
   if (isBroker && /^(broker|the)$/i.test(words[0]?.text ?? '')) words.shift();
   const taken = words.splice(0, shapeOf(inner).type === 'array' ? words.length : 1);
   const [{ text } = { text: '' }] = taken;
+  const isName = /^[^\d-]/.test(text) && !v.is(inner, text.toLowerCase());
+  if (isBroker && isName) throw new InputError('', t().notABroker(text.slice(0, 40)));
   // Nobody could tell seconds from milliseconds.
   if (isTime(name) && /^[\d.]+$/.test(text) && text !== '0')
     throw new InputError('', t().noUnit(text));

@@ -82,11 +82,8 @@ function fieldsOf(outline: Outline, lines: FieldLines): Fields {
   });
   const config = configIn(head, FIELDS, reading);
   const story = stepsOf(sections, reading);
-  if (
-    story.steps.length === 0 &&
-    !sections.some(({ heading }) => heading?.label) &&
-    partOf(head, 'base') === undefined
-  )
+  // The editor can save a lesson without commands, and names its configuration.
+  if (story.steps.length === 0 && !(partOf(head, 'base') ?? partOf(head, 'config')))
     throw errorAt(sections.at(-1)?.line ?? 1, t().noCommands);
   const fields: Record<string, unknown> = {
     title,

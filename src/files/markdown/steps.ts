@@ -19,7 +19,7 @@ const EXAMPLES = new Map([
   ['breaks', 'breaks INVARIANT'],
 ]);
 
-export function isCommand({ text }: Line): boolean {
+function isCommand({ text }: Line): boolean {
   return !ABOUT_STEP.test(text);
 }
 
@@ -32,6 +32,7 @@ export function stepsOf(sections: readonly Section[], { modelId, lines }: Readin
 
   function beatOf({ heading, line, text, run }: Section, label: string, path: string): Fields {
     lines.add(path, line);
+    lines.add(`${path}.label`, line, '');
     let subject: object | undefined;
     for (const each of run.filter((one) => !isCommand(one))) {
       const word = ABOUT_STEP.exec(each.text)?.[1]?.toLowerCase() ?? '';

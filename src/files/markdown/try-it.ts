@@ -1,6 +1,7 @@
 /** A `try` block. It is a Try it in YAML, which names a command by its first words instead of by its position. */
 import type { Command } from '#core/command';
 import { InputError } from '#core/model';
+import { without } from '#lessons/edit';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Cause, TryIt } from '#lessons/try-it/try-it';
 import { configSchema } from '#models/kafka/config-schema';
@@ -34,7 +35,7 @@ export function partOf(node: Node | undefined, name: string): Node | undefined {
 }
 
 /** The node with other values for some of its fields. Undefined removes one. */
-export function withParts(node: Node, changes: Readonly<Record<string, Node | undefined>>): Node {
+function withParts(node: Node, changes: Readonly<Record<string, Node | undefined>>): Node {
   const kept = [...node.parts].filter(
     ([key]) => matchingName(key, Object.keys(changes)) === undefined,
   );
@@ -120,8 +121,8 @@ function wholeLine(start: string): string {
 }
 
 /** The fields of a `try` block but its settings. */
-export function tryItFields({ config: _config, ...tryIt }: TryIt): Fields {
-  const fields = nodeValueOf(schema, tryIt, '') as Fields;
+export function tryItFields(tryIt: TryIt): Fields {
+  const fields = nodeValueOf(schema, without(tryIt, 'config'), '') as Fields;
   const { slider, commands } = tryIt;
   const { unit, ...range } = fields['slider'] as Fields;
   const times =

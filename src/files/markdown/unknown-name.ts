@@ -1,5 +1,5 @@
 import { InputError } from '#core/model';
-import { foldName, likelyName, nearestFirst } from '../names';
+import { foldName, likelyName } from '../names';
 import { markdownErrors as t } from './messages/markdown-errors';
 
 /** What people try first, and the names that may be meant. They are suggested, and never applied. */
@@ -28,8 +28,6 @@ const SYNONYMS: readonly (readonly [tried: RegExp, ...names: string[]])[] = [
   [/^tags$/, 'keywords'],
 ];
 
-const LISTED_MAX = 16;
-
 /** The error for a name that is none of these, with the nearest one, or else with a list. */
 export function unknownName(
   kind: 'command' | 'option' | 'choice' | 'setting' | 'field' | 'block',
@@ -39,8 +37,9 @@ export function unknownName(
   const shown = given.slice(0, 40);
   const [, ...meant] = SYNONYMS.find(([tried]) => tried.test(foldName(shown))) ?? [];
   const likely = meant.find((name) => names.includes(name)) ?? likelyName(given, names);
+  // The settings that are not Kafka's would only lengthen the list.
   const listed =
-    names.length > LISTED_MAX ? [...nearestFirst(given, names).slice(0, 8), '…'] : names;
+    kind === 'setting' && names.length > 30 ? names.filter((name) => name.includes('.')) : names;
   const advice =
     likely !== undefined
       ? t().mayMean(likely)

@@ -46,17 +46,18 @@ export function nodeValueOf(schema: v.GenericSchema, value: unknown, name: strin
   return Object.fromEntries(entries);
 }
 
-
 /** The lines of a YAML block. A list of names or numbers takes one line. */
 export function writeYaml(fields: Fields, indent = ''): readonly string[] {
   return Object.entries(fields).flatMap(([name, value]) => {
     const key = /^[a-z][\w.-]*$/i.test(name) ? name : quoted(name);
     const short = inline(value, (text) => [`${key}: ${text}`], { [name]: value });
     if (short !== null) return `${indent}${key}: ${short}`;
-    if (!Array.isArray(value)) return [`${indent}${key}:`, ...writeYaml(value as Fields, `${indent}  `)];
+    if (!Array.isArray(value))
+      return [`${indent}${key}:`, ...writeYaml(value as Fields, `${indent}  `)];
     const items = value.flatMap((item: unknown) => {
       const own = inline(item, (text) => ['a:', `- ${text}`], { a: [item] });
-      const [first = '', ...rest] = own === null && isObject(item) ? writeYaml(item, `${indent}    `) : [own ?? flowJson(item)];
+      const [first = '', ...rest] =
+        own === null && isObject(item) ? writeYaml(item, `${indent}    `) : [own ?? flowJson(item)];
       return [`${indent}  - ${first.trimStart()}`, ...rest];
     });
     return [`${indent}${key}:`, ...items];
@@ -64,14 +65,25 @@ export function writeYaml(fields: Fields, indent = ''): readonly string[] {
 }
 
 /** A value on one line, without quotes if both our reader and GitHub's read `place` as `whole`. Null if it needs several. */
-function inline(value: unknown, place: (text: string) => readonly string[], whole: Fields): string | null {
+function inline(
+  value: unknown,
+  place: (text: string) => readonly string[],
+  whole: Fields,
+): string | null {
   if (isObject(value)) return Object.keys(value).length === 0 ? '{}' : null;
   const text = flowText(value);
   const lines = place(text ?? '');
   const isPlain =
     text !== null &&
-    !/[^\S ]|[\p{Cc}\u200b\u2060`]/u.test(text) &&
-    readsBack(whole, () => readYaml(lines.map((each) => ({ text: each, line: 1 })), 1).value) &&
+    !/[^\S ]|[\p{Cc}\u200b\u2060`*]/u.test(text) &&
+    readsBack(
+      whole,
+      () =>
+        readYaml(
+          lines.map((each) => ({ text: each, line: 1 })),
+          1,
+        ).value,
+    ) &&
     readsBack(whole, () => parseDocument(lines.join('\n')).toJS());
   return isPlain ? text : Array.isArray(value) ? null : quoted(value);
 }
@@ -80,7 +92,9 @@ function inline(value: unknown, place: (text: string) => readonly string[], whol
 function flowText(value: unknown): string | null {
   if (!Array.isArray(value)) return isObject(value) ? null : String(value);
   const items = value.map(flowText);
-  return items.some((item) => item === null || /^wait |=|"/.test(item)) ? null : `[${items.join(', ')}]`;
+  return items.some((item) => item === null || /^wait |=|"/.test(item))
+    ? null
+    : `[${items.join(', ')}]`;
 }
 
 /** The reader straightens curly quotes between brackets. */

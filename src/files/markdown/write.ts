@@ -10,7 +10,7 @@ import type { Fields } from '../json';
 import { writeCommand } from './commands';
 import { writePrediction } from './prediction';
 import { markdownOf } from './prose';
-import { CHALLENGE_WAIT_MS, HEAD_FIELDS } from './read';
+import { CHALLENGE_WAIT_MS, HEAD_FIELDS, readMarkdown } from './read';
 import { readValidLine } from './read-line';
 import { NO_STEP, slugOf } from './sections';
 import { settingsOf } from './settings';
@@ -121,12 +121,21 @@ function isInOrder(positions: readonly number[]): boolean {
   return positions.every((position, at) => position >= (positions[at - 1] ?? 0));
 }
 
+/** Null if no settings give exactly this configuration. */
+function exactSettings(modelId: string, config: ClusterConfig): Fields | null {
+  const settings = settingsOf(modelId, config);
+  const text = ['---', ...writeYaml(settings ?? {}), '---'].join('\n');
+  return readsBack(config, () => readMarkdown({ text, name: null }).lesson.config)
+    ? settings
+    : null;
+}
+
 function configFields(modelId: string, config: ClusterConfig): Fields {
-  return settingsOf(modelId, config) ?? { model: modelId, config };
+  return exactSettings(modelId, config) ?? { model: modelId, config };
 }
 
 function tryConfig(modelId: string, config: ClusterConfig): Fields {
-  const settings = settingsOf(modelId, config);
+  const settings = exactSettings(modelId, config);
   return settings === null ? { config } : { settings };
 }
 
@@ -143,6 +152,6 @@ function lineOf(schema: v.GenericSchema<unknown, object>, value: object): string
     : quoted(value);
 }
 
-export function fenced(info: string, lines: readonly string[]): string {
+function fenced(info: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : ['```' + info, ...lines, '```'].join('\n');
 }

@@ -1,5 +1,5 @@
 /** The front matter, a Try it and a challenge are YAML, in which a line can stand for a command or a small object. */
-import type * as v from 'valibot';
+import * as v from 'valibot';
 import { isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { InputError } from '#core/model';
 import { anyCommand } from '#models/command-schema';
@@ -110,6 +110,7 @@ export function fieldOfNode(
   const isScalarValue = typeof value !== 'object';
   if (inner === anyCommand && isScalarValue)
     return readingLine(line, () => readCommand(String(value), reading.modelId));
+  if (value === null && v.is(schema, null)) return null;
   if (shape.type === 'array') {
     const items = Array.isArray(value)
       ? [...parts.values()]
@@ -119,7 +120,9 @@ export function fieldOfNode(
     return items.map((item, at) => fieldOfNode(shape.item, item, `${path}[${at}]`, reading));
   }
   if (isLineOf(inner) && isScalarValue)
-    return readingLine(line, () => readLine(inner, String(value), { start: '' }));
+    return readingLine(line, () =>
+      readLine(inner, String(value), { start: `${path.replace(/.*\.|\[\d+\]/g, '')}:` }),
+    );
   if ('entries' in shape && isObject(value)) {
     const fields = fieldsOf(inner, null);
     const entries = [...parts].map(([key, part]) => {
@@ -160,9 +163,12 @@ export function isLineOf(schema: v.GenericSchema): boolean {
   return 'entries' in shapeOf(schema) || alternativesOf(schema) !== null;
 }
 
-
 /** Reads and validates a block that is no part of a lesson file. Throws FileError. */
-export function readBlock<Value>(schema: v.GenericSchema<unknown, Value>, node: Node, reading: Reading): Value {
+export function readBlock<Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  node: Node,
+  reading: Reading,
+): Value {
   try {
     return readField(schema, fieldOfNode(schema, node, 'block', reading), 'block');
   } catch (error) {

@@ -11,6 +11,8 @@ export const files = messages('files', {
   fieldMissing: (field: Value) => `the field “${field}” is missing`,
   pastedText: 'the pasted text',
   nothingChanged: 'Nothing was changed.',
+  moreProblems: (count: Value) =>
+    count === 1 ? 'One more problem follows.' : `${count} more problems follow.`,
   untitledRun: 'Untitled run',
   untitledPlaylist: 'Untitled talk',
 

@@ -11,6 +11,7 @@ export const files: Translation<typeof english> = {
   fieldMissing: (field) => `缺少字段“${field}”`,
   pastedText: '粘贴的文本',
   nothingChanged: '没有做任何更改。',
+  moreProblems: (count) => `后面还有 ${count} 个问题。`,
   untitledRun: '未命名的运行',
   untitledPlaylist: '未命名的讲座',
 

@@ -1,6 +1,6 @@
-import type { KafkaBehaviour, KafkaSettings, KafkaConfig } from './config-schema';
+import type { KafkaSettings, KafkaConfig } from './config-schema';
 import type { BrokerId } from '#core/ids';
-import { KAFKA_4_4, kafkaDefaults } from './defaults';
+import { kafkaDefaults } from './defaults';
 
 /** From the start of the model's clock to its first frame: the topic is created and everybody knows it. */
 const SETTLE_MS = 600;
@@ -28,10 +28,4 @@ export function kafkaCluster({
     startMs: 100_000 - SETTLE_MS,
     kafka: { ...kafkaDefaults(brokers), ...kafka },
   };
-}
-
-/** Such a cluster of Kafka 4.4 with one rule as older versions had it. */
-export function olderKafka(switched: keyof KafkaBehaviour, changes: Changes = {}): KafkaConfig {
-  const behaviour = { ...KAFKA_4_4, [switched]: !KAFKA_4_4[switched] };
-  return kafkaCluster({ ...changes, kafka: { ...changes.kafka, behaviour } });
 }

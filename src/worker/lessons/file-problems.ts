@@ -1,23 +1,66 @@
 import type { TrackHandle } from '#engine/track-handle';
-import { positionOfField } from '#files/json';
+import type { LessonFile } from '#files/lesson-file';
 import { oneLine } from '#i18n/user-text';
-import { problemsOf } from '#lessons/problems';
+import { paragraph } from '#i18n/words';
+import { stepOfLabel } from '#lessons/check';
+import { breaksOf, problemsOf, type LessonProblem } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { ownLessons as t } from '../messages/own-lessons';
 import { replayOf } from './review';
 
+type Problem = Pick<LessonProblem, 'field' | 'sentence'>;
+
+/** A file's lesson. In Markdown it also expects the violations that its author has not named, as in the editor. */
+export function lessonIn({ lesson, isMarkdown }: LessonFile, track: TrackHandle): Scenario {
+  if (!isMarkdown) return lesson;
+  const isNamed = (invariant: string) => lesson.breaks.some((each) => each.invariant === invariant);
+  const others = breaksOf(lesson, replayOf(track)).filter(({ invariant }) => !isNamed(invariant));
+  return { ...lesson, breaks: [...lesson.breaks, ...others] };
+}
+
 /** The problems of a lesson that opens, such as a failed expectation. Each sentence names the file and its line. */
 export function fileProblems(
-  lesson: Scenario,
+  file: LessonFile,
   track: TrackHandle,
-  { text, label }: { readonly text: string; readonly label: string },
+  label: string,
 ): readonly string[] {
-  return problemsOf(lesson, replayOf(track)).map(({ field, sentence }) => {
-    const position = positionOfField(text, field);
-    return oneLine(
-      position === null
+  const problems = problemsOf(lessonIn(file, track), replayOf(track));
+  const all = file.isMarkdown
+    ? [...failedCommands(track), ...problems.map((each) => withAdvice(each, file))]
+    : problems;
+  const placed = all.map((problem) => ({ ...problem, line: file.lineOf(problem.field) }));
+  // The first one often causes the others.
+  if (file.isMarkdown) placed.sort((one, other) => (one.line ?? 0) - (other.line ?? 0));
+  return placed.map(({ field, line, sentence }) =>
+    oneLine(
+      line === null
         ? t().problemInField(label, field, sentence)
-        : t().problemAtLine(label, position.line, sentence),
-    );
+        : t().problemAtLine(label, line, sentence),
+    ),
+  );
+}
+
+/** A wait whose event never came, and a command that the model could not carry out. Released JSON files may have those. */
+function failedCommands(track: TrackHandle): readonly Problem[] {
+  return track.rows.kinds.flatMap((kind, index) => {
+    if (!['RunEnded', 'CommandNotApplicable', 'CommandRejected'].includes(kind)) return [];
+    const { event, step, before, after } = track.frame(index);
+    if (event.type === 'RunEnded' && event.met) return [];
+    const said = track.sentenceOf(event, before.view, after.view);
+    const sentence =
+      event.type === 'RunEnded' ? paragraph([t().neverCame, said, t().waitAdvice]) : said;
+    return { field: `steps[${step - 1}]`, sentence };
   });
+}
+
+function withAdvice(problem: LessonProblem, file: LessonFile): Problem {
+  const { lesson } = file;
+  const step =
+    problem.kind === 'check' ? stepOfLabel(lesson)(lesson.checks[problem.index]?.after ?? '') : 0;
+  const isEarly =
+    step !== 0 &&
+    (file.lineOf(problem.field) ?? 0) < (file.lineOf(`steps[${(step ?? 0) - 1}]`) ?? 0);
+  return isEarly
+    ? { ...problem, sentence: paragraph([problem.sentence, t().expectAdvice]) }
+    : problem;
 }

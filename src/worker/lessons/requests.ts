@@ -3,6 +3,7 @@ import { TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import type { TrackHandle } from '#engine/track-handle';
+import { readLessonFile, type LessonFile } from '#files/lesson-file';
 import { writeLesson } from '#files/lesson-format';
 import { files } from '#files/messages/files';
 import { locate, readAs, type Source } from '#files/read-file';
@@ -24,7 +25,7 @@ import { checkFrame } from '../validation/check-frame';
 import { notFound, Rejection, storageFailed } from '../validation/rejection';
 import { scenarioRunId } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
-import { fileProblems } from './file-problems';
+import { fileProblems, lessonIn } from './file-problems';
 import { lessonFromRun, localizedCopy } from './from-run';
 import { checkVariations } from '../try-it/requests';
 import { removeServedGuests, tidyGuests } from './guests';
@@ -83,9 +84,12 @@ export async function addLesson(
   { text, name, keep, isServed = false }: Source & { keep: boolean; isServed?: boolean },
 ): Promise<LessonId & { readonly problems: readonly string[] }> {
   const label = name ?? t().theLesson;
+  let file: LessonFile | undefined;
   try {
-    const lesson = asUserLesson(readAs('lesson', { text, name }), 'lesson');
-    const problems = fileProblems(lesson, await replayLesson(lesson), { text, label });
+    file = await readLessonFile({ text, name });
+    const track = await replayLesson(file.lesson);
+    const lesson = asUserLesson(lessonIn(file, track), 'lesson');
+    const problems = fileProblems(file, track, label);
     await checkVariations(lesson);
     const content = writeLesson(lesson);
     const store = context.scenarios.lessonStore;
@@ -103,7 +107,7 @@ export async function addLesson(
     return { type: 'lessonId', id, problems };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const problem = locate(error, text);
+    const problem = file?.locate(error) ?? locate(error, text);
     throw new Rejection({ kind: 'input', field: problem.field }, () => ({
       reason: problem.reason,
       sentence: problem.sentence(label),
@@ -171,6 +175,13 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
   const title = stored === null ? (await find(context, id)).title : (stored.lesson?.title ?? id);
   const text = stored?.text ?? writeLesson(await find(context, id));
   return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
+}
+
+/** The same in Markdown. */
+export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
+  const lesson = asUserLesson(await find(context, id), 'lesson');
+  const { writeMarkdown } = await import('#files/markdown/write');
+  return { type: 'file', name: fileNameOf(lesson.title, 'md'), text: writeMarkdown(lesson) };
 }
 
 /** Deletes a lesson, and returns the file that {@link restoreLesson} needs. Its branches stay. */

@@ -1,6 +1,7 @@
 import { InputError, LimitError } from '#core/model';
 import type { TrackHandle } from '#engine/track-handle';
 import { FileError, FormatVersionError } from '#files/file-error';
+import { readLessonFile } from '#files/lesson-file';
 import { links as t } from '#files/messages/links';
 import { kindOf, readAs } from '#files/read-file';
 import { LinkError, readShareCode, type Shared } from '#files/share-code';
@@ -19,7 +20,7 @@ export async function withLink<Result>(
 ): Promise<Result> {
   try {
     const shared = await readShareCode(code);
-    return await use({ ...shared, ...contentOf(shared) });
+    return await use({ ...shared, ...(await contentOf(shared)) });
   } catch (error) {
     throw rejectionOf(error) ?? error;
   }
@@ -36,9 +37,9 @@ export function replayLink(
   });
 }
 
-function contentOf({ text, lessonText }: Shared): LinkContent {
+async function contentOf({ text, lessonText }: Shared): Promise<LinkContent> {
   if (kindOf(text) === 'lesson')
-    return { run: null, lesson: readAs('lesson', { text, name: null }) };
+    return { run: null, lesson: (await readLessonFile({ text, name: null })).lesson };
   return {
     run: readAs('run', { text, name: null }),
     lesson: lessonText === null ? null : readAs('lesson', { text: lessonText, name: null }),

@@ -4,6 +4,10 @@ export const ownLessons = messages('own-lessons', {
   theLesson: 'the lesson',
   problemAtLine: (file: Value, line: Value, problem: Value) => `${file}, line ${line}: ${problem}`,
   problemInField: (file: Value, field: Value, problem: Value) => `${file}, ${field}: ${problem}`,
+  neverCame: 'The event that this line waits for never comes.',
+  waitAdvice: 'An event before this line does not count. To wait longer, add limit=5min.',
+  expectAdvice:
+    'An expect is checked after its block’s last command, so start a new step to check earlier.',
   copyTitle: (title: Value) => `${title} (copy)`,
   startName: 'Start',
   startCaption: 'The cluster starts.',

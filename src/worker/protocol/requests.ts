@@ -260,6 +260,7 @@ export interface SimulatorRequests {
   checkLesson: Call<{ lesson: Scenario }, Done>;
   renameLesson: Call<OfLesson & { title: string }, LessonId>;
   exportLesson: Call<OfLesson, TextFile>;
+  exportMarkdown: Call<OfLesson, TextFile>;
   deleteLesson: Call<OfLesson, TextFile>;
   restoreLesson: Call<OfLesson & { text: string }, LessonId>;
   lessonCut: Call<

@@ -9,6 +9,8 @@ import { localizeScenario } from '#lessons/localize';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { chosen, type Language } from '#i18n/messages';
 import { capitalized, roundedDuration } from '#i18n/words';
+import { captionOfStretch } from '#engine/story/caption';
+import { stepsIn } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
 import { worker as t } from '../messages/worker';
 import type { StepInfo, QuestionInfo } from '../protocol';
@@ -99,12 +101,25 @@ export function scenarioSteps(
   const steps = beats.flatMap((beat, step) =>
     beat === undefined ? [] : [stepInfo(track, step, localized.beat(beat))],
   );
-  if (scenario.modelId !== 'minikafka' || isUserLessonId(scenario.id)) return steps;
+  if (isUserLessonId(scenario.id))
+    return steps.map((info, at) => withCaption(track, info, steps[at - 1]));
+  if (scenario.modelId !== 'minikafka') return steps;
   return steps.map((info, at) => {
     const calls = callsOf(track.commands.slice(steps[at - 1]?.step, info.step));
     const frames = track.frames({ from: info.firstFrame, to: info.frame + 1 });
     return { ...info, code: { calls, printed: printedLine(scenario.id, info.label, frames) } };
   });
+}
+
+/** A step that its author has left without text is told as any run would be. */
+function withCaption(track: TrackHandle, info: StepInfo, previous: StepInfo | undefined): StepInfo {
+  if (info.text !== null || previous === undefined) return info;
+  // The previous step may have stopped at an event whose consequences are still going on.
+  const own = stepsIn(track.story, previous.frame, info.frame).find(
+    ({ main }) => main.frame > previous.frame,
+  );
+  const from = own?.main.frame ?? previous.frame + 1;
+  return { ...info, text: captionOfStretch(track, { from, to: info.frame + 1 }).text };
 }
 
 function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {

@@ -136,7 +136,10 @@
   {:else if tab === 'ending'}
     <EndingTab {editor} />
   {:else}
-    <LessonDetails {editor} ondownload={download} />
+    <LessonDetails
+      {editor}
+      ondownload={async (type) => downloadLesson(session, await editor.savedId(), type)}
+    />
   {/if}
 </div>
 

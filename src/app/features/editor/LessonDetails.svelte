@@ -12,7 +12,13 @@
   import { subjectForm } from './messages/subject-form';
 
   /** What belongs to the whole lesson. */
-  const { editor, ondownload }: { editor: LessonEditor; ondownload: () => void } = $props();
+  const {
+    editor,
+    ondownload,
+  }: {
+    editor: LessonEditor;
+    ondownload: (request: 'exportLesson' | 'exportMarkdown') => Promise<void>;
+  } = $props();
   const { lesson } = $derived(editor);
   const { internals = [] } = $derived(lesson);
 
@@ -68,4 +74,7 @@
   nameOf={(topic: WithheldTopic) => subjectForm()[topic]}
   onchange={withhold}
 />
-<footer><button type="button" onclick={ondownload}>{t().download}</button></footer>
+<footer class="inline">
+  <button type="button" onclick={() => ondownload('exportMarkdown')}>{t().downloadMarkdown}</button>
+  <button type="button" onclick={() => ondownload('exportLesson')}>{t().downloadJson}</button>
+</footer>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
-import { testDataOf } from '#content/course/testing/lesson-data';
+import { attemptsOf } from '#content/course/testing/lesson-data';
 import type { Command } from '#core/command';
 import type { Selection } from '#core/model';
 import { defined } from '#core/testing/defined';
@@ -143,7 +143,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   }
 
   test.each(['right', 'wrong'] as const)('tells the %s attempts from the others', (kind) => {
-    const { right, detours = [], wrong } = testDataOf(id).attempts;
+    const { right, detours = [], wrong } = attemptsOf(id);
     for (const actions of kind === 'right' ? [...right, ...detours] : wrong) {
       const isSolved = obstacleOf(lesson, after(start, ...actions)) === null;
       expect(isSolved, JSON.stringify(actions)).toBe(kind === 'right');

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { guidesOf } from '#content/course/guides';
 import { COURSE } from '#content/course/order';
-import { testDataOf } from '#content/course/testing/lesson-data';
+import { attemptsOf } from '#content/course/testing/lesson-data';
 import { loadLanguageAndLessons } from '#content/load-language';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
@@ -54,7 +54,7 @@ afterEach(() => {
 
 describe.each(sampled(COURSE, 4, 3))('in the challenge of %s', (id) => {
   const lesson = lessonOf(id);
-  const { right, neutral, setback } = testDataOf(id).attempts;
+  const { right, neutral, setback } = attemptsOf(id);
 
   test('every move of every known solution is called right', () => {
     for (const moves of [solutionOf(id), ...right]) {

@@ -2,6 +2,7 @@ import { decodeText } from '#files/decode';
 import { FileError } from '#files/file-error';
 import { isOwnKind, type Kind } from '#files/kinds';
 import { linkRouteOf, type LinkRoute } from '#files/link-route';
+import { isMarkdown } from '#files/markdown/is-markdown';
 import { files as t } from '#files/messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '#files/read-file';
 import { chosen } from '#i18n/messages';
@@ -28,9 +29,15 @@ const OPENERS: Record<Kind, (source: Source, context: RunContext) => Promise<boo
   lesson: ({ text, name }, { session, runs }) =>
     session.attempt(async () => {
       const { id, problems } = await session.request({ type: 'addLesson', text, name, keep: true });
-      // The editor shows each problem at its step.
-      if (problems.length > 0) editing.open(id);
+      // The editor shows each problem at its step, but the author of a document corrects its lines.
+      const hasLines = isMarkdown(text, name);
+      if (problems.length > 0 && !hasLines) editing.open(id);
       runs.openScenario(id);
+      if (problems.length === 0 || !hasLines) return;
+      await session.settled();
+      const [sentence = '', ...others] = problems;
+      const advice = others.length === 0 ? '' : t().moreProblems(others.length);
+      session.failure = { kind: 'input', field: 'file', reason: sentence, sentence, advice };
     }),
   work: openAllWork,
 };

@@ -1,26 +1,12 @@
-/** Attempts at a challenge, as commands. */
-import type { Command } from '#core/command';
-
-export const produce = (acks: string, more = {}): Command => ({
-  type: 'produce',
-  acks,
-  values: ['x'],
-  ...more,
-});
-export const act = (
-  type: 'pause' | 'resume' | 'crash' | 'start' | 'disconnect' | 'reconnect',
-  node: number,
-): Command => (type === 'disconnect' ? { type, node, holds: true } : { type, node });
-export const shutDown = (broker: number): Command => ({ type: 'shutdown', broker });
-
-export interface Attempts {
+/** Attempts at a challenge. A move is a command as a run block has it, such as `crash 1`. */
+export interface Attempts<Move = string> {
   /** Solutions in which every move counts. The first follows the hint. */
-  readonly right: Command[][];
+  readonly right: Move[][];
   /** Solutions with a needless move. */
-  readonly detours?: Command[][];
+  readonly detours?: Move[][];
   /** Plausible attempts that do not solve the challenge. */
-  readonly wrong: Command[][];
+  readonly wrong: Move[][];
   /** First moves that change nothing for the goal, and that set the attempt back. */
-  readonly neutral?: Command;
-  readonly setback: Command;
+  readonly neutral?: Move;
+  readonly setback: Move;
 }

@@ -1,4 +1,6 @@
 /** Each lesson's test data, in lessons/. */
+import type { Command } from '#core/command';
+import { readCommand } from '#files/markdown/commands';
 import { byScenario } from '../../document-name';
 import type { Attempts } from './attempts';
 import type { Clicks } from './clicks';
@@ -18,4 +20,17 @@ export function testDataOf(id: string): LessonData {
   const found = files.get(id);
   if (found === undefined) throw new Error(`The lesson needs course/testing/lessons/${id}.ts.`);
   return found;
+}
+
+export function attemptsOf(id: string): Attempts<Command> {
+  const { right, detours = [], wrong, neutral, setback } = testDataOf(id).attempts;
+  const move = (line: string) => readCommand(line, 'kafka');
+  const moves = (attempts: string[][]) => attempts.map((lines) => lines.map(move));
+  return {
+    right: moves(right),
+    detours: moves(detours),
+    wrong: moves(wrong),
+    ...(neutral !== undefined && { neutral: move(neutral) }),
+    setback: move(setback),
+  };
 }

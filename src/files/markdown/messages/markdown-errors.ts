@@ -17,6 +17,7 @@ export const markdownErrors = messages('markdown-errors', {
   textWithoutStep:
     'a heading with {-} is no step, so it cannot have a caption. Remove the {-} or the text',
   tooManyCommands: (most: Value) => `a lesson can have at most ${most} commands. Split it in two`,
+  tooManyLines: (most: Value) => `a lesson can have at most ${most} lines. Split it in two`,
   longText: (most: Value) =>
     `this text has more than ${most} characters. Shorten it, or spread it over several steps`,
   longLine: (most: Value) => `this line has more than ${most} characters. Shorten it`,
@@ -49,6 +50,8 @@ export const markdownErrors = messages('markdown-errors', {
   noValue: (name: Value) => `“${name}=” has no value. Write one after it`,
   noName: '“=” needs a name before it, as in “acks=1”',
   openQuote: 'a quote on this line is never closed',
+  notABroker: (word: Value) =>
+    `“${word}” is not a broker. Write the broker’s number. Broker 1 leads at the start`,
   noUnit: (number: Value) => `the time needs a unit. Write “${number}s” or “${number}ms”`,
   waitFor: 'to wait for an event, write “wait until”, as in “wait until leaderChange”',
   givenTwice: (name: Value) => `“${name}” is given twice. Remove one of them`,

@@ -13,6 +13,7 @@ export const markdownErrors: Translation<typeof english> = {
   needsHeading: '这一行针对的是一个步骤。请在它的代码块上方加一个标题，例如“## 第一次写入”',
   textWithoutStep: '带 {-} 的标题不是步骤，所以不能有解说。请删去 {-} 或这段文字',
   tooManyCommands: (most) => `一个课程最多有 ${most} 条命令。请把它分成两个`,
+  tooManyLines: (most) => `一个课程最多有 ${most} 行。请把它分成两个`,
   longText: (most) => `这段文字超过了 ${most} 个字符。请缩短，或分到几个步骤里`,
   longLine: (most) => `这一行超过了 ${most} 个字符。请缩短`,
 
@@ -39,6 +40,7 @@ export const markdownErrors: Translation<typeof english> = {
   noValue: (name) => `“${name}=”没有值。请在它后面写一个值`,
   noName: '“=”前面需要名称，例如“acks=1”',
   openQuote: '这一行有一个引号没有闭合',
+  notABroker: (word) => `“${word}”不是 broker。请写 broker 的编号，开始时 broker 1 是 leader`,
   noUnit: (number) => `时间需要单位。请写“${number}s”或“${number}ms”`,
   waitFor: '要等待某个事件，请写“wait until”，例如“wait until leaderChange”',
   givenTwice: (name) => `“${name}”出现了两次。请删去一个`,

@@ -13,6 +13,8 @@ export const editor = messages('editor', {
   redo: 'Redo',
   done: 'Done',
   download: 'Download as a file',
+  downloadMarkdown: 'Download as Markdown',
+  downloadJson: 'Download as JSON',
   add: 'Add',
   parts: 'Parts of the lesson',
   stepsTab: 'Steps',

@@ -13,6 +13,8 @@ export const editor: Translation<typeof english> = {
   redo: '重做',
   done: '完成',
   download: '下载为文件',
+  downloadMarkdown: '下载为 Markdown',
+  downloadJson: '下载为 JSON',
   add: '添加',
   parts: '课程的组成部分',
   stepsTab: '步骤',

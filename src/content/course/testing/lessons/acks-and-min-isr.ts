@@ -1,25 +1,20 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { produce, restart, RIGHT, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('start', 2), produce('all')],
-    [act('start', 3), produce('all')],
+    ['start 2', 'produce x'],
+    ['start 3', 'produce x'],
   ],
   wrong: [
-    [produce('1')],
-    [act('start', 2)],
-    [
-      act('start', 2),
-      act('crash', 2),
-      { type: 'alterConfig', name: 'min.insync.replicas', value: 1 },
-      produce('all'),
-    ],
-    [{ type: 'alterConfig', name: 'min.insync.replicas', value: 1 }, produce('all')],
+    ['produce x acks=1'],
+    ['start 2'],
+    ['start 2', 'crash 2', 'alterConfig min.insync.replicas 1', 'produce x'],
+    ['alterConfig min.insync.replicas 1', 'produce x'],
   ],
-  neutral: produce('1'),
-  setback: act('crash', 1),
+  neutral: 'produce x acks=1',
+  setback: 'crash 1',
 };
 
 export const clicks: Clicks = [

@@ -1,17 +1,17 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, isolate, produce, produceTo, type Clicks } from '../clicks';
 import { sentBefore, type Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[act('disconnect', 2), produce('all', { broker: 2 })]],
+  right: [['disconnect 2 holds=true', 'produce x broker=2']],
   wrong: [
-    [act('disconnect', 2), produce('1', { broker: 2 })],
-    [act('crash', 2)],
-    [{ type: 'shutdown', broker: 2 }],
-    [{ type: 'electLeader', election: 'preferred' }],
+    ['disconnect 2 holds=true', 'produce x acks=1 broker=2'],
+    ['crash 2'],
+    ['shutdown 2'],
+    ['electLeader preferred'],
   ],
-  neutral: produce('all'),
-  setback: act('crash', 2),
+  neutral: 'produce x',
+  setback: 'crash 2',
 };
 
 export const clicks: Clicks = [

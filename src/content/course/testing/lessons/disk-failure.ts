@@ -1,16 +1,13 @@
-import type { Command } from '#core/command';
-import { act, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { on, restart, RIGHT, type Clicks } from '../clicks';
 import { REJOIN, type Rule } from '../try-rule';
 
-const REPAIR_DISK: Command = { type: 'repairLogDir', broker: 3 };
-
 export const attempts: Attempts = {
-  right: [[REPAIR_DISK, act('start', 3)]],
-  detours: [[act('start', 3), REPAIR_DISK, act('start', 3)]],
-  wrong: [[act('start', 3)], [REPAIR_DISK], [act('start', 3), REPAIR_DISK]],
-  neutral: act('start', 3),
-  setback: act('crash', 1),
+  right: [['repairLogDir 3', 'start 3']],
+  detours: [['start 3', 'repairLogDir 3', 'start 3']],
+  wrong: [['start 3'], ['repairLogDir 3'], ['start 3', 'repairLogDir 3']],
+  neutral: 'start 3',
+  setback: 'crash 1',
 };
 
 export const clicks: Clicks = [

@@ -1,15 +1,12 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { disconnectFromLeader, pause, produce, RIGHT, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[{ type: 'disconnect', node: 2, peer: 1, holds: true }, produce('all')]],
-  wrong: [
-    [act('crash', 2), produce('all')],
-    [{ type: 'disconnect', node: 2, peer: 1, holds: true }],
-  ],
-  neutral: produce('all'),
-  setback: act('pause', 2),
+  right: [['disconnect 2 1 holds=true', 'produce x']],
+  wrong: [['crash 2', 'produce x'], ['disconnect 2 1 holds=true']],
+  neutral: 'produce x',
+  setback: 'pause 2',
 };
 
 export const clicks: Clicks = [

@@ -1,15 +1,15 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, isolate, pause, restore, RIGHT, type Clicks } from '../clicks';
 import { REJOIN, type Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('pause', 2), act('resume', 2)],
-    [act('disconnect', 2), act('reconnect', 2), produce('1'), produce('1')],
+    ['pause 2', 'resume 2'],
+    ['disconnect 2 holds=true', 'reconnect 2', 'produce x acks=1', 'produce x acks=1'],
   ],
-  wrong: [[act('pause', 2)], [act('crash', 2), act('start', 2)]],
-  neutral: produce('all'),
-  setback: act('crash', 2),
+  wrong: [['pause 2'], ['crash 2', 'start 2']],
+  neutral: 'produce x',
+  setback: 'crash 2',
 };
 
 export const clicks: Clicks = [

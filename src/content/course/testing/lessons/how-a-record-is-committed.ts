@@ -1,23 +1,16 @@
-import { act, produce, type Attempts } from '../attempts';
-import {
-  disconnectFromLeader,
-  pause,
-  produce,
-  restore,
-  RIGHT,
-  type Clicks,
-} from '../clicks';
+import type { Attempts } from '../attempts';
+import { disconnectFromLeader, pause, produce, restore, RIGHT, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[act('pause', 2), produce('all'), act('resume', 2)]],
+  right: [['pause 2', 'produce x', 'resume 2']],
   wrong: [
-    [produce('all'), produce('all')],
-    [act('pause', 2), produce('all')],
-    [act('pause', 2), produce('1'), act('resume', 2)],
+    ['produce x', 'produce x'],
+    ['pause 2', 'produce x'],
+    ['pause 2', 'produce x acks=1', 'resume 2'],
   ],
-  neutral: produce('all'),
-  setback: { type: 'disconnect', node: 1, peer: 'client', holds: true },
+  neutral: 'produce x',
+  setback: 'disconnect 1 client holds=true',
 };
 
 export const clicks: Clicks = [

@@ -1,19 +1,19 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { pause, produce, RIGHT, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('pause', 2), produce('all'), produce('all')],
-    [act('crash', 2), produce('1'), produce('1')],
+    ['pause 2', 'produce x', 'produce x'],
+    ['crash 2', 'produce x acks=1', 'produce x acks=1'],
   ],
   wrong: [
-    [produce('all'), produce('all')],
-    [act('pause', 2), produce('all')],
-    [act('pause', 3), produce('1'), produce('1')],
+    ['produce x', 'produce x'],
+    ['pause 2', 'produce x'],
+    ['pause 3', 'produce x acks=1', 'produce x acks=1'],
   ],
-  neutral: act('pause', 3),
-  setback: { type: 'disconnect', node: 1, peer: 'client', holds: true },
+  neutral: 'pause 3',
+  setback: 'disconnect 1 client holds=true',
 };
 
 export const clicks: Clicks = [

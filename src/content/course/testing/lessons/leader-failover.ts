@@ -1,18 +1,15 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, electPreferred, RIGHT, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('crash', 1), act('crash', 2)],
-    [
-      { type: 'shutdown', broker: 2 },
-      { type: 'shutdown', broker: 1 },
-    ],
+    ['crash 1', 'crash 2'],
+    ['shutdown 2', 'shutdown 1'],
   ],
-  wrong: [[act('crash', 1)]],
-  neutral: produce('all'),
-  setback: act('crash', 3),
+  wrong: [['crash 1']],
+  neutral: 'produce x',
+  setback: 'crash 3',
 };
 
 export const clicks: Clicks = [

@@ -1,15 +1,12 @@
-import type { Command } from '#core/command';
-import { act, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { electPreferred, restart, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
-const ELECT_PREFERRED: Command = { type: 'electLeader', election: 'preferred' };
-
 export const attempts: Attempts = {
-  right: [[act('start', 3), ELECT_PREFERRED]],
-  wrong: [[act('start', 3)], [ELECT_PREFERRED, act('start', 3)]],
-  neutral: ELECT_PREFERRED,
-  setback: { type: 'crash', node: 'controller' },
+  right: [['start 3', 'electLeader preferred']],
+  wrong: [['start 3'], ['electLeader preferred', 'start 3']],
+  neutral: 'electLeader preferred',
+  setback: 'crash controller',
 };
 
 export const clicks: Clicks = [

@@ -1,15 +1,15 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { isolate, produce, produceTo, restore, type Clicks } from '../clicks';
 import { sentBefore, type Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('disconnect', 2), produce('1', { broker: 2 }), act('reconnect', 2)],
-    [act('disconnect', 2), produce('all', { broker: 2 }), act('reconnect', 2)],
+    ['disconnect 2 holds=true', 'produce x acks=1 broker=2', 'reconnect 2'],
+    ['disconnect 2 holds=true', 'produce x broker=2', 'reconnect 2'],
   ],
-  wrong: [[produce('1'), act('disconnect', 2), act('reconnect', 2)]],
-  neutral: produce('1'),
-  setback: act('crash', 2),
+  wrong: [['produce x acks=1', 'disconnect 2 holds=true', 'reconnect 2']],
+  neutral: 'produce x acks=1',
+  setback: 'crash 2',
 };
 
 export const clicks: Clicks = [

@@ -1,26 +1,29 @@
-import type { Command } from '#core/command';
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { RIGHT, shutDown, type Action, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
-const VERIFY: Command = { type: 'verifyReassignment' };
-const MOVE = { type: 'reassign', replicas: [1, 3, 4] } as const satisfies Command;
-const THROTTLED_MOVE: Command = { ...MOVE, throttle: 500_000 };
-
 export const attempts: Attempts = {
   right: [
-    [THROTTLED_MOVE, VERIFY],
-    [{ type: 'reassign', replicas: [4, 3, 1], throttle: 1 }, VERIFY],
+    ['reassign 1 3 4 throttle=500000', 'verifyReassignment'],
+    ['reassign 4 3 1 throttle=1', 'verifyReassignment'],
   ],
-  detours: [[act('crash', 3), THROTTLED_MOVE, VERIFY, act('start', 3), VERIFY]],
+  detours: [
+    [
+      'crash 3',
+      'reassign 1 3 4 throttle=500000',
+      'verifyReassignment',
+      'start 3',
+      'verifyReassignment',
+    ],
+  ],
   wrong: [
-    [THROTTLED_MOVE],
-    [MOVE, VERIFY],
-    [{ type: 'reassign', replicas: [1, 2, 3, 4], throttle: 500_000 }, VERIFY],
-    [act('crash', 3), THROTTLED_MOVE, VERIFY],
+    ['reassign 1 3 4 throttle=500000'],
+    ['reassign 1 3 4', 'verifyReassignment'],
+    ['reassign 1 2 3 4 throttle=500000', 'verifyReassignment'],
+    ['crash 3', 'reassign 1 3 4 throttle=500000', 'verifyReassignment'],
   ],
-  neutral: produce('all'),
-  setback: MOVE,
+  neutral: 'produce x',
+  setback: 'reassign 1 3 4',
 };
 
 /** From broker 2 to broker 3. */

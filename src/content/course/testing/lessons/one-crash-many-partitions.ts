@@ -1,13 +1,13 @@
-import { act, produce, shutDown, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[act('crash', 4)]],
-  detours: [[shutDown(3), act('start', 3), shutDown(4)]],
-  wrong: [[act('crash', 3)], [act('crash', 1), act('crash', 4)]],
-  neutral: produce('all'),
-  setback: act('crash', 3),
+  right: [['crash 4']],
+  detours: [['shutdown 3', 'start 3', 'shutdown 4']],
+  wrong: [['crash 3'], ['crash 1', 'crash 4']],
+  neutral: 'produce x',
+  setback: 'crash 3',
 };
 
 export const clicks: Clicks = [[crash(4)], [[crash(3)], 'orders-0']];

@@ -1,28 +1,21 @@
-import type { Command } from '#core/command';
-import { act, produce, shutDown, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, isolate, on, pause, RIGHT, sendRecord, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
-const DISCONNECT_3_FROM_1: Command = { type: 'disconnect', node: 3, peer: 1, holds: true };
-
 export const attempts: Attempts = {
   right: [
-    [act('disconnect', 3), act('crash', 3)],
-    [{ type: 'disconnect', node: 3, peer: 'controller', holds: true }, act('crash', 3)],
-    [DISCONNECT_3_FROM_1, produce('all'), shutDown(3)],
+    ['disconnect 3 holds=true', 'crash 3'],
+    ['disconnect 3 controller holds=true', 'crash 3'],
+    ['disconnect 3 1 holds=true', 'produce x', 'shutdown 3'],
   ],
   wrong: [
-    [DISCONNECT_3_FROM_1, produce('all')],
-    [act('crash', 3)],
-    [act('pause', 3), produce('all')],
-    [
-      { type: 'disconnect', node: 3, peer: 'client', holds: true },
-      DISCONNECT_3_FROM_1,
-      produce('all'),
-    ],
+    ['disconnect 3 1 holds=true', 'produce x'],
+    ['crash 3'],
+    ['pause 3', 'produce x'],
+    ['disconnect 3 client holds=true', 'disconnect 3 1 holds=true', 'produce x'],
   ],
-  neutral: produce('all'),
-  setback: act('pause', 3),
+  neutral: 'produce x',
+  setback: 'pause 3',
 };
 
 export const clicks: Clicks = [

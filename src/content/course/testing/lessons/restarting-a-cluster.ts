@@ -1,16 +1,16 @@
-import { act, produce, shutDown, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { restart, RIGHT, shutDown, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[shutDown(1), act('start', 1), shutDown(2), act('start', 2)]],
+  right: [['shutdown 1', 'start 1', 'shutdown 2', 'start 2']],
   wrong: [
-    [shutDown(1), act('start', 1), shutDown(2)],
-    [act('crash', 1), act('start', 1), act('crash', 2), act('start', 2)],
-    [shutDown(1), shutDown(2), act('start', 1), act('start', 2), shutDown(2), act('start', 2)],
+    ['shutdown 1', 'start 1', 'shutdown 2'],
+    ['crash 1', 'start 1', 'crash 2', 'start 2'],
+    ['shutdown 1', 'shutdown 2', 'start 1', 'start 2', 'shutdown 2', 'start 2'],
   ],
-  neutral: produce('all'),
-  setback: act('crash', 1),
+  neutral: 'produce x',
+  setback: 'crash 1',
 };
 
 export const clicks: Clicks = [

@@ -1,11 +1,11 @@
-import { act, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, isolate, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[act('crash', 1)], [{ type: 'shutdown', broker: 1 }]],
-  wrong: [[act('crash', 2)], [act('pause', 3), act('crash', 1)]],
-  setback: act('crash', 2),
+  right: [['crash 1'], ['shutdown 1']],
+  wrong: [['crash 2'], ['pause 3', 'crash 1']],
+  setback: 'crash 2',
 };
 
 export const clicks: Clicks = [

@@ -1,19 +1,19 @@
-import { act, shutDown, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, restart, shutDown, type Clicks } from '../clicks';
 import type { Rule } from '../try-rule';
 
 export const attempts: Attempts = {
   right: [
-    [act('crash', 2), act('crash', 4), act('start', 4)],
-    [shutDown(4), shutDown(2), act('start', 2)],
+    ['crash 2', 'crash 4', 'start 4'],
+    ['shutdown 4', 'shutdown 2', 'start 2'],
   ],
   wrong: [
-    [act('crash', 2), act('start', 2)],
-    [shutDown(2), shutDown(4), act('start', 2)],
-    [act('crash', 2), shutDown(1)],
+    ['crash 2', 'start 2'],
+    ['shutdown 2', 'shutdown 4', 'start 2'],
+    ['crash 2', 'shutdown 1'],
   ],
-  neutral: act('crash', 1),
-  setback: { type: 'crash', node: 'controller' },
+  neutral: 'crash 1',
+  setback: 'crash controller',
 };
 
 export const clicks: Clicks = [

@@ -1,19 +1,12 @@
-import { act, produce, type Attempts } from '../attempts';
+import type { Attempts } from '../attempts';
 import { crash, restart, RIGHT, type Clicks } from '../clicks';
 import { REJOIN, type Rule } from '../try-rule';
 
 export const attempts: Attempts = {
-  right: [[act('start', 3), act('crash', 1), act('crash', 2)]],
-  wrong: [
-    [
-      act('crash', 1),
-      act('crash', 2),
-      act('start', 3),
-      { type: 'electLeader', election: 'unclean' },
-    ],
-  ],
-  neutral: produce('all'),
-  setback: { type: 'pause', node: 'controller' },
+  right: [['start 3', 'crash 1', 'crash 2']],
+  wrong: [['crash 1', 'crash 2', 'start 3', 'electLeader unclean']],
+  neutral: 'produce x',
+  setback: 'pause controller',
 };
 
 export const clicks: Clicks = [

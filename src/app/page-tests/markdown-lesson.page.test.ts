@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import {
+  button,
+  click,
+  expectText,
+  field,
+  more,
+  open,
+  press,
+  savedFile,
+  upload,
+} from '../testing/user';
+
+const EXAMPLE = readFileSync('src/files/markdown/testing/example.md', 'utf8');
+
+async function openFile(text: string): Promise<void> {
+  await open('#/library');
+  await upload(field('Open a file'), 'incident.md', text);
+}
+
+test('a document opens, a step without text gets a caption, and the editor saves it as it opens again', async () => {
+  await openFile(EXAMPLE);
+  await expectText('title', 'The leader crashes');
+  await expect.poll(() => location.hash).toContain('/my-');
+  const address = location.hash.split('/', 3).join('/');
+  await open(`${address}/broker-1-returns`);
+  await expectText('caption-text', 'Broker 1 joins the ISR');
+  await more('Edit lesson');
+  await click(button('Details', 'editor'));
+  const saved = await savedFile(button('Download as Markdown', 'editor'));
+  expect(saved).toContain(
+    '## A new leader {#elected}\n\n```run\ncrash 1\nwait until leaderChange\n',
+  );
+  await openFile(saved);
+  // The library has that very lesson already.
+  await expect.poll(() => location.hash).toContain(address);
+});
+
+test('a mistake is refused with its line', async () => {
+  await openFile(EXAMPLE.replace('crash 1', 'crahs 1'));
+  await expectText(
+    'failure',
+    'Cannot open incident.md (line 21): “crahs” is not a command. You may mean “crash”.',
+  );
+});
+
+test('a lesson with a failed expectation opens, and shows the line and the real value', async () => {
+  await openFile(
+    EXAMPLE.replace('leader=2', 'leader=3').replace('Three brokers', '<u>Three</u> brokers'),
+  );
+  await expectText(
+    'failure',
+    'incident.md, line 23: After the step “A new leader”, leader is 2, but the lesson expects 3.',
+  );
+  await press('Home');
+  await expectText('caption-text', '<u>Three</u> brokers');
+  expect(document.querySelector('u')).toBeNull();
+});

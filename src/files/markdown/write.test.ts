@@ -1,0 +1,178 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { scenarioOf, scenarios } from '#content/catalogue';
+import { InputError } from '#core/model';
+import { without } from '#lessons/edit';
+import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
+import type { Scenario } from '#lessons/scenario';
+import { ALL_COMMANDS, MODELS } from '#models/index';
+import { configSchema } from '#models/kafka/config-schema';
+import { IS_FULL } from '#testing/sweep';
+import { writeLesson } from '../lesson-format';
+import { readAs } from '../read-file';
+import { commandUsage, readCommand, writeCommand } from './commands';
+import { bare } from './line-shape';
+import { readMarkdown } from './read';
+import { anyText, arbitraryOf } from './testing/arbitrary';
+import { writeMarkdown } from './write';
+
+const readBack = (lesson: Scenario) =>
+  readMarkdown({ text: writeMarkdown(lesson), name: null }).lesson;
+const { entries } = lessonSchema;
+const numRuns = IS_FULL ? 1_000 : 40;
+
+/** As the editor stores it. Null if no file could hold it. */
+function stored(lesson: unknown): Scenario | null {
+  try {
+    return readAs('lesson', { text: writeLesson(lesson as Scenario), name: null });
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
+function expectSameAfterReading(lessons: fc.Arbitrary<unknown>): void {
+  const valid = lessons.map(stored).filter((lesson) => lesson !== null);
+  fc.assert(
+    fc.property(valid, (lesson) => {
+      expect(readBack(lesson), writeMarkdown(lesson)).toEqual(lesson);
+    }),
+    { numRuns },
+  );
+}
+
+test('every built-in scenario reads back the same, and needs no JSON', () => {
+  for (const scenario of scenarios) {
+    expect(readBack(scenario)).toEqual(scenario);
+    expect(writeMarkdown(scenario), scenario.id).not.toContain('{"');
+  }
+});
+
+describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
+  const commands = arbitraryOf(schema).map((command) =>
+    readCommand(JSON.stringify(command), 'kafka'),
+  );
+
+  test('is one line that reads back the same, and that its usage begins like', () => {
+    const lines = fc.sample(commands, { numRuns: 60, seed: 1 }).map((command) => {
+      const line = writeCommand(command);
+      expect(readCommand(line, 'kafka')).toEqual(command);
+      return line;
+    });
+    const [word = ''] = commandUsage(type).split(' ');
+    expect(lines.filter((line) => line.startsWith(word)).length).toBeGreaterThan(30);
+  });
+});
+
+describe('a random lesson reads back the same', () => {
+  const plain = scenarioOf('leader-failover');
+  const beat = arbitraryOf(LESSON_PARTS.beat).map(({ name, ...rest }) => ({
+    ...rest,
+    ...(name && { name }),
+  }));
+
+  test('with any steps, captions and questions', () => {
+    const step = fc.record(
+      {
+        command: arbitraryOf(LESSON_PARTS.command),
+        beat,
+        question: arbitraryOf(LESSON_PARTS.question),
+      },
+      { requiredKeys: ['command'] },
+    );
+    expectSameAfterReading(
+      fc
+        .record({ start: beat, steps: fc.array(step, { maxLength: 3 }) })
+        .map((own) => ({ ...plain, ...own })),
+    );
+  });
+
+  test('with any front matter and ending', () => {
+    const names = [
+      'title',
+      'number',
+      'summary',
+      'keywords',
+      'sources',
+      'internals',
+      'unplaced',
+      'afterEnd',
+      'conclusion',
+      'checks',
+      'breaks',
+    ] as const;
+    const model = Object.fromEntries(
+      names.map((name) => [
+        name,
+        name === 'conclusion' ? conclusions : arbitraryOf(bare(entries[name])),
+      ]),
+    );
+    expectSameAfterReading(
+      fc.record(model, { requiredKeys: [] }).map((own) => ({ ...plain, ...own })),
+    );
+  });
+
+  const { challenge } = entries.conclusion.wrapped.entries;
+  const conclusions = fc.record(
+    {
+      takeaway: anyText,
+      challenge: arbitraryOf(challenge.wrapped),
+      related: fc.array(anyText, { maxLength: 2 }),
+    },
+    { requiredKeys: ['takeaway', 'related'] },
+  );
+
+  test('with any expectations of its steps', () => {
+    const checks = fc.array(arbitraryOf(LESSON_PARTS.expectation), { maxLength: 2 });
+    expectSameAfterReading(
+      checks.map((own) => ({
+        ...plain,
+        checks: own.map((each) => ({ after: 'crash', expect: each })),
+      })),
+    );
+  });
+
+  test('with any words in its Try it', () => {
+    const tryIts = fc.constantFrom(...scenarios.filter(({ tryIt }) => tryIt));
+    expectSameAfterReading(
+      fc.tuple(tryIts, anyText, anyText, anyText).map(([lesson, question, label, name]) => {
+        const { slider, regions } = lesson.tryIt ?? {};
+        const own = {
+          question,
+          slider: { ...slider, label },
+          regions: regions?.map((region) => ({ ...region, name, headline: label })),
+        };
+        return { ...lesson, tryIt: { ...lesson.tryIt, ...own } };
+      }),
+    );
+  });
+
+  test('with any configuration', () => {
+    // A topic's schema depends on its value, so only the built-in scenarios have topics.
+    const settings = without(configSchema.entries.kafka.wrapped.entries, 'topics');
+    const changes = fc.record(
+      Object.fromEntries(
+        Object.entries(settings).map(([name, schema]) => [name, arbitraryOf(schema)]),
+      ),
+      { requiredKeys: [] },
+    );
+    const defaults = fc.constantFrom(
+      ...MODELS.map(({ id, defaultConfig }) => ({ modelId: id, config: defaultConfig })),
+      plain,
+    );
+    const clients = fc.record(
+      { clients: arbitraryOf(configSchema.entries.clients) },
+      { requiredKeys: [] },
+    );
+    expectSameAfterReading(
+      fc.tuple(defaults, fc.option(changes), clients).map(([{ modelId, config }, kafka, more]) => ({
+        ...plain,
+        modelId,
+        config:
+          'kafka' in config
+            ? { ...config, kafka: kafka ? { ...config.kafka, ...kafka } : undefined, ...more }
+            : config,
+      })),
+    );
+  });
+});
