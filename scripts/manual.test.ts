@@ -89,3 +89,18 @@ test.each([
   const start = lines.findIndex((line) => line.startsWith('End state'));
   expect({ code, end: lines.slice(start).join('\n') }).toEqual({ code: 0, end });
 });
+
+test('every lesson in the guide to writing one runs without a problem, and so do its settings', async () => {
+  const texts = (lang: string) =>
+    tokensOf('docs/write-a-lesson.md').flatMap((token) =>
+      token.type === 'code' && token.lang === lang ? String(token.text) : [],
+    );
+  const [first] = texts('markdown');
+  const lessons = [
+    ...texts('markdown'),
+    ...texts('yaml').map((settings) => `---\n${settings}\n---\n${first}`),
+  ];
+  expect(lessons).toHaveLength(4);
+  for (const lesson of lessons)
+    expect(await cli(['run', '-'], lesson)).toMatchObject({ code: 0, stderr: '' });
+});

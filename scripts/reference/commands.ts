@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import ts from 'typescript';
+import { commandUsage } from '#files/markdown/commands';
 import { MODELS } from '#models/index';
 import { typeOf, type CommandDefinition } from '#models/common/command-definition';
 import { code, meanings, page } from './markdown';
@@ -24,8 +25,8 @@ export function commandsPage(): string {
     .filter(({ name }) => /Entr(y|ies)$/.test(name))
     .flatMap(membersOf);
   return page('Commands', [
-    'These are the commands of a [run file or a lesson file](files.md). Each is an object with a `type` and the fields ' +
-      'below, where `?` marks an optional field.',
+    'Each command begins with its line in [a lesson](../write-a-lesson.md), where a time has a unit, as in `2s`, and a list has commas. In [JSON](files.md), ' +
+      'it is an object with a `type` and the fields below, where `?` marks an optional field.',
     '## Naming a partition',
     meanings('Field', targets),
     ...MODELS.toSorted((one, other) => one.name.localeCompare(other.name)).flatMap(
@@ -73,6 +74,7 @@ function commandBlocks(
     });
   return [
     `### ${code(type)}`,
+    code(commandUsage(type)),
     comment,
     fields.join('\n'),
     ...(type === 'runUntil' ? conditionBlocks() : []),
