@@ -11,7 +11,10 @@ function allScenarios(): readonly Scenario[] {
   return readdirSync(CONTENT, { recursive: true, encoding: 'utf8' })
     .filter((file) => /^(course|library[\\/]\w+)[\\/][\w-]+\.md$/.test(file))
     .sort()
-    .map((file) => compile(join(CONTENT, file), 'lesson', (path) => readFileSync(path, 'utf8')) as Scenario);
+    .map(
+      (file) =>
+        compile(join(CONTENT, file), 'lesson', (path) => readFileSync(path, 'utf8')) as Scenario,
+    );
 }
 
 export function scenariosOfModel(modelId: string): readonly Scenario[] {

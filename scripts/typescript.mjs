@@ -30,7 +30,10 @@ export async function importTypeScript(entry) {
         sourcemap: 'inline',
         copyPublicDir: false,
         // One file, because the folder is gone by the time of a dynamic import.
-        rolldownOptions: { checks: { bundlerTimings: false }, output: { entryFileNames: name, codeSplitting: false } },
+        rolldownOptions: {
+          checks: { bundlerTimings: false },
+          output: { entryFileNames: name, codeSplitting: false },
+        },
       },
     });
     return await import(pathToFileURL(resolve(outDir, name)).href);

@@ -23,7 +23,9 @@ async function loadCompiler(): Promise<typeof Compiler> {
         ssr: 'src/content/compiler/compile.ts',
         outDir,
         copyPublicDir: false,
-        rolldownOptions: { output: { format: 'cjs', entryFileNames: 'compile.cjs', codeSplitting: false } },
+        rolldownOptions: {
+          output: { format: 'cjs', entryFileNames: 'compile.cjs', codeSplitting: false },
+        },
       },
     });
     return createRequire(import.meta.url)(join(outDir, 'compile.cjs')) as typeof Compiler;

@@ -6,6 +6,8 @@ export function idOfDocument(path: string): string {
 }
 
 /** What `import.meta.glob` found, by the id of its scenario. */
-export function byScenario<Value>(files: Readonly<Record<string, Value>>): ReadonlyMap<string, Value> {
+export function byScenario<Value>(
+  files: Readonly<Record<string, Value>>,
+): ReadonlyMap<string, Value> {
   return new Map(Object.entries(files).map(([path, value]) => [idOfDocument(path), value]));
 }

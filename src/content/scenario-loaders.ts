@@ -5,7 +5,9 @@ import { byScenario } from './document-name';
 import { LIBRARY } from './library/order';
 
 const documents = byScenario(
-  import.meta.glob<Scenario>(['./course/*.md', './library/*/*.md', '!**/*.*.md'], { import: 'default' }),
+  import.meta.glob<Scenario>(['./course/*.md', './library/*/*.md', '!**/*.*.md'], {
+    import: 'default',
+  }),
 );
 
 const places = [
@@ -21,7 +23,8 @@ export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new
     place.id,
     async () => {
       const load = documents.get(place.id);
-      if (load === undefined) throw new Error(`${place.id} is in an order.ts, but has no document.`);
+      if (load === undefined)
+        throw new Error(`${place.id} is in an order.ts, but has no document.`);
       return { ...(await load()), ...place };
     },
   ]),

@@ -106,7 +106,8 @@ describe.each(scenarios.map((scenario) => [scenario.number, scenario] as const))
         const answers = question.choices.map(({ answer }) => JSON.stringify(answer));
         expect(new Set(answers).size, question.ask).toBe(answers.length);
         for (const { answer, ifOnly, feedback } of question.choices) {
-          if (!sameValue(answer, value)) expect(feedback ?? ifOnly ?? '', question.ask).not.toBe('');
+          if (!sameValue(answer, value))
+            expect(feedback ?? ifOnly ?? '', question.ask).not.toBe('');
           expect(ifOnly ?? '', question.ask).not.toMatch(/\b(were|would|could|had)\b/);
         }
       });
@@ -133,7 +134,10 @@ describe.each(scenarios.map((scenario) => [scenario.number, scenario] as const))
       const questions = scenario.steps.flatMap(({ question }) =>
         question === undefined
           ? []
-          : [question.ask, ...question.choices.flatMap(({ ifOnly, feedback }) => [ifOnly, feedback])],
+          : [
+              question.ask,
+              ...question.choices.flatMap(({ ifOnly, feedback }) => [ifOnly, feedback]),
+            ],
       );
       const texts = [...beats.map(({ beat }) => beat.text), scenario.title, scenario.summary];
       for (const text of [...texts, ...questions.filter((text) => text !== undefined)]) {

@@ -3,7 +3,10 @@ import type { LessonTexts, ScenarioTexts } from '#i18n/lesson-texts';
 import { byScenario } from './document-name';
 import { exercises } from './exercises.zh';
 
-const translations = import.meta.glob<ScenarioTexts>(['./course/*.zh.md', './library/*/*.zh.md'], { eager: true, import: 'default' });
+const translations = import.meta.glob<ScenarioTexts>(['./course/*.zh.md', './library/*/*.zh.md'], {
+  eager: true,
+  import: 'default',
+});
 
 const chapters: Readonly<Record<Chapter, string>> = {
   Templates: '模板',

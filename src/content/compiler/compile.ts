@@ -19,7 +19,8 @@ const documents = new Map<string, Document>();
 export function compile(path: string, part: Part, read: (path: string) => string): unknown {
   const englishPath = path.replace(/(\.[\w-]+)?\.md$/, '.md');
   const text = read(englishPath);
-  const english = documents.get(text) ?? naming(englishPath, () => readMarkdown({ text, name: null }));
+  const english =
+    documents.get(text) ?? naming(englishPath, () => readMarkdown({ text, name: null }));
   documents.set(text, english);
   return naming(path, () => {
     if (path !== englishPath) {
@@ -35,17 +36,24 @@ export function compile(path: string, part: Part, read: (path: string) => string
 /** A run's id is a hash of its configuration and commands as JSON, so those keep the order in which they are written. */
 function scenarioOf(path: string, { lesson, written, outline }: Document): Scenario {
   if (!outline.frontMatter.some(({ text }) => text.startsWith('base:')))
-    throw errorAt(1, 'a built-in lesson names a base, so that its run never changes. Add “base: kafka/2”');
+    throw errorAt(
+      1,
+      'a built-in lesson names a base, so that its run never changes. Add “base: kafka/2”',
+    );
   return { ...inOrderOf(written, lesson), id: idOfDocument(path) };
 }
 
 function guideOf({ lesson, outline }: Document) {
   const block = blockOf(outline, 'course', courseBlock, lesson.modelId);
-  if (block === undefined) throw errorAt(1, 'a lesson of the course needs a ```course block. Copy another lesson’s');
+  if (block === undefined)
+    throw errorAt(1, 'a lesson of the course needs a ```course block. Copy another lesson’s');
   const line = outline.fences.get('course')?.line ?? 1;
   const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
-  const unknown = [block.symptom, ...(block.withoutFigure ?? [])].find((label) => !labels.includes(label));
-  if (unknown !== undefined) throw errorAt(line, `no step has the label “${unknown}”. The labels are ${labels.join(', ')}`);
+  const unknown = [block.symptom, ...(block.withoutFigure ?? [])].find(
+    (label) => !labels.includes(label),
+  );
+  if (unknown !== undefined)
+    throw errorAt(line, `no step has the label “${unknown}”. The labels are ${labels.join(', ')}`);
   if (block.challenge.length !== lesson.conclusion?.challenge?.goal.length)
     throw errorAt(line, '“challenge” needs one item for each line of the challenge’s goal');
   return block;

@@ -23,13 +23,22 @@ const tryBlock = v.strictObject({
 });
 
 /** Throws FileError. */
-export function translationOf(document: string, lesson: Scenario): { texts: ScenarioTexts; article: ArticleWords | undefined } {
+export function translationOf(
+  document: string,
+  lesson: Scenario,
+): { texts: ScenarioTexts; article: ArticleWords | undefined } {
   const outline = outlineOf(document);
   const { modelId, start, steps } = lesson;
-  const questions = new Map([[start.label, undefined], ...steps.flatMap(({ beat, question }) => (beat ? [[beat.label, question] as const] : []))]);
+  const questions = new Map([
+    [start.label, undefined],
+    ...steps.flatMap(({ beat, question }) => (beat ? [[beat.label, question] as const] : [])),
+  ]);
   const beats = labelled(outline.sections).map(({ section, label }) => {
     if (label === null || !questions.has(label))
-      throw errorAt(section.line, `end this heading with its step’s label, as in {#start}. The labels are ${[...questions.keys()].join(', ')}`);
+      throw errorAt(
+        section.line,
+        `end this heading with its step’s label, as in {#start}. The labels are ${[...questions.keys()].join(', ')}`,
+      );
     return [label, beatOf(section, questions.get(label))] as const;
   });
   const tryIt = blockOf(outline, 'try', tryBlock, modelId);
@@ -39,28 +48,57 @@ export function translationOf(document: string, lesson: Scenario): { texts: Scen
     ...readBlock(head, readYaml(frontMatter, 1), { modelId, lines: new FieldLines() }),
     beats: Object.fromEntries(beats),
     ...(tryIt && { tryIt: { ...tryIt, slider: tryIt.slider.label } }),
-    ...(takeaway && { conclusion: { takeaway: takeaway.text, ...blockOf(outline, 'challenge', challengeBlock, modelId) } }),
+    ...(takeaway && {
+      conclusion: {
+        takeaway: takeaway.text,
+        ...blockOf(outline, 'challenge', challengeBlock, modelId),
+      },
+    }),
     ...(course && { guide: course.challenge }),
   };
-  return { texts, article: course && { transition: course.transition, rationale: course.rationale } };
+  return {
+    texts,
+    article: course && { transition: course.transition, rationale: course.rationale },
+  };
 }
 
 /** Undefined if the document has no such block. Throws FileError. */
-export function blockOf<Value>({ fences }: Outline, name: 'try' | 'challenge' | 'course', schema: v.GenericSchema<unknown, Value>, modelId: string): Value | undefined {
+export function blockOf<Value>(
+  { fences }: Outline,
+  name: 'try' | 'challenge' | 'course',
+  schema: v.GenericSchema<unknown, Value>,
+  modelId: string,
+): Value | undefined {
   const fence = fences.get(name);
-  return fence && readBlock(schema, readYaml(fence.lines, fence.line), { modelId, lines: new FieldLines() });
+  return (
+    fence &&
+    readBlock(schema, readYaml(fence.lines, fence.line), { modelId, lines: new FieldLines() })
+  );
 }
 
-function beatOf({ heading, text: caption, predict, run: [command] }: Section, question: Question | undefined): BeatTexts {
-  if (command !== undefined) throw errorAt(command.line, 'a translation has no commands. Remove the run block');
+function beatOf(
+  { heading, text: caption, predict, run: [command] }: Section,
+  question: Question | undefined,
+): BeatTexts {
+  if (command !== undefined)
+    throw errorAt(command.line, 'a translation has no commands. Remove the run block');
   const words = { name: heading?.name ?? '', text: caption };
   if (predict === undefined) return words;
   if (question === undefined) throw errorAt(predict.line, 'this step has no prediction in English');
   const { ask, choices } = readChoices(predict, question.about);
-  const stray = choices.find(({ choice }) => !question.choices.some(({ answer }) => sameValue(answer, choice.answer)));
-  if (stray !== undefined) throw errorAt(stray.line, 'the English prediction has no choice with this answer');
+  const stray = choices.find(
+    ({ choice }) => !question.choices.some(({ answer }) => sameValue(answer, choice.answer)),
+  );
+  if (stray !== undefined)
+    throw errorAt(stray.line, 'the English prediction has no choice with this answer');
   const said = (field: 'ifOnly' | 'feedback') =>
-    question.choices.map(({ answer }) => choices.find(({ choice }) => sameValue(answer, choice.answer))?.choice[field] ?? null);
+    question.choices.map(
+      ({ answer }) =>
+        choices.find(({ choice }) => sameValue(answer, choice.answer))?.choice[field] ?? null,
+    );
   const feedback = said('feedback');
-  return { ...words, question: { ask, ifOnly: said('ifOnly'), ...(feedback.some(Boolean) && { feedback }) } };
+  return {
+    ...words,
+    question: { ask, ifOnly: said('ifOnly'), ...(feedback.some(Boolean) && { feedback }) },
+  };
 }

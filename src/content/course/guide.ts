@@ -38,7 +38,10 @@ export const courseBlock = v.strictObject({
   ...articleWords,
 });
 
-export const translatedCourseBlock = v.strictObject({ challenge: v.array(v.strictObject(partWords)), ...articleWords });
+export const translatedCourseBlock = v.strictObject({
+  challenge: v.array(v.strictObject(partWords)),
+  ...articleWords,
+});
 
 type CourseBlock = v.InferOutput<typeof courseBlock>;
 export type ArticleWords = Pick<CourseBlock, keyof typeof articleWords>;

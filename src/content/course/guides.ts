@@ -4,13 +4,19 @@ import { byScenario } from '../document-name';
 import type { LessonGuide } from './guide';
 
 const guides = byScenario(
-  import.meta.glob<LessonGuide>(['./*.md', '!./*.*.md'], { eager: true, query: '?guide', import: 'default' }),
+  import.meta.glob<LessonGuide>(['./*.md', '!./*.*.md'], {
+    eager: true,
+    query: '?guide',
+    import: 'default',
+  }),
 );
 
 /** The guides to a lesson's goal, in its order and in the chosen language. None for a user's lesson. */
 export function guidesOf(scenarioId: string): LessonGuide['challenge'] {
   const translated = chosen().lessons?.scenarios[scenarioId]?.guide;
-  return guides.get(scenarioId)?.challenge.map((part, at) => ({ ...part, ...translated?.[at] })) ?? [];
+  return (
+    guides.get(scenarioId)?.challenge.map((part, at) => ({ ...part, ...translated?.[at] })) ?? []
+  );
 }
 
 export function challengeControlsOf(scenarioId: string): LessonGuide['controls'] | null {

@@ -31,7 +31,12 @@ export function writeLine(schema: v.GenericSchema, value: object, given: Fields 
       unnamed[fields.indexOf(field)] = writeLine(field.schema, each);
     } else {
       named.push(
-        ...pairsOf(field.isNested && !sameData(each, {}) ? [] : [lineName(name)], name, field.schema, each),
+        ...pairsOf(
+          field.isNested && !sameData(each, {}) ? [] : [lineName(name)],
+          name,
+          field.schema,
+          each,
+        ),
       );
     }
   }
