@@ -42,7 +42,7 @@ const oneChunkPerEntry = {
 };
 
 /**
- * Groups scenarios by chapter, into chunks of a few scenarios each. A lesson then waits for about 6 kB (gzip) at most, and
+ * Groups scenarios by chapter, into chunks of a few scenarios each. A lesson then waits for about 5 kB (gzip) at most, and
  * the list does not take a request per scenario.
  */
 const scenariosByChapter = {
@@ -53,7 +53,7 @@ const scenariosByChapter = {
     return prefix === undefined ? null : `${folder}-${prefix}-scenarios`;
   },
   debugName: 'scenarios',
-  maxSize: 32_000,
+  maxSize: 18_000,
   includeDependenciesRecursively: false,
 };
 

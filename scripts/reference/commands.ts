@@ -90,7 +90,7 @@ function conditionBlocks(): readonly string[] {
       'that caused the event. An event from before the command does not count, even if the previous command stopped ' +
       'at the same message. With `broker`, only an event about that broker counts. `topic` and `partition` narrow ' +
       'every kind except `time`, `settled`, `fenced`, `unfenced` and `shutdown`.',
-    meanings('Kind', membersOf(declaration(AWAITED, 'AWAITED_EVENTS'))),
+    meanings('Kind', membersOf(declaration(AWAITED, 'AWAITED_KINDS'))),
   ];
 }
 

@@ -7,12 +7,8 @@ import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
 import { CLUSTER_STEP_MS_MAX } from '#core/limits';
 import { because } from '#core/why';
 import { outcomeDeadlines } from '../clients/run';
-import {
-  AWAITED_EVENTS,
-  isAboutPartition,
-  isAwaitedEvent,
-  type AwaitedEvent,
-} from '../commands/awaited-events';
+import { isAboutPartition, isAwaitedEvent, type AwaitedEvent } from '../commands/awaited-events';
+import { AWAITED_EVENTS } from './awaited-events';
 import { happenNext } from './clock';
 import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
