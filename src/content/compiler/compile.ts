@@ -12,7 +12,7 @@ import { blockOf, translationOf } from './translation';
 /** What a document is imported as. The others are asked for by a query, as in `leader-failover.md?guide`. */
 export type Part = 'lesson' | 'guide' | 'article';
 
-/** By their text. The page, the worker and the articles import the same ones. */
+/** The documents that have been read, by their text. The page, the worker and the articles import the same ones. */
 const documents = new Map<string, Document>();
 
 /** `read` gives a file's text. Throws an Error that names the file and the line. */

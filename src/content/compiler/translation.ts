@@ -33,7 +33,7 @@ export function translationOf(
     [start.label, undefined],
     ...steps.flatMap(({ beat, question }) => (beat ? [[beat.label, question] as const] : [])),
   ]);
-  const beats = labelled(outline.sections).map(({ section, label }) => {
+  const beats = labelled(outline).map(({ section, label }) => {
     if (label === null || !questions.has(label))
       throw errorAt(
         section.line,

@@ -24,17 +24,19 @@ const FENCE = /^(`{3,}|~{3,}) ?([^`]*)$/;
 const HEADING = /^(#{2,6}(?!#)|#(?= |$))(.*)$/;
 /** A word processor turns `---` into a dash. */
 const RULE = /^(\\?-{3,}|[—–][—–-]*|\*{3,}|_{3,}|={3,})$/;
-const TAKEAWAY = /^[*_]{0,3}takeaway[*_]{0,3} ?[:：](?:[*_]{1,3}(?= ))?/i;
-export const LIST_MARKER = /^(?:\\?[-*+•◦▪–—]|\d{1,2}[.)])(?: +|$)/;
+const TAKEAWAY = /^([*_]{0,3})takeaway(?:(\1) ?[:：]| ?[:：](\1)?)/i;
+export const BULLET = /^\\?[-*+•◦▪–—](?: +|$)/;
+/** A line of the front matter, which no caption is likely to have. */
+const SETTING = /^(title: .*|(brokers|kafka|base|model|[a-z]+(\.[a-z]+)+) ?[:=] ?[\w./]*\w)$/;
 
 /** Whether a line of a caption would be read as something else. */
 export function startsBlock(text: string): boolean {
-  return [FENCE, HEADING, RULE, TAKEAWAY, LIST_MARKER, /^>/].some((start) => start.test(text));
+  return [FENCE, HEADING, RULE, TAKEAWAY, BULLET, SETTING, /^>/].some((start) => start.test(text));
 }
 
-/** Throws FileError for a block that never ends. */
+/** Throws FileError for a block that never ends, and for text that its author cannot mean as a caption. */
 export function blocksOf(document: string): { frontMatter: readonly Line[]; blocks: Block[] } {
-  const lines = withoutWrapping(linesOf(document));
+  const lines = insideChatFence(linesOf(document));
   if (lines.length > LESSON_LINES_MAX)
     throw errorAt(LESSON_LINES_MAX, t().tooManyLines(number(LESSON_LINES_MAX)));
   const blocks: Block[] = [];
@@ -67,17 +69,44 @@ export function blocksOf(document: string): { frontMatter: readonly Line[]; bloc
       if (last?.kind === 'paragraph' && last.line === line - 1 && /^[-=]/.test(text))
         blocks.splice(-1, 1, { ...last, kind: 'heading', depth: text.startsWith('=') ? 1 : 2 });
     } else {
-      const bare = text.replace(/^(\\?> *)+/, '');
-      const words = bare.replace(TAKEAWAY, '').replace(LIST_MARKER, '• ').trim();
-      if (TAKEAWAY.test(bare)) blocks.push({ kind: 'takeaway', line, text: words });
-      else if (words === '') continue;
-      else if (last === undefined || last.kind === 'fence')
-        blocks.push({ kind: 'paragraph', line, text: words });
-      else blocks.splice(-1, 1, { ...last, text: `${last.text}\n${words}` });
-      isInParagraph = true;
+      isInParagraph = addText(blocks, last, { text, line });
     }
   }
+  checkComments(blocks);
   return { frontMatter: frontMatter ?? [], blocks };
+}
+
+/** GitHub hides a step in an HTML comment, so its author would not expect it to run. */
+function checkComments(blocks: readonly Block[]): void {
+  let openLine: number | null = null;
+  let hidesStep = false;
+  for (const block of blocks) {
+    if (block.kind === 'fence') hidesStep = openLine !== null;
+    else if (block.text.startsWith('<!--') && !block.text.includes('-->')) openLine = block.line;
+    else if (block.text.includes('-->')) {
+      if (openLine !== null && hidesStep) throw errorAt(openLine, t().htmlComment);
+      openLine = null;
+    }
+  }
+}
+
+/** Adds a line to the open paragraph or takeaway, or begins one. Returns whether the next line continues it. */
+function addText(blocks: Block[], open: Block | undefined, { text, line }: Line): boolean {
+  const bare = text.replace(/^(\\?> *)+/, '');
+  // A takeaway may begin below its word, and go on for as long as its quotation does.
+  if (bare === '') return open?.kind === 'takeaway' && (open.text === '' || text !== '');
+  if (SETTING.test(bare)) throw errorAt(line, t().settingInCaption);
+  const [word, emphasis = '', before, after] = TAKEAWAY.exec(bare) ?? [];
+  if (word !== undefined) {
+    // Emphasis that goes on past the word ends later in the text.
+    const opening = (before ?? after) === undefined ? emphasis : '';
+    blocks.push({ kind: 'takeaway', line, text: opening + bare.slice(word.length).trim() });
+  } else if (open === undefined || open.kind === 'fence') {
+    blocks.push({ kind: 'paragraph', line, text: bare.replace(BULLET, '• ') });
+  } else {
+    blocks.splice(-1, 1, { ...open, text: `${open.text}\n${bare.replace(BULLET, '• ')}`.trim() });
+  }
+  return true;
 }
 
 function trimmed(line: Line | undefined): string {
@@ -94,12 +123,13 @@ function linesOf(document: string): readonly Line[] {
 }
 
 /** A chat program puts the whole document into a code block, and may write around it. */
-function withoutWrapping(lines: readonly Line[]): readonly Line[] {
+function insideChatFence(lines: readonly Line[]): readonly Line[] {
   const isFence = (line: Line): boolean => FENCE.test(trimmed(line));
   const [first, last] = [lines.findIndex(isFence), lines.findLastIndex(isFence)];
   const info = FENCE.exec(trimmed(lines[first]))?.[2];
-  const isFirstText = lines.slice(0, first).every((line) => trimmed(line) === '');
-  const isWrapped = /^(markdown|md)$/i.test(info ?? '') || (info === '' && isFirstText);
+  const inside = trimmed(lines.find((line, index) => index > first && trimmed(line) !== ''));
+  const beginsDocument = RULE.test(inside) || HEADING.test(inside);
+  const isWrapped = /^(markdown|md)$/i.test(info ?? '') || (info === '' && beginsDocument);
   return isWrapped && last > first ? lines.slice(first + 1, last) : lines;
 }
 
@@ -121,7 +151,7 @@ function endOfFence(lines: readonly Line[], start: number, fence: string): numbe
   for (let at = start + 1; at < lines.length; at += 1) {
     const text = trimmed(lines[at]);
     if (text.endsWith(fence)) return at;
-    if (text.startsWith(fence) || text.startsWith('## ')) break;
+    if (text.startsWith(fence)) break;
   }
   throw errorAt(lines[start]?.line ?? 1, t().openFence(fence.slice(0, 20)));
 }

@@ -73,6 +73,8 @@ export function isTime(name: string): boolean {
   return /(^m|\.m|M)s$/.test(name);
 }
 
+const OPTIONS_LISTED = 10;
+
 /** The form of a line after its first word, such as `NODE [keep=…]`. */
 export function usageOf(fields: readonly Field[]): string {
   const unnamed = fields.filter((field) => field.isUnnamed || alternativesOf(field.schema));
@@ -94,6 +96,9 @@ export function usageOf(fields: readonly Field[]): string {
         ? 'NAME'
         : fieldsOf(schema, null).map((each) => each.name);
     });
-  const options = named.length > 10 ? ['NAME'] : named;
-  return [...words, ...options.map((name) => `[${name}=…]`)].join(' ');
+  const options =
+    named.length > OPTIONS_LISTED
+      ? ['NAME=VALUE NAME=VALUE,VALUE']
+      : named.map((name) => `[${name}=…]`);
+  return [...words, ...options].join(' ');
 }

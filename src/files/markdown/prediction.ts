@@ -7,11 +7,12 @@ import { validate } from '#input/validate';
 import type { Fields } from '../json';
 import { matchingName } from '../names';
 import { normalize } from '../normalize';
-import { LIST_MARKER, type Fence } from './blocks';
+import { BULLET, type Fence } from './blocks';
 import { markdownErrors as t } from './messages/markdown-errors';
-import { joined } from './prose';
+import { joined, plainText } from './prose';
 import { jsonOf, readValidLine } from './read-line';
 import { errorAt, readingLine, FieldLines, type Line } from './source-lines';
+import { unknownName } from './unknown-name';
 import { argumentsOf, quoted, spell } from './words';
 import { readsBack, writeLine } from './write-line';
 
@@ -20,7 +21,21 @@ const CORRECTS = /\s+corrects=(\S+)$/;
 /** A colon in quotes is part of the answer. */
 const CHOICE = /^((?:"(?:[^"\\]|\\.)*"|“[^”]*”|[^:：])*)(?:[:：]([^]*))?$/;
 const ASSUMES = /\n *assumes *[:：]/i;
-const ANSWER_WORDS = [...ERROR_CODES, 'acknowledged', 'waiting', 'pending', 'done', 'none'];
+const ANSWER_WORDS = [
+  ...ERROR_CODES,
+  'acknowledged',
+  'waiting',
+  'pending',
+  'done',
+  'none',
+  'refused',
+  'fenced',
+  'unknown',
+  'unanswered',
+  'lost',
+];
+/** The questions whose answer can be one of those words. */
+const OUTCOMES = ['outcome', 'request', 'answer', 'produceResponse', 'error', 'reply'];
 
 /** Throws FileError. */
 export function readPrediction(fence: Fence, path: string, lines: FieldLines): Fields {
@@ -48,13 +63,17 @@ export function readPrediction(fence: Fence, path: string, lines: FieldLines): F
 /** The question and its choices, which a translation has too. Throws FileError. */
 export function readChoices({ line, lines }: Fence, about: Probe) {
   const items: Line[] = [{ text: '', line }];
+  // Only a line that begins as the first choice does is another, since a wrapped sentence can begin with “2.” too.
+  const first =
+    lines.find(({ text }) => BULLET.test(text.trim()) || /^ *1[.)] /.test(text))?.text ?? '';
+  const marker = BULLET.test(first.trim()) ? BULLET : /^\d[.)] +/;
   for (const each of lines) {
     const text = each.text.trim();
     const last = items.at(-1) ?? each;
-    if (LIST_MARKER.test(text))
+    if (marker.test(text) && each.text.search(/\S/) <= first.search(/\S/) + 1)
       items.push({
         line: each.line,
-        text: text.replace(LIST_MARKER, '').replace(/^\[[ xX]\] (?=[^:])/, ''),
+        text: text.replace(marker, '').replace(/^\[[ xX]\] (?=[^:])/, ''),
       });
     else if (text !== '') items.splice(-1, 1, { ...last, text: `${last.text}\n${text}`.trim() });
   }
@@ -64,7 +83,7 @@ export function readChoices({ line, lines }: Fence, about: Probe) {
     line: item.line,
     choice: readingLine(item.line, () => choiceOf(item.text, about)),
   }));
-  return { ask: joined(ask.text), choices };
+  return { ask: readingLine(line, () => plainText(ask.text)), choices };
 }
 
 function choiceOf(item: string, about: Probe): Question['choices'][number] {
@@ -74,9 +93,9 @@ function choiceOf(item: string, about: Probe): Question['choices'][number] {
   const answer = before.trim().replace(/ assumes$/i, '');
   const [ifOnly, feedback] = answer === before.trim() ? [added ?? '', after] : [after, ''];
   return {
-    answer: answerOf(answer, about),
-    ...(ifOnly.trim() !== '' && { ifOnly: joined(ifOnly).trim() }),
-    ...(feedback.trim() !== '' && { feedback: feedback.trim() }),
+    answer: answerOf(answer.replace(/^[`*]+|[`*]+$/g, ''), about),
+    ...(ifOnly.trim() !== '' && { ifOnly: plainText(ifOnly.trim()) }),
+    ...(feedback.trim() !== '' && { feedback: plainText(feedback.trim()) }),
   };
 }
 
@@ -87,8 +106,12 @@ function answerOf(text: string, { of }: Probe): ProbeValue {
   const words = unnamed.filter(
     (word) => word.isQuoted || !/^(brokers?|and|only|offset|epoch)$/i.test(word.text),
   );
-  const isNone = /^(none|nothing|nobody|empty|no (leader|error))$/i.test(text);
-  if (of === 'values' || of === 'readValues') return isNone ? [] : words.map((word) => word.text);
+  const isNone = /^(none|nothing|nobody|empty|no (leader|error|records?|response))$/i.test(text);
+  if (of === 'values' || of === 'readValues') {
+    if (!isNone && words.length > 1 && !/,|，| and /.test(text))
+      throw new InputError('', t().noAnswer);
+    return isNone ? [] : words.map((word) => word.text);
+  }
   const numbers = words.map((word) =>
     !word.isQuoted && /^-?\d{1,15}$/.test(word.text) ? Number(word.text) : word.text,
   );
@@ -99,7 +122,12 @@ function answerOf(text: string, { of }: Probe): ProbeValue {
   }
   if (text.startsWith('[')) return numbers;
   if (numbers.length === 1 && (areNumbers || words[0]?.isQuoted)) return numbers[0] ?? '';
-  return isNone ? 'none' : (matchingName(text, ANSWER_WORDS) ?? text);
+  const known = isNone ? 'none' : matchingName(text, ANSWER_WORDS);
+  if (known !== undefined) return known;
+  if (OUTCOMES.includes(of) && unnamed.length < 4) throw unknownName('choice', text, ANSWER_WORDS);
+  // A partition's name, or a Java exception.
+  if (unnamed.length === 1 && (of === 'recordPartition' || of === 'callback')) return text;
+  throw new InputError('', t().noAnswer);
 }
 
 export function writePrediction(
@@ -114,10 +142,7 @@ export function writePrediction(
     line: 1,
     lines: texts.map((text) => ({ text, line: 1 })),
   } as const;
-  const isPlain =
-    !/[^\S ]|[\u0085\u200b\u2060]|`(``|$)|^## /.test(texts.join(' ')) &&
-    !texts.some((text) => /`$/.test(text)) &&
-    !info.includes('`');
+  const isPlain = !/[^\S ]|[\u0085\u200b\u2060`]/.test([info, ...texts].join(' '));
   const read = () =>
     validate(
       questionSchema,

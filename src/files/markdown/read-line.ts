@@ -36,12 +36,13 @@ export function readLine(schema: v.GenericSchema, line: string, options: LineOpt
   const { object, usage, names } = takeObject(schema, args, options);
   const [[word], [named]] = [args.unnamed, args.named];
   if (named !== undefined) throw unknownName('option', named.path.join('.'), names);
-  const form = usage.endsWith('expect [NAME=…]') ? 'expect leader=2 isr=2,3' : usage;
-  if (word !== undefined) throw new InputError('', t().extraWord(word.text.slice(0, 40), form));
+  if (word !== undefined) {
+    throw new InputError('', t().extraWord(word.text.slice(0, 40), usage));
+  }
   return object;
 }
 
-/** The same, validated. */
+/** The validated object that a line stands for. */
 export function readValidLine<Value>(
   schema: v.GenericSchema<unknown, Value>,
   line: string,
@@ -95,6 +96,16 @@ function takeObject(
   const fields = fieldsOf(schema, tag ?? null, given);
   const usage = `${start} ${usageOf(fields)}`.trim();
   const names = fields.map(({ name }) => lineName(name));
+  // In `produce a acks 1`, these would be two more records.
+  const bareName = args.unnamed
+    .slice(0, -1)
+    .find(
+      ({ text, isQuoted }) =>
+        !isQuoted &&
+        text !== 'broker' &&
+        fields.some((field) => !field.isUnnamed && field.name === text),
+    );
+  if (bareName !== undefined) throw new InputError('', t().noEqualsSign(bareName.text));
   const named = takeNamed(fields, args);
   const object: Record<string, unknown> = tag === undefined ? {} : { [tag]: given[tag] };
   for (const field of fields) {
@@ -136,6 +147,7 @@ function takeNamed(fields: readonly Field[], args: Arguments): Fields {
     // `client.rack` is a setting of the nested field, although there is a field `client`.
     const isSetting = rest.length > 0 && fields.some((each) => each.isNested && each !== field);
     if (field !== undefined && !isSetting) {
+      checkUnit(first, field.name, named.words[0]?.text ?? '');
       object = assigned(object, field.name, field.schema, { ...named, path: rest });
       return false;
     }
@@ -178,12 +190,16 @@ function takeUnnamed({ name, schema }: Field, words: Word[]): unknown {
   const [{ text } = { text: '' }] = taken;
   const isName = /^[^\d-]/.test(text) && !v.is(inner, text.toLowerCase());
   if (isBroker && isName) throw new InputError('', t().notABroker(text.slice(0, 40)));
-  // Nobody could tell seconds from milliseconds.
-  if (isTime(name) && /^[\d.]+$/.test(text) && text !== '0')
-    throw new InputError('', t().noUnit(text));
+  checkUnit('', name, text);
   return taken.length === 0
     ? undefined
     : valueOf(name, schema, { words: taken, hasBrackets: false });
+}
+
+/** Nobody could tell seconds from milliseconds, unless the name that is written ends with `Ms`. Throws InputError. */
+export function checkUnit(written: string, field: string, value: string): void {
+  const isBare = /^[\d.]+$/.test(value) && value !== '0';
+  if (isBare && isTime(field) && !/ms$/i.test(written)) throw new InputError('', t().noUnit(value));
 }
 
 /** The object with a value at `key`, or at the rest of the path below it. */

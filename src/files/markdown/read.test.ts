@@ -98,6 +98,21 @@ test.each<[string, (text: string) => string]>([
         .replace(/\{#(\w+)\}/g, '\\{#$1\\}')
         .replace('min.insync.', 'min\\.insync\\.')}`,
   ],
+  ['a takeaway in bold', (text) => text.replace(/> (Takeaway.*)/, '**$1**')],
+  [
+    'a takeaway below its word',
+    (text) => text.replace('> Takeaway: A committed', '> **Takeaway:**\n>\n> A\n>\n> committed'),
+  ],
+  [
+    'code in a prediction',
+    (text) => text.replace('the ISR be', 'the `ISR` be').replace('- 2, 3', '- `2, 3`'),
+  ],
+  ['a wrapped title', (text) => text.replace('The leader crashes', 'The leader\n  crashes')],
+  [
+    'a comment among the commands',
+    (text) => text.replace('crash 1', '## the fault\ncrash 1 # the leader'),
+  ],
+  ['a chat program’s words around a bare fence', (text) => `Here:\n\`\`\`\`\n${text}\`\`\`\``],
   ['dashes for the rules', (text) => text.replaceAll('---', '—')],
   ['a properties file’s settings', (text) => text.replace('replicas: 2', 'replicas=2')],
   [
@@ -197,6 +212,34 @@ describe('steps', () => {
     ]);
   });
 
+  test('a wrapped sentence may go on with a number', () => {
+    const choices = block(
+      'predict leader',
+      'Who?',
+      '- 1',
+      '- 3: It is broker',
+      '  2. Broker 3 is next.',
+    );
+    const [only] = read(`${step('crash 1')}${choices}That is broker\n2. The epoch rises.`).steps;
+    expect(only?.beat?.text).toBe('That is broker 2. The epoch rises.');
+    expect(only?.question?.choices[1]?.feedback).toBe('It is broker 2. Broker 3 is next.');
+  });
+
+  test('a Try it’s settings change the lesson’s, and its heading does not take its address', () => {
+    const slider = ['slider:', '  varies: min.insync.replicas', '  from: 1', '  to: 3'];
+    const tryIt = block(
+      'try',
+      'commands: produce a',
+      ...slider,
+      'outcome: failed',
+      'settings:',
+      '  replica.lag.time.max.ms: 5s',
+    );
+    const text = `${withHead('brokers: 5', 'kafka: 3.6 # old')}## Try\nDrag it.\n${tryIt}`;
+    expect(read(text).tryIt?.config).toEqual({ ...read(text).config, replicaLagTimeMaxMs: 5_000 });
+    expect(labelsOf(text)).toEqual(['start', 'one', 'step-try']);
+  });
+
   test('HTML stays text', () => {
     const html = '<script>alert(1)</script> <img src=x onerror=alert(1)> <!-- note --> a < b';
     expect(read(`${html}\n${step('produce a')}`).start.text).toBe(html);
@@ -241,6 +284,25 @@ test('settings have Kafka’s names and units, and MiniKafka’s commands choose
 });
 
 const MISTAKES = [
+  step('produce a acks 1'),
+  step('produce a; wait 1s'),
+  step('produce a #first'),
+  step('wait until election limit=120'),
+  `Here it is:\n\n${withHead('title: Mine', 'brokers: 5')}`,
+  `<!--\n${step('crash 1')}-->`,
+  `## ${'Long '.repeat(13)}\n${block('run', 'produce a')}`,
+  step('crash 1') + block('predict leader', 'Who?', '- 1', '- Broker 2 - it has the most'),
+  step('crash 1') + block('predict outcome', 'What?', '- done', '- NOT_ENOUGH_REPLICA'),
+  step('crash 1') + block('challenge', 'task: Go.', 'goal:', '  leader: 2'),
+  step('crash 1') +
+    block(
+      'try',
+      'commands: pause 1',
+      'slider:',
+      '  varies: length of pause 1',
+      '  from: 1',
+      '  to: 18',
+    ),
   step('crahs 1'),
   step('restart 1'),
   step('frobnicate'),

@@ -7,14 +7,14 @@ import { ALL_COMMANDS, MODELS } from '#models/index';
 import { modelFor } from '../command-types';
 import type { Fields } from '../json';
 import { readLesson } from '../lesson-format';
-import { matchingName } from '../names';
+import { foldName, matchingName } from '../names';
 import { checkSize, type Source } from '../read-file';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { outlineOf, type Outline } from './sections';
 import { BASES, configOf } from './settings';
 import { errorAt, FieldLines } from './source-lines';
 import { stepsOf } from './steps';
-import { partOf, readTryIt } from './try-it';
+import { partOf, readTryIt, withParts } from './try-it';
 import { unknownName } from './unknown-name';
 import { fieldOfNode, readYaml, type Node, type Reading } from './yaml';
 
@@ -80,8 +80,8 @@ function fieldsOf(outline: Outline, lines: FieldLines): Fields {
       ? []
       : [[field, fieldOfNode(entries[field], node, field, reading)] as const];
   });
-  const config = configIn(head, FIELDS, reading);
-  const story = stepsOf(sections, reading);
+  const config = configIn(head, reading);
+  const story = stepsOf(outline, reading);
   // The editor can save a lesson without commands, and names its configuration.
   if (story.steps.length === 0 && !(partOf(head, 'base') ?? partOf(head, 'config')))
     throw errorAt(sections.at(-1)?.line ?? 1, t().noCommands);
@@ -106,7 +106,7 @@ function fieldsOf(outline: Outline, lines: FieldLines): Fields {
     const settings = partOf(node, 'settings');
     fields['tryIt'] = {
       ...readTryIt(node, reading),
-      ...(settings && { config: configIn(settings, ['base'], reading) }),
+      ...(settings && { config: configIn(withInherited(settings, head), reading) }),
     };
   }
   if (takeaway ?? challenge ?? related) {
@@ -126,17 +126,22 @@ function fieldsOf(outline: Outline, lines: FieldLines): Fields {
   return fields;
 }
 
-/** Every field but `otherNames` is a setting. `config` has a whole configuration instead, as a JSON file does. */
-function configIn(node: Node, otherNames: readonly string[], reading: Reading): unknown {
+/** A Try it's settings change the lesson's, unless they name a base of their own. */
+function withInherited(settings: Node, head: Node): Node {
+  return partOf(settings, 'base') ? settings : withParts(head, Object.fromEntries(settings.parts));
+}
+
+/** Every field that is not the lesson's own is a setting. `config` has a whole configuration instead, as a JSON file does. */
+function configIn(node: Node, reading: Reading): unknown {
   const settings = new Map(
-    [...node.parts].filter(([key]) => matchingName(key, otherNames) === undefined),
+    [...node.parts].filter(([key]) => matchingName(key, FIELDS) === undefined),
   );
   const whole = partOf(node, 'config');
   reading.lines.add('config', whole?.line ?? [...settings.values()][0]?.line ?? node.line);
   if (whole === undefined)
     return configOf(settings, baseOf(node)?.config, {
       ...reading,
-      otherNames: otherNames.slice(0, 12),
+      otherNames: FIELDS,
     });
   const [other] = settings.values();
   if (other !== undefined) throw errorAt(other.line, t().settingBesideConfig);
@@ -158,13 +163,9 @@ function modelIdOf(head: Node, { sections }: Outline): string {
   if (named !== undefined && ofBase !== undefined && named !== ofBase)
     throw errorAt(partOf(head, 'base')?.line ?? 1, t().baseOfOtherModel);
   const firstWords = new Set(
-    sections.flatMap(({ run }) =>
-      run.slice(0, 2_000).map(({ text }) => text.split(' ', 1)[0] ?? ''),
-    ),
+    sections.flatMap(({ run }) => run.map(({ text }) => foldName(text.split(' ', 1)[0] ?? ''))),
   );
-  const types = [...firstWords]
-    .slice(0, 200)
-    .flatMap((word) => matchingName(word, [...ALL_COMMANDS.keys()]) ?? []);
+  const types = [...ALL_COMMANDS.keys()].filter((type) => firstWords.has(foldName(type)));
   return named ?? ofBase ?? modelFor(types);
 }
 

@@ -12,7 +12,7 @@ const SINGLE_BLOCKS = ['try', 'challenge', 'course'] as const;
 export const NO_STEP = '{-}';
 
 export interface Section {
-  /** Of the heading. */
+  /** The line of its heading, or else of its first block. */
   readonly line: number;
   /** Absent for the text before the first heading. */
   readonly heading?: {

@@ -1,13 +1,14 @@
 /** Makes a lesson's steps, checks and expected violations of a document's sections. */
 import { InputError } from '#core/model';
-import { LESSON_COMMANDS_MAX } from '#lessons/lesson-limits';
+import { readTryPosition } from '#input/try-position';
+import { LESSON_COMMANDS_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
 import { LESSON_PARTS } from '#lessons/lesson-schema';
 import type { Fields } from '../json';
 import { readCommand } from './commands';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { readPrediction } from './prediction';
 import { readValidLine } from './read-line';
-import { slugOf, type Section } from './sections';
+import { slugOf, type Outline, type Section } from './sections';
 import { errorAt, readingLine, type Line } from './source-lines';
 import type { Reading } from './yaml';
 
@@ -24,7 +25,7 @@ function isCommand({ text }: Line): boolean {
 }
 
 /** The fields of a lesson file that the sections give. Throws FileError. */
-export function stepsOf(sections: readonly Section[], { modelId, lines }: Reading) {
+export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
   const steps: Fields[] = [];
   const checks: Fields[] = [];
   const breaks: Fields[] = [];
@@ -33,6 +34,8 @@ export function stepsOf(sections: readonly Section[], { modelId, lines }: Readin
   function beatOf({ heading, line, text, run }: Section, label: string, path: string): Fields {
     lines.add(path, line);
     lines.add(`${path}.label`, line, '');
+    if ((heading?.name.length ?? 0) > STEP_NAME_MAX)
+      throw errorAt(line, t().longHeading(STEP_NAME_MAX));
     let subject: object | undefined;
     for (const each of run.filter((one) => !isCommand(one))) {
       const word = ABOUT_STEP.exec(each.text)?.[1]?.toLowerCase() ?? '';
@@ -84,7 +87,7 @@ export function stepsOf(sections: readonly Section[], { modelId, lines }: Readin
     steps.push({ ...steps.pop(), ...fields });
   }
 
-  for (const [at, { section, label }] of labelled(sections).entries()) {
+  for (const [at, { section, label }] of labelled(outline).entries()) {
     const hasCommands = section.run.some(isCommand);
     // Commands before the first heading prepare the first step, as those under a heading with `{-}` do.
     const stray = section.run.find((line) => !isCommand(line));
@@ -100,9 +103,10 @@ export function stepsOf(sections: readonly Section[], { modelId, lines }: Readin
 }
 
 /** The sections with their labels, from the opening one on. That is the first heading's if nothing comes before it and it has no commands. */
-export function labelled(
-  sections: readonly Section[],
-): readonly { section: Section; label: string | null }[] {
+export function labelled({
+  sections,
+  fences,
+}: Outline): readonly { section: Section; label: string | null }[] {
   const [before, first] = sections;
   const isEmpty = before?.text === '' && before.run.length === 0 && before.predict === undefined;
   const opens = isEmpty && first?.heading?.isStep === true && !first.run.some(isCommand);
@@ -113,7 +117,9 @@ export function labelled(
     const { heading } = section;
     if (heading === undefined) return { section, label: 'start' };
     if (heading.label !== null || !heading.isStep) return { section, label: heading.label };
-    const slug = slugOf(heading.name);
+    const own = slugOf(heading.name);
+    // A Try it's positions begin with `try`.
+    const slug = fences.has('try') && readTryPosition(own) !== null ? `step-${own}` : own;
     let label = slug;
     while (taken.has(label))
       label = `${slug}-${counts.set(slug, (counts.get(slug) ?? 0) + 1).get(slug)}`;

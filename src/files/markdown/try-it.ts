@@ -14,7 +14,7 @@ import { readCommand, writeCommand } from './commands';
 import { lineName } from './line-shape';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { quantityOf, timeText } from './quantity';
-import { readingLine } from './source-lines';
+import { errorAt, readingLine } from './source-lines';
 import { readsBack } from './write-line';
 import { nodeValueOf } from './write-yaml';
 import { fieldOfNode, type Node, type Reading } from './yaml';
@@ -35,7 +35,7 @@ export function partOf(node: Node | undefined, name: string): Node | undefined {
 }
 
 /** The node with other values for some of its fields. Undefined removes one. */
-function withParts(node: Node, changes: Readonly<Record<string, Node | undefined>>): Node {
+export function withParts(node: Node, changes: Readonly<Record<string, Node | undefined>>): Node {
   const kept = [...node.parts].filter(
     ([key]) => matchingName(key, Object.keys(changes)) === undefined,
   );
@@ -69,16 +69,19 @@ export function readTryIt(node: Node, reading: Reading): Fields {
       (each) => quantityOf(String(fieldOf(control.value, each)))?.unit ?? [],
     );
     if (varies !== undefined) reading.lines.add(`tryIt.${name}.varies`, varies.line, 'varies');
+    const cause =
+      typeof varies?.value === 'string'
+        ? readingLine(varies.line, () => causeOf(String(varies.value), commands))
+        : null;
+    const isTimeVaried = cause !== null && (cause.of === 'length' || cause.of === 'start');
+    const end = partOf(control, 'to');
+    if (isTimeVaried && end !== undefined && units.length === 0 && !('unit' in fields))
+      throw errorAt(end.line, t().noUnit(String(end.value)));
+    const defaults = { label: '', unit: units[0] ?? 'count', step: units[0] === 'ms' ? 1_000 : 1 };
     tryIt[name] = {
-      ...(name === 'slider' && {
-        label: '',
-        unit: units[0] ?? 'count',
-        step: units[0] === 'ms' ? 1_000 : 1,
-      }),
+      ...(name === 'slider' && defaults),
       ...fields,
-      ...(typeof varies?.value === 'string' && {
-        varies: readingLine(varies.line, () => causeOf(String(varies.value), commands)),
-      }),
+      ...(cause && { varies: cause }),
     };
   }
   return tryIt;
@@ -137,7 +140,8 @@ export function tryItFields(tryIt: TryIt): Fields {
       ...range,
       varies: causeText(slider.varies, commands),
       ...Object.fromEntries(times),
-      ...(slider.unit === 'bytesPerSecond' && { unit }),
+      ...(slider.unit !== 'ms' &&
+        (slider.unit !== 'count' || ['length', 'start'].includes(slider.varies.of)) && { unit }),
     },
     ...(tryIt.switch && {
       switch: { ...(fields['switch'] as Fields), varies: causeText(tryIt.switch.varies, commands) },

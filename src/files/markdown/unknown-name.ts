@@ -44,7 +44,7 @@ export function unknownName(
     likely !== undefined
       ? t().mayMean(likely)
       : names.length > 0
-        ? t().chooseFrom(listed.join(', '))
+        ? t().chooseFrom([...new Set(listed)].join(', '))
         : t().removeIt;
   return new InputError('', t()[`${kind}Unknown`](shown, advice));
 }

@@ -37,6 +37,8 @@ const LINE_MAX = 100_000;
 export function argumentsOf(line: string): Arguments {
   if (line.length > LINE_MAX) throw new InputError('', t().longLine(LINE_MAX));
   const tokens = (line.match(TOKEN) ?? []).filter((token) => !/^(\s|(#|\/\/)(\s|$))/.test(token));
+  if (tokens.some((token) => /^[^"'“„‘]*;$/.test(token))) throw new InputError('', t().semicolon);
+  if (tokens.some((token) => token.startsWith('#'))) throw new InputError('', t().hashInWord);
   const unnamed: Word[] = [];
   const named: Named[] = [];
   const isName = (at: number): boolean => tokens[at + 1]?.startsWith('=') === true;

@@ -140,7 +140,7 @@ function tryConfig(modelId: string, config: ClusterConfig): Fields {
 }
 
 function headingOf({ name = '', label }: LessonStep): string {
-  // These would not stay steps of their own with only a name.
+  // Without a label, the heading “Takeaway” would introduce the takeaway.
   const isObvious = slugOf(name) === label && name !== '' && label !== 'takeaway';
   return `## ${[markdownOf(name), isObvious ? '' : `{#${markdownOf(label)}}`].filter(Boolean).join(' ')}`;
 }

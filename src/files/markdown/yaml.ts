@@ -9,8 +9,9 @@ import { readField, shapeOf } from '../normalize';
 import { readCommand } from './commands';
 import { alternativesOf, bare, fieldsOf, lineName } from './line-shape';
 import { markdownErrors as t } from './messages/markdown-errors';
+import { joined } from './prose';
 import { quantityOf } from './quantity';
-import { readLine } from './read-line';
+import { checkUnit, readLine } from './read-line';
 import { errorAt, readingLine, type FieldLines, type Line } from './source-lines';
 import { unknownName } from './unknown-name';
 
@@ -22,15 +23,15 @@ export interface Node {
   readonly parts: ReadonlyMap<string, Node>;
 }
 
-/** These have a sentence or a version, in which a colon, `#` or a last 0 must not mean what it means in YAML. */
+/** These have a sentence, in which a colon or `#` must not mean what it means in YAML. */
 const TEXT_KEYS =
-  /^(title|summary|kafka|version|question|explanation|label|outcomelabel|name|headline|task|hint|success|nudge|transition|text)$/;
+  /^(title|summary|question|explanation|label|outcomelabel|name|headline|task|hint|success|nudge|transition|text)$/;
 const PAIR = /^( *(?:- +)?)([\w.\\-]+) *(?:[:：=] *|:$)(.*)$/;
 
 /** Throws FileError. `line` is that of the block's start. */
 export function readYaml(lines: readonly Line[], line: number): Node {
   const counter = new LineCounter();
-  const text = lines.map((each, at) => repaired(each.text, lines[at + 1]?.text ?? '')).join('\n');
+  const text = unwrapped(lines).map(repaired).join('\n');
   const lineAt = (offset = 0): number =>
     (lines[0]?.line ?? line) + counter.linePos(offset).line - 1;
   const deep = lines.find((each) => / {200}|[[{][[{ ]{60}|(- ){30}/.test(each.text));
@@ -75,20 +76,48 @@ export function readYaml(lines: readonly Line[], line: number): Node {
   return root;
 }
 
-/** A line as YAML wants it, from how people type it: `key=value`, curly quotes, `*` for a list, a colon in a sentence. */
-function repaired(typed: string, next: string): string {
+/** The start, the key and the value of a line such as `- name: value`. Null for any other line. */
+function pairIn(typed: string) {
   const line = typed.trimEnd().replace(/^( *)\\?[*+•–-] /, '$1- ');
   const [, start, key = '', rest = ''] = PAIR.exec(line) ?? [];
-  if (start === undefined || rest.startsWith('//')) return line;
+  if (start === undefined || rest.startsWith('//')) return { line, pair: null };
   const name = key.replaceAll('\\', '');
-  const [, inQuotes] = /^(?:[“„]([^“”]*)[”“]|‘[^‘’]*’)$/.exec(rest) ?? [];
-  const isText =
-    TEXT_KEYS.test(name.toLowerCase()) &&
-    !/^($|"([^"\\]|\\.)*"$|'([^']|'')*'$|[|>][+-]?$|[{#])/.test(rest) &&
-    next.search(/\S/) <= start.length;
-  const value = inQuotes ?? (/^‘[^‘’]*’$/.test(rest) ? rest.slice(1, -1) : isText ? rest : null);
+  const isYaml = /^($|"([^"\\]|\\.)*"$|'([^']|'')*'$|[|>][+-]?$|[{#])/.test(rest);
+  return {
+    line,
+    pair: { start, name, rest, isSentence: TEXT_KEYS.test(name.toLowerCase()) && !isYaml },
+  };
+}
+
+/** Puts a wrapped sentence on its first line. Empty lines take the place of the others. */
+function unwrapped(lines: readonly Line[]): readonly string[] {
+  const texts = lines.map(({ text }) => text);
+  for (const [at, text] of texts.entries()) {
+    const { pair } = pairIn(text);
+    if (pair?.isSentence !== true) continue;
+    const isWrapped = (next = ''): boolean =>
+      next.search(/\S/) > pair.start.length && !/^ *[\w.]+: \S+$/.test(next);
+    for (let next = at + 1; isWrapped(texts[next]); next += 1) {
+      texts[at] = joined(`${texts[at]?.trimEnd()}\n${texts[next]?.trim()}`);
+      texts[next] = '';
+    }
+  }
+  return texts;
+}
+
+/** A line as YAML wants it, from how people type it: `key=value`, curly quotes, `*` for a list, a colon in a sentence. */
+function repaired(typed: string): string {
+  const { line, pair } = pairIn(typed);
+  if (pair === null) return line;
+  const { start, name, rest, isSentence } = pair;
+  const inCurlyQuotes = /^([“„][^“”]*[”“]|‘[^‘’]*’)$/.test(rest) ? rest.slice(1, -1) : undefined;
+  // As a number, Kafka 3.10 would be 3.1.
+  const version = /^(kafka|version)$/i.test(name)
+    ? /^\d[\d.]*(?= +#|$)/.exec(rest)?.[0]
+    : undefined;
+  const text = inCurlyQuotes ?? version ?? (isSentence ? rest : undefined);
   const plain = /^[[{]/.test(rest) ? rest.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'") : rest;
-  return `${start}${name}: ${value === null ? plain : JSON.stringify(value)}`;
+  return `${start}${name}: ${text === undefined ? plain : JSON.stringify(text)}`;
 }
 
 export interface Reading {
@@ -123,6 +152,9 @@ export function fieldOfNode(
     return readingLine(line, () =>
       readLine(inner, String(value), { start: `${path.replace(/.*\.|\[\d+\]/g, '')}:` }),
     );
+  const tag = alternativesOf(inner)?.key;
+  if (tag !== undefined && isObject(value) && !(tag in value))
+    throw errorAt(line, t().lineExpected);
   if ('entries' in shape && isObject(value)) {
     const fields = fieldsOf(inner, null);
     const entries = [...parts].map(([key, part]) => {
@@ -136,6 +168,9 @@ export function fieldOfNode(
             fields.map(({ name }) => lineName(name)),
           ).reason,
         );
+      readingLine(part.line, () => {
+        checkUnit(key, field.name, String(part.value));
+      });
       return [
         field.name,
         fieldOfNode(field.schema, part, `${path}.${field.name}`, reading),

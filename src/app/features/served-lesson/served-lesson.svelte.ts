@@ -71,7 +71,7 @@ export class ServedLesson {
     if (this.newest !== null) void this.inTurn(() => this.replace());
   };
 
-  /** Attach this too. */
+  /** An attachment that remembers the steps of the version on screen. */
   readonly noteSteps = (): void => {
     const { run } = this.context.session;
     if (run === null || run.tryIt !== null || !isVersion(run)) return;

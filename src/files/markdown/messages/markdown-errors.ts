@@ -16,6 +16,17 @@ export const markdownErrors = messages('markdown-errors', {
   needsHeading: 'this line is about a step. Put a heading such as “## First write” above its block',
   textWithoutStep:
     'a heading with {-} is no step, so it cannot have a caption. Remove the {-} or the text',
+  settingInCaption:
+    'this looks like a setting. Settings stand at the very top of the file, between two lines with ---',
+  htmlComment:
+    'a lesson shows HTML as text, so the commands in this comment would run. Remove them, or put # before each',
+  longHeading: (most: Value) =>
+    `a heading can have at most ${most} characters. Move the rest into the caption below it`,
+  lineExpected: 'each item here is one line, as in “goal: leader=2”',
+  semicolon:
+    'each command needs a line of its own. If the semicolon belongs to a value, put that in quotes',
+  hashInWord: 'a comment needs a space after “#”, and a value with “#” needs quotes',
+  noEqualsSign: (name: Value) => `“${name}” needs “=” before its value, as in “${name}=…”`,
   tooManyCommands: (most: Value) => `a lesson can have at most ${most} commands. Split it in two`,
   tooManyLines: (most: Value) => `a lesson can have at most ${most} lines. Split it in two`,
   longText: (most: Value) =>
@@ -64,7 +75,8 @@ export const markdownErrors = messages('markdown-errors', {
     'a prediction is asked before a command, so its step needs a ```run block',
   noQuestion: 'a prediction begins with its question, on the line below ```predict',
   tooFewChoices: 'a prediction needs at least two choices, each on a line that begins with “- ”',
-  noAnswer: 'a choice is an answer and then its feedback, as in “- 2: The leader waits.”',
+  noAnswer:
+    'a choice is only an answer, such as “- 2” or “- a, b”. Any feedback follows a colon, as in “- 2: The leader waits”',
   notBrokers: (answer: Value) =>
     `“${answer}” is not a list of brokers. Write them as in “- 2, 3”, and any feedback after a colon`,
   unknownCause:

@@ -12,6 +12,14 @@ export const markdownErrors: Translation<typeof english> = {
     '课程里没有命令。请写一个标题，再在下面写一个 ```run 代码块，其中有“produce a”这样的命令',
   needsHeading: '这一行针对的是一个步骤。请在它的代码块上方加一个标题，例如“## 第一次写入”',
   textWithoutStep: '带 {-} 的标题不是步骤，所以不能有解说。请删去 {-} 或这段文字',
+  settingInCaption: '这一行像是一项设置。设置要写在文件最开头的两行 --- 之间',
+  htmlComment:
+    '课程会把 HTML 当作文字显示，所以这条注释里的命令仍会执行。请删去它们，或在每条前面加上 #',
+  longHeading: (most) => `标题最多 ${most} 个字符。请把其余内容移到下面的解说里`,
+  lineExpected: '这里的每一项都只写一行，例如“goal: leader=2”',
+  semicolon: '每条命令要单独占一行。如果分号是值的一部分，请给值加引号',
+  hashInWord: '注释的“#”后面要有空格，带“#”的值要加引号',
+  noEqualsSign: (name) => `“${name}”和它的值之间需要“=”，例如“${name}=…”`,
   tooManyCommands: (most) => `一个课程最多有 ${most} 条命令。请把它分成两个`,
   tooManyLines: (most) => `一个课程最多有 ${most} 行。请把它分成两个`,
   longText: (most) => `这段文字超过了 ${most} 个字符。请缩短，或分到几个步骤里`,
@@ -51,7 +59,7 @@ export const markdownErrors: Translation<typeof english> = {
   predictionWithoutCommand: '预测题在命令之前提出，所以它的步骤需要一个 ```run 代码块',
   noQuestion: '预测题以问题开头，写在 ```predict 的下一行',
   tooFewChoices: '预测题至少需要两个选项，每个选项占一行，以“- ”开头',
-  noAnswer: '选项先写答案，再写反馈，例如“- 2: leader 还在等待。”',
+  noAnswer: '选项只写答案，例如“- 2”或“- a, b”。反馈写在冒号之后，例如“- 2: leader 还在等待”',
   notBrokers: (answer) => `“${answer}”不是 broker 列表。请写成“- 2, 3”，反馈写在冒号之后`,
   unknownCause:
     '“varies”接受一项设置，或“length of pause 1”“start of crash 1”“count of produce”这样的写法',
