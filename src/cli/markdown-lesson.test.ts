@@ -38,6 +38,15 @@ test.each([
     step('produce a', 'wait until truncation'),
     'line 4: The event that this line waits for never comes.',
   ],
+  [step('disconnect 3 1', 'wait until isrShrink'), 'Broker 3 is not missing any record'],
+  [
+    step('crash 1', 'wait until election', 'produce a', 'wait until acknowledgement'),
+    'Broker 2 rejects “a”.',
+  ],
+  [
+    `${step('wait 1s')}\n\`\`\`challenge\ntask: Go.\ngoal: leader=3\nsolution: crash 1\n\`\`\``,
+    'line 8: The solution does not reach the goal',
+  ],
   [step('crash 7'), 'line 3: Broker 7 is not in this cluster.'],
   [step('wait 1s', 'start 1'), 'line 4: The “start” command cannot run: broker 1 is not down.'],
   [

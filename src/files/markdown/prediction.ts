@@ -5,7 +5,7 @@ import { LESSON_PARTS } from '#lessons/lesson-schema';
 import type { Probe, ProbeValue, Question } from '#lessons/scenario';
 import { validate } from '#input/validate';
 import type { Fields } from '../json';
-import { matchingName } from '../names';
+import { likelyName, matchingName } from '../names';
 import { normalize } from '../normalize';
 import { BULLET, type Fence } from './blocks';
 import { markdownErrors as t } from './messages/markdown-errors';
@@ -124,9 +124,10 @@ function answerOf(text: string, { of }: Probe): ProbeValue {
   if (numbers.length === 1 && (areNumbers || words[0]?.isQuoted)) return numbers[0] ?? '';
   const known = isNone ? 'none' : matchingName(text, ANSWER_WORDS);
   if (known !== undefined) return known;
-  if (OUTCOMES.includes(of) && unnamed.length < 4) throw unknownName('choice', text, ANSWER_WORDS);
-  // A partition's name, or a Java exception.
-  if (unnamed.length === 1 && (of === 'recordPartition' || of === 'callback')) return text;
+  const isMisspelled = /^[A-Z]+_/.test(text) || likelyName(text, ANSWER_WORDS) !== undefined;
+  if (OUTCOMES.includes(of) && isMisspelled) throw unknownName('choice', text, ANSWER_WORDS);
+  // A wrong choice may be in the author's own words, but a sentence is feedback that lacks its colon.
+  if (unnamed.length <= 3 && [...OUTCOMES, 'recordPartition', 'callback'].includes(of)) return text;
   throw new InputError('', t().noAnswer);
 }
 

@@ -1,4 +1,5 @@
 import { InputError } from '#core/model';
+import { checks } from '#input/messages/checks';
 import { FileError } from '../file-error';
 import { foldName } from '../names';
 
@@ -44,7 +45,9 @@ export class FieldLines {
   /** Adds the line to an error about a field, such as an error of the replay. */
   locate(error: InputError): FileError {
     if (error instanceof FileError) return error;
-    const { line = 1, name = ownName(error.field) } = this.placeOf(error.field) ?? {};
+    const { line = 1, name: given } = this.placeOf(error.field) ?? {};
+    const name =
+      given === undefined || error.reason === checks().missing ? ownName(error.field) : given;
     return new FileError(name, error.reason, { line });
   }
 

@@ -125,7 +125,10 @@ function wholeLine(start: string): string {
 
 /** The fields of a `try` block but its settings. */
 export function tryItFields(tryIt: TryIt): Fields {
-  const fields = nodeValueOf(schema, without(tryIt, 'config'), '') as Fields;
+  const regions = tryIt.regions.map((region) =>
+    region.headline === '' ? without(region, 'headline') : region,
+  );
+  const fields = nodeValueOf(schema, { ...without(tryIt, 'config'), regions }, '') as Fields;
   const { slider, commands } = tryIt;
   const { unit, ...range } = fields['slider'] as Fields;
   const times =

@@ -133,7 +133,8 @@ export function fieldOfNode(
   reading: Reading,
 ): unknown {
   const { line, value, parts } = node;
-  reading.lines.add(path, line);
+  const own = path.replace(/.*\.|\[\d+\]/g, '');
+  reading.lines.add(path, line, lineName(own));
   const inner = bare(schema);
   const shape = shapeOf(inner);
   const isScalarValue = typeof value !== 'object';
@@ -149,9 +150,7 @@ export function fieldOfNode(
     return items.map((item, at) => fieldOfNode(shape.item, item, `${path}[${at}]`, reading));
   }
   if (isLineOf(inner) && isScalarValue)
-    return readingLine(line, () =>
-      readLine(inner, String(value), { start: `${path.replace(/.*\.|\[\d+\]/g, '')}:` }),
-    );
+    return readingLine(line, () => readLine(inner, String(value), { start: `${own}:` }));
   const tag = alternativesOf(inner)?.key;
   if (tag !== undefined && isObject(value) && !(tag in value))
     throw errorAt(line, t().lineExpected);

@@ -7,6 +7,7 @@ import { breaksOf, problemsOf, type LessonProblem } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { ownLessons as t } from '../messages/own-lessons';
 import { replayOf } from './review';
+import { whyNever } from './why-never';
 
 type Problem = Pick<LessonProblem, 'field' | 'sentence'>;
 
@@ -48,13 +49,14 @@ function failedCommands(track: TrackHandle): readonly Problem[] {
     if (event.type === 'RunEnded' && event.met) return [];
     const said = track.sentenceOf(event, before.view, after.view);
     const sentence =
-      event.type === 'RunEnded' ? paragraph([t().neverCame, said, t().waitAdvice]) : said;
+      event.type === 'RunEnded' ? paragraph([t().neverCame, said, ...whyNever(track, step)]) : said;
     return { field: `steps[${step - 1}]`, sentence };
   });
 }
 
 function withAdvice(problem: LessonProblem, file: LessonFile): Problem {
   const { lesson } = file;
+  if (problem.field.endsWith('.solution')) return { ...problem, sentence: t().solutionAdvice };
   const step =
     problem.kind === 'check' ? stepOfLabel(lesson)(lesson.checks[problem.index]?.after ?? '') : 0;
   const isEarly =

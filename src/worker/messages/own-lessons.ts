@@ -6,6 +6,8 @@ export const ownLessons = messages('own-lessons', {
   problemInField: (file: Value, field: Value, problem: Value) => `${file}, ${field}: ${problem}`,
   neverCame: 'The event that this line waits for never comes.',
   waitAdvice: 'An event before this line does not count. To wait longer, add limit=5min.',
+  solutionAdvice:
+    'The solution does not reach the goal, or the goal is reached without it. The challenge starts from the last step, unless “from:” names another step’s label.',
   expectAdvice:
     'An expect is checked after its block’s last command, so start a new step to check earlier.',
   copyTitle: (title: Value) => `${title} (copy)`,

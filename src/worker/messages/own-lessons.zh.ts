@@ -7,6 +7,8 @@ export const ownLessons: Translation<typeof english> = {
   problemInField: (file, field, problem) => `${file} 的 ${field}：${problem}`,
   neverCame: '这一行等待的事件始终没有发生。',
   waitAdvice: '这一行之前的事件不算数。要等得更久，请加上 limit=5min。',
+  solutionAdvice:
+    '这个解法达不到目标，或者不用它也能达到目标。挑战从最后一步开始，除非用“from:”指定另一个步骤的标签。',
   expectAdvice: 'expect 在所在代码块的最后一条命令之后检查；要更早检查，请另起一个步骤。',
   copyTitle: (title) => `${title}（副本）`,
   startName: '开始',

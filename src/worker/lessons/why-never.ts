@@ -1,0 +1,43 @@
+import type { StepNumber } from '#core/ids';
+import type { ClusterView } from '#core/view';
+import type { Aim } from '#core/why-not';
+import type { TrackHandle } from '#engine/track-handle';
+import { capitalized, ended } from '#i18n/words';
+import { ownLessons as t } from '../messages/own-lessons';
+
+/** Why the event that a command waited for has not come, as far as the model knows, and what to try. */
+export function whyNever(track: TrackHandle, step: StepNumber): readonly string[] {
+  const command = track.commands[step - 1];
+  if (command?.type !== 'runUntil') return [];
+  const { until } = command;
+  const end = track.lastFrameOf(step);
+  if (until.kind === 'acknowledgement') {
+    const frames = track.frames({ from: track.stepStarts[step - 1] ?? 0, to: end });
+    const failed = frames.findLast(({ event }) =>
+      ['ProduceFailed', 'ProduceRejected'].includes(event.type),
+    );
+    if (failed) return [track.sentenceOf(failed.event, failed.before.view, failed.after.view)];
+  }
+  const aim = aimOf(
+    until.kind,
+    'broker' in until ? until.broker : undefined,
+    track.frame(end).after.view,
+  );
+  const why = aim && track.whyNot(end, aim);
+  if (why === null || why.needs === 'time') return [t().waitAdvice];
+  return [why.reason, why.remedy].map((clause) => ended(capitalized(clause)));
+}
+
+/** Without a broker, the first one that the event could be about. */
+function aimOf(kind: string, named: number | undefined, { partition }: ClusterView): Aim | null {
+  const { isr, replicas, leader } = partition;
+  const follower = named ?? isr.findLast((id) => id !== leader);
+  const outside = named ?? replicas.find((id) => !isr.includes(id));
+  if (kind === 'isrShrink' && follower !== undefined)
+    return { of: 'leaveIsr', broker: follower, how: 'anyhow' };
+  if (kind === 'isrExpand' && outside !== undefined) return { of: 'joinIsr', broker: outside };
+  if (kind === 'highWatermark') return { of: 'advanceHighWatermark' };
+  return kind === 'election' && (leader === null || named !== undefined)
+    ? { of: 'lead', broker: named ?? null }
+    : null;
+}
