@@ -10,7 +10,7 @@ describe('Kafka’s scenarios', () => {
   it('are at least thirty, each with what it is taken from, and all but the overview with a question', () => {
     expect(kafka.length).toBeGreaterThanOrEqual(30);
     for (const { id, chapter, sources = [], steps } of kafka) {
-      expect(sources.length, id).toBeGreaterThan(0);
+      expect(sources.length, `the “sources” of ${id}`).toBeGreaterThan(0);
       expect(
         steps.some(({ question }) => question !== undefined),
         id,

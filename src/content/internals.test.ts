@@ -41,7 +41,10 @@ test.each(scenarios)(
     const needed = INTERNALS.filter((name) => TERMS[name].test(text));
     const isDrawn = (name: Internal) =>
       internals.includes(name) || topics.some((topic) => topic === TOPICS[name]);
-    expect(needed.filter((name) => !isDrawn(name))).toEqual([]);
+    expect(
+      needed.filter((name) => !isDrawn(name)),
+      'missing from “internals”',
+    ).toEqual([]);
     expect(internals.filter((name) => !needed.includes(name))).toEqual([]);
   },
 );

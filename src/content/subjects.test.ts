@@ -32,7 +32,10 @@ test.each(Object.entries(TERMS))(
       ({ subject }) => subject.topics?.some((named) => named === topic) !== true,
     );
     expect(mentioning).not.toEqual([]);
-    expect(missing.map(({ place }) => place)).toEqual([]);
+    expect(
+      missing.map(({ place }) => place),
+      `needs “show ${topic}”`,
+    ).toEqual([]);
   },
 );
 

@@ -11,19 +11,25 @@ afterEach(() => {
 
 describe.each(COURSE)('the rationale of %s', (id) => {
   test('has 80 to 130 words, in standard terms', () => {
-    const { title, text } = defined(articleWordsOf(id)).rationale;
+    const { title, text } = defined(articleWordsOf(id).rationale);
     expect(text.split(' ').length).toBeGreaterThanOrEqual(80);
     expect(text.split(' ').length).toBeLessThanOrEqual(130);
     expect([title, text].flatMap(nonStandardWording)).toEqual([]);
   });
 
-  test('is followed by a transition', () => {
-    expect(articleWordsOf(id)?.transition).toMatch(/[.?]$/);
-  });
-
   test('is in Chinese too', () => {
     choose({ ...ENGLISH, language: 'zh' });
-    const { title, text } = defined(articleWordsOf(id)).rationale;
+    const { title, text } = defined(articleWordsOf(id).rationale);
     for (const each of [title, text]) expect(each).toMatch(/\p{Script=Han}/u);
   });
+});
+
+test('a transition is shown only before the lesson that it introduces', () => {
+  expect(articleWordsOf('leader-failover', 'deposed-leader-is-fenced').transition).toContain(
+    'still running',
+  );
+  expect(articleWordsOf('leader-failover', 'a-new-lesson').transition).toBeUndefined();
+  expect(COURSE.filter((id) => articleWordsOf(id).transition !== undefined).length).toBeGreaterThan(
+    10,
+  );
 });

@@ -1,14 +1,24 @@
-import type { ArticleWords } from '#content/course/guide';
+import type { ArticleGuide, ArticleWords } from '#content/course/guide';
+import { COURSE, lessonNumberOf } from '#content/course/order';
 import { chosen } from '#i18n/messages';
 
-const documents = import.meta.glob<ArticleWords>('../content/course/*.md', {
+const documents = import.meta.glob<ArticleGuide>('../content/course/*.md', {
   eager: true,
   query: '?article',
   import: 'default',
 });
 
-/** A lesson's rationale and transition in the chosen language, or else in English. A scenario outside the course has none. */
-export function articleWordsOf(scenarioId: string): ArticleWords | undefined {
+/**
+ * A lesson's rationale and transition in the chosen language, or else in English. A scenario outside the course has none.
+ * A transition to a lesson that no longer comes next is left out.
+ */
+export function articleWordsOf(
+  scenarioId: string,
+  nextId: string | undefined = COURSE[lessonNumberOf(scenarioId)],
+): Partial<ArticleWords> {
   const path = `../content/course/${scenarioId}`;
-  return documents[`${path}.${chosen().language}.md`] ?? documents[`${path}.md`];
+  const english = documents[`${path}.md`];
+  if (english === undefined) return {};
+  const { rationale, transition } = documents[`${path}.${chosen().language}.md`] ?? english;
+  return english.leadsTo === nextId ? { rationale, transition } : { rationale };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lessonNumberOf } from '#content/course/order';
 import {
   act,
   button,
@@ -16,7 +17,7 @@ test('a menu closes when another lesson opens', async () => {
   await act('broker-1');
   const menu = await byRole('menu');
   location.hash = '#/kafka/deposed-leader-is-fenced/0';
-  await expectText('title', 'Lesson 7');
+  await expectText('title', `Lesson ${lessonNumberOf('deposed-leader-is-fenced')}`);
   await expect.poll(() => menu.isConnected).toBe(false);
 });
 

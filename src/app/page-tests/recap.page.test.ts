@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { COURSE } from '#content/course/order';
+import { COURSE, COURSE_PARTS, lessonNumberOf } from '#content/course/order';
 import {
   button,
   byRole,
@@ -14,6 +14,8 @@ import {
   reload,
   textOf,
 } from '../testing/user';
+
+const COUNT = COURSE_PARTS[0].lessons.length;
 
 const ANSWERS = 'isrscope.answers/1';
 const prediction = () => byRole('region', 'Predict before you go on');
@@ -36,7 +38,7 @@ test('the recap lists the predictions whose first answer was wrong, and links to
   const wrong = await find('wrong-predictions');
   expect(wrong.children).toHaveLength(1);
   expect([...wrong.querySelectorAll('dd')].map(textOf)).toEqual(['no leader', '3']);
-  await click(link('Review this question in lesson 9'));
+  await click(link(`Review this question in lesson ${lessonNumberOf('unclean-leader-election')}`));
   await expectText(prediction(), 'once the sessions of brokers 1 and 2 have expired');
 });
 
@@ -47,11 +49,13 @@ test('the recap claims only the lessons and challenges that were done', async ()
   );
   localStorage.setItem('isrscope.challenges/1', COURSE[9]);
   await load('#/recap');
-  await expectText('recap', 'finished 2 of 10 lessons and solved 1 of 10 challenges');
+  await expectText('recap', `finished 2 of ${COUNT} lessons and solved 1 of ${COUNT} challenges`);
   await link('Go on to lesson 2');
   const rows = [...(await find('recap-lessons')).children].map(textOf);
   expect(rows[1]).toContain('Not finished · Challenge not solved');
-  expect(rows[7]).toContain('Not started · Challenge not solved Your writes were acknowledged');
+  expect(rows[lessonNumberOf('log-truncation') - 1]).toContain(
+    'Not started · Challenge not solved Your writes were acknowledged',
+  );
   expect(rows[9]).toContain('Finished · Challenge solved');
 });
 
@@ -80,5 +84,5 @@ test('after the course, the home page’s main button leads to the recap', async
   await load('#/');
   expect(textOf(await find('home'))).not.toContain('Start the course');
   await click(link('See your course recap'));
-  await expectText('recap', 'finished 10 of 10 lessons');
+  await expectText('recap', `finished ${COUNT} of ${COUNT} lessons`);
 });

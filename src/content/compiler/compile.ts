@@ -28,8 +28,8 @@ export function compile(path: string, part: Part, read: (path: string) => string
       return part === 'article' ? article : texts;
     }
     if (part === 'lesson') return scenarioOf(path, english);
-    const { transition, rationale, ...guide } = guideOf(english);
-    return part === 'article' ? { transition, rationale } : guide;
+    const { transition, rationale, leadsTo, ...guide } = guideOf(english);
+    return part === 'article' ? { transition, rationale, leadsTo } : guide;
   });
 }
 

@@ -45,7 +45,10 @@ describe.each(COURSE)('the lesson %s', (id) => {
     expect([1, 2]).toContain(lesson.steps.filter(({ question }) => question).length);
     expect([2, 3]).toContain(related.length);
     const deeper = scenarios.slice(COURSE.length).map((scenario) => scenario.id);
-    expect(deeper).toEqual(expect.arrayContaining([...related]));
+    expect(
+      related.filter((each) => !deeper.includes(each)),
+      'not in the library',
+    ).toEqual([]);
   });
 
   test('does not solve its own challenge', async () => {

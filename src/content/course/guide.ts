@@ -35,6 +35,8 @@ export const courseBlock = v.strictObject({
       moves: v.array(anyCommand),
     }),
   ),
+  /** The lesson that `transition` introduces, unless it ends the course. If another comes next, the article leaves it out. */
+  leadsTo: v.exactOptional(sentences),
   ...articleWords,
 });
 
@@ -45,4 +47,5 @@ export const translatedCourseBlock = v.strictObject({
 
 type CourseBlock = v.InferOutput<typeof courseBlock>;
 export type ArticleWords = Pick<CourseBlock, keyof typeof articleWords>;
-export type LessonGuide = Omit<CourseBlock, keyof ArticleWords>;
+export type LessonGuide = Omit<CourseBlock, keyof ArticleWords | 'leadsTo'>;
+export type ArticleGuide = ArticleWords & Pick<CourseBlock, 'leadsTo'>;

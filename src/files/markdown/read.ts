@@ -1,5 +1,6 @@
 /** Reads a lesson in Markdown. It becomes the fields of a lesson file, which the one reader of those then checks. */
 import { InputError } from '#core/model';
+import { scenarioIdOf } from '#input/scenario-aliases';
 import { LESSON_BYTES_MAX } from '#lessons/lesson-limits';
 import { lessonSchema } from '#lessons/lesson-schema';
 import type { Scenario } from '#lessons/scenario';
@@ -119,11 +120,19 @@ function fieldsOf(outline: Outline, lines: FieldLines): Fields {
       takeaway: takeaway?.text ?? '',
       ...(given && { challenge: { hint: '', success: '', waitMs: CHALLENGE_WAIT_MS, ...given } }),
       ...(related && {
-        related: fieldOfNode(conclusionEntries.related, related, 'conclusion.related', reading),
+        related: relatedIn(related, reading),
       }),
     };
   }
   return fields;
+}
+
+/** The ids of scenarios, which an author knows by the ends of their URLs. */
+function relatedIn(node: Node, reading: Reading): unknown {
+  const names = fieldOfNode(conclusionEntries.related, node, 'conclusion.related', reading);
+  return (names as readonly unknown[]).map((name) =>
+    typeof name === 'string' ? scenarioIdOf(name) : name,
+  );
 }
 
 /** A Try it's settings change the lesson's, unless they name a base of their own. */

@@ -51,7 +51,7 @@
     ),
   );
   const commentary = $derived(commentaryOf(entry.id));
-  const { rationale, transition } = $derived({ ...articleWordsOf(entry.id) });
+  const { rationale, transition } = $derived(articleWordsOf(entry.id));
   const sections = $derived([
     ...(commentary.length > 0
       ? commentary.map(({ question, title }) => ({ id: question, name: title }))
@@ -137,7 +137,7 @@
     </section>
   {/if}
   {#if lessonId !== undefined}
-    <p class="after">{transition}</p>
+    {#if transition !== undefined}<p class="after">{transition}</p>{/if}
     {#if next === undefined}
       {#each tools.filter(({ endsCourse }) => endsCourse) as { routes, texts } (routes)}
         <p><a href="#/{routes[0].page}">{texts().invitation}</a></p>

@@ -21,6 +21,10 @@ export const tryRule: Rule = (ms) =>
     ? ['Stays offline', Infinity]
     : ['Recovers', ms + REJOIN.min, ms + 2_000 + REJOIN.max];
 
+export const unchangedOnPurpose = {
+  repaired: 'A repaired log directory stays offline until its broker restarts',
+};
+
 export const golden = `
   0   0  t=100000  orders-0  L1 e0/1  ISR {1,2,3}   HW 0  LEO 1:0 2:0 3:0  Broker 1 is the leader in epoch 0. All 3 replicas are empty and in the ISR.
   1   1  t=100000  orders-0  L1 e0/1  ISR {1,2,3}   HW 0  LEO 1:0 2:0 3:0  The disk of broker 2’s log directory 1 fails. The broker notices at its next write.

@@ -17,6 +17,10 @@ export const clicks: Clicks = [
 export const tryRule: Rule = (ms, isOn) =>
   isOn === 'true' && ms >= 300_000 ? ['Balanced', 1] : ['Imbalanced', 3];
 
+export const unchangedOnPurpose = {
+  returns: 'The preferred leader does not take over when it returns',
+};
+
 export const golden = `
   0   0  t=100000  orders-0  L1 e0/0  ISR {1,2,3}   HW 0  LEO 1:0 2:0 3:0  Broker 1 is the leader in epoch 0. All 3 replicas are empty and in the ISR.
   1   1  t=100000  orders-0  L1 e0/0  ISR {1,2,3}   HW 0  LEO 1:0 2:0 3:0  Broker 2 requests a controlled shutdown.

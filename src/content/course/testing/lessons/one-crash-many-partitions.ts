@@ -17,6 +17,10 @@ export const tryRule: Rule = (replicas, crashed) => {
   return [replicas <= +crashed ? 'Offline' : 'Below min ISR', 1, 3];
 };
 
+export const unchangedOnPurpose = {
+  follower: 'acks=all waits for the whole ISR, not for min.insync.replicas',
+};
+
 export const golden = `
   0   0  t=100000  orders-0  L1 e0/0  ISR {1,2,3}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 1 is the leader in epoch 0. All 3 replicas are empty and in the ISR.
   1   1  t=100000  orders-0  L1 e0/0  ISR {1,2,3}     HW 0  LEO 1:0 2:0 3:0 4:0  Broker 2 crashes.
