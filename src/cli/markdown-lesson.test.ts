@@ -17,11 +17,8 @@ test('the example runs as a file, in a link that is made of it, and in a link th
   const carrying = `#/kafka/z.${deflateRawSync(EXAMPLE).toString('base64url')}`;
   for (const name of ['-', made, carrying]) {
     const { code, stderr, lines } = await cli(['run', name], EXAMPLE);
-    expect({ code, stderr, lines }).toEqual({
-      code: 0,
-      stderr: '',
-      lines: expect.arrayContaining([END]),
-    });
+    expect([code, stderr]).toEqual([0, '']);
+    expect(lines).toContain(END);
   }
 });
 

@@ -52,7 +52,7 @@ function textOf(tokens: readonly Token[]): string {
       if (token.type === 'image') return '';
       // A tilde means “about” more often than it strikes out.
       if (token.type === 'del' || token.type === 'html') return token.raw;
-      if ('tokens' in token && token.tokens !== undefined) return textOf(token.tokens);
+      if ('tokens' in token) return textOf(token.tokens);
       if (token.type === 'text') return token.raw.replace(/&(#x?)?(\w{1,7});/g, characterOf);
       return 'text' in token ? String(token.text) : ' ';
     })

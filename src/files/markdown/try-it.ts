@@ -53,10 +53,13 @@ export function readTryIt(node: Node, reading: Reading): Fields {
     const control = partOf(node, name);
     return control === undefined ? [] : [{ name, control, varies: partOf(control, 'varies') }];
   });
-  const bare = controls.map(({ name, control, varies }) => [
-    name,
-    typeof varies?.value === 'string' ? withParts(control, { varies: undefined }) : control,
-  ]);
+  const bare = controls.map(
+    ({ name, control, varies }) =>
+      [
+        name,
+        typeof varies?.value === 'string' ? withParts(control, { varies: undefined }) : control,
+      ] as const,
+  );
   const tryIt: Record<string, unknown> = {
     question: '',
     ...read(withParts(node, { ...Object.fromEntries(bare), settings: undefined })),

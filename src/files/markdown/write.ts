@@ -23,74 +23,93 @@ const { entries } = lessonSchema;
 
 type Step = Scenario['steps'][number];
 
+/** The checks and the expected violations that are written as lines of their steps. */
+type InSteps = Pick<Scenario, 'checks' | 'breaks'>;
+
 export function writeMarkdown(lesson: Scenario): string {
-  const { modelId, start, steps, tryIt, conclusion } = lesson;
   const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
-  const checks = isInOrder(lesson.checks.map(({ after }) => labels.indexOf(after)))
-    ? lesson.checks
-    : [];
-  const hasPlainNames = lesson.breaks.every(({ invariant }) => /^\w+$/.test(invariant));
-  const breaks =
-    hasPlainNames && isInOrder(lesson.breaks.map(({ at }) => labels.indexOf(at)))
-      ? lesson.breaks
-      : [];
-  const aboutStep = ({ label, subject }: LessonStep): readonly string[] => [
-    ...checks
-      .filter(({ after }) => after === label)
-      .map(({ expect }) => `expect ${lineOf(LESSON_PARTS.expectation, expect)}`),
-    ...breaks.filter(({ at }) => at === label).map(({ invariant }) => `breaks ${invariant}`),
-    ...(subject === undefined
-      ? []
-      : [`show ${lineOf(LESSON_PARTS.beat.entries.subject.wrapped, subject)}`]),
-  ];
-  const section = (own: readonly Step[], beat: LessonStep | undefined): readonly string[] => {
-    const question = own.at(-1)?.question;
-    const prediction = question && writePrediction(question);
-    return [
-      beat === undefined ? `## ${NO_STEP}` : headingOf(beat),
-      fenced('run', [
-        ...own.map(({ command }) => writeCommand(command)),
-        ...(beat ? aboutStep(beat) : []),
-      ]),
-      prediction ? fenced(prediction.info, prediction.lines) : '',
-      markdownOf(beat?.text ?? ''),
-    ];
+  const followSteps = (own: readonly string[]) =>
+    isInOrder(own.map((label) => labels.indexOf(label)));
+  const { checks, breaks } = lesson;
+  const hasPlainNames = breaks.every(({ invariant }) => /^\w+$/.test(invariant));
+  const inSteps = {
+    checks: followSteps(checks.map(({ after }) => after)) ? checks : [],
+    breaks: hasPlainNames && followSteps(breaks.map(({ at }) => at)) ? breaks : [],
   };
-  const ends = [...steps.keys()].filter(
-    (at) => (steps[at]?.beat ?? steps[at]?.question) !== undefined || at === steps.length - 1,
-  );
-  const defaults: Fields = {
+  const parts = [
+    frontMatterOf(lesson, inSteps),
+    ...sectionsOf(lesson, inSteps),
+    ...endingOf(lesson),
+  ];
+  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function frontMatterOf(lesson: Scenario, inSteps: InSteps): string {
+  const { modelId, config, start, conclusion } = lesson;
+  const implied: Fields = {
     id: 'lesson',
     number: '',
     chapter: 'My lessons',
     summary: '',
     opensAt: start.label,
-    checks,
-    breaks,
+    ...inSteps,
   };
-  const head = HEAD_FIELDS.flatMap((field) =>
-    lesson[field] === undefined || sameData(lesson[field], defaults[field])
-      ? []
-      : [[field, nodeValueOf(entries[field], lesson[field], field)]],
-  );
-  const { takeaway = '', challenge, related = [] } = conclusion ?? {};
+  const own = HEAD_FIELDS.filter(
+    (field) => lesson[field] !== undefined && !sameData(lesson[field], implied[field]),
+  ).map((field) => [field, nodeValueOf(entries[field], lesson[field], field)] as const);
+  // Nothing else would tell of a conclusion that is empty.
   const hasRelated =
-    conclusion !== undefined &&
-    (related.length > 0 || (takeaway === '' && challenge === undefined));
-  const parts = [
-    [
-      '---',
-      ...writeYaml({
-        ...Object.fromEntries(head),
-        ...(hasRelated && { related }),
-        ...configFields(modelId, lesson.config),
-      }),
-      '---',
-    ].join('\n'),
-    ...section([], start),
-    ...ends.flatMap((end, at) =>
-      section(steps.slice((ends[at - 1] ?? -1) + 1, end + 1), steps[end]?.beat),
-    ),
+    conclusion &&
+    (conclusion.related.length > 0 || (conclusion.takeaway === '' && !conclusion.challenge));
+  const fields = {
+    ...Object.fromEntries(own),
+    ...(hasRelated && { related: conclusion.related }),
+    ...(exactSettings(modelId, config) ?? { model: modelId, config }),
+  };
+  return ['---', ...writeYaml(fields), '---'].join('\n');
+}
+
+function sectionsOf({ start, steps }: Scenario, inSteps: InSteps): readonly string[] {
+  const parts = [...sectionOf([], start, inSteps)];
+  let from = 0;
+  for (const [at, { beat, question }] of steps.entries()) {
+    if ((beat ?? question) === undefined && at < steps.length - 1) continue;
+    parts.push(...sectionOf(steps.slice(from, at + 1), beat, inSteps));
+    from = at + 1;
+  }
+  return parts;
+}
+
+function sectionOf(
+  steps: readonly Step[],
+  beat: LessonStep | undefined,
+  { checks, breaks }: InSteps,
+): readonly string[] {
+  const question = steps.at(-1)?.question;
+  const prediction = question && writePrediction(question);
+  const lines = [
+    ...steps.map(({ command }) => writeCommand(command)),
+    ...checks
+      .filter(({ after }) => after === beat?.label)
+      .map(({ expect }) => `expect ${lineOf(LESSON_PARTS.expectation, expect)}`),
+    ...breaks.filter(({ at }) => at === beat?.label).map(({ invariant }) => `breaks ${invariant}`),
+    ...(beat?.subject
+      ? [`show ${lineOf(LESSON_PARTS.beat.entries.subject.wrapped, beat.subject)}`]
+      : []),
+  ];
+  return [
+    beat === undefined ? `## ${NO_STEP}` : headingOf(beat),
+    fenced('run', lines),
+    prediction ? fenced(prediction.info, prediction.lines) : '',
+    markdownOf(beat?.text ?? ''),
+  ];
+}
+
+function endingOf({ modelId, tryIt, conclusion }: Scenario): readonly string[] {
+  const { takeaway = '', challenge } = conclusion ?? {};
+  const own = challenge?.waitMs === CHALLENGE_WAIT_MS ? without(challenge, 'waitMs') : challenge;
+  const schema = entries.conclusion.wrapped.entries.challenge;
+  return [
     tryIt
       ? fenced(
           'try',
@@ -101,20 +120,8 @@ export function writeMarkdown(lesson: Scenario): string {
         )
       : '',
     takeaway === '' ? '' : `> Takeaway: ${markdownOf(takeaway)}`,
-    challenge
-      ? fenced(
-          'challenge',
-          writeYaml(
-            nodeValueOf(
-              entries.conclusion.wrapped.entries.challenge,
-              challenge.waitMs === CHALLENGE_WAIT_MS ? without(challenge, 'waitMs') : challenge,
-              '',
-            ) as Fields,
-          ),
-        )
-      : '',
+    own ? fenced('challenge', writeYaml(nodeValueOf(schema, own, '') as Fields)) : '',
   ];
-  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
 function isInOrder(positions: readonly number[]): boolean {
@@ -128,10 +135,6 @@ function exactSettings(modelId: string, config: ClusterConfig): Fields | null {
   return readsBack(config, () => readMarkdown({ text, name: null }).lesson.config)
     ? settings
     : null;
-}
-
-function configFields(modelId: string, config: ClusterConfig): Fields {
-  return exactSettings(modelId, config) ?? { model: modelId, config };
 }
 
 function tryConfig(modelId: string, config: ClusterConfig): Fields {

@@ -137,9 +137,9 @@ export function fieldOfNode(
   reading.lines.add(path, line, lineName(own));
   const inner = bare(schema);
   const shape = shapeOf(inner);
-  const isScalarValue = typeof value !== 'object';
-  if (inner === anyCommand && isScalarValue)
-    return readingLine(line, () => readCommand(String(value), reading.modelId));
+  const text = typeof value === 'object' ? null : String(value as string | number | boolean);
+  if (inner === anyCommand && text !== null)
+    return readingLine(line, () => readCommand(text, reading.modelId));
   if (value === null && v.is(schema, null)) return null;
   if (shape.type === 'array') {
     const items = Array.isArray(value)
@@ -149,8 +149,8 @@ export function fieldOfNode(
         : itemsOf(shape.item, node);
     return items.map((item, at) => fieldOfNode(shape.item, item, `${path}[${at}]`, reading));
   }
-  if (isLineOf(inner) && isScalarValue)
-    return readingLine(line, () => readLine(inner, String(value), { start: `${own}:` }));
+  if (isLineOf(inner) && text !== null)
+    return readingLine(line, () => readLine(inner, text, { start: `${own}:` }));
   const tag = alternativesOf(inner)?.key;
   if (tag !== undefined && isObject(value) && !(tag in value))
     throw errorAt(line, t().lineExpected);
@@ -185,12 +185,8 @@ export function fieldOfNode(
 
 /** One item needs no list, and names can be separated by commas. */
 function itemsOf(item: v.GenericSchema, node: Node): readonly Node[] {
-  const isNames = typeof node.value === 'string' && ['string', 'picklist'].includes(item.type);
-  return isNames
-    ? String(node.value)
-        .split(',')
-        .map((name) => ({ ...node, value: name.trim() }))
-    : [node];
+  if (typeof node.value !== 'string' || !['string', 'picklist'].includes(item.type)) return [node];
+  return node.value.split(',').map((name) => ({ ...node, value: name.trim() }));
 }
 
 export function isLineOf(schema: v.GenericSchema): boolean {
