@@ -25,7 +25,7 @@ const HEADING = /^(#{2,6}(?!#)|#(?= |$))(.*)$/;
 /** A word processor turns `---` into a dash. */
 const RULE = /^(\\?-{3,}|[—–][—–-]*|\*{3,}|_{3,}|={3,})$/;
 const TAKEAWAY = /^([*_]{0,3})takeaway(?:(\1) ?[:：]| ?[:：](\1)?)/i;
-export const BULLET = /^\\?[-*+•◦▪–—](?: +|$)/;
+export const BULLET = /^\\?[-*+•\u25e6\u25aa–—](?: +|$)/;
 /** A line of the front matter, which no caption is likely to have. */
 const SETTING = /^(title: .*|(brokers|kafka|base|model|[a-z]+(\.[a-z]+)+) ?[:=] ?[\w./]*\w)$/;
 

@@ -137,7 +137,8 @@ export function fieldOfNode(
   reading.lines.add(path, line, lineName(own));
   const inner = bare(schema);
   const shape = shapeOf(inner);
-  const text = typeof value === 'object' ? null : String(value as string | number | boolean);
+  const text =
+    typeof value === 'string' ? value : typeof value === 'object' ? null : JSON.stringify(value);
   if (inner === anyCommand && text !== null)
     return readingLine(line, () => readCommand(text, reading.modelId));
   if (value === null && v.is(schema, null)) return null;

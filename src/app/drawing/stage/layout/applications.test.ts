@@ -158,3 +158,19 @@ test('the card keeps naming acks when a producer follows hand-made requests', as
   });
   expect(cardAt(frames, 'producer')).toContain('Producer|acks=all');
 });
+
+test('a request with other acks than the producer’s names its own', async () => {
+  const cardAfter = async (...first: Command[]) => {
+    const commands: Command[] = [
+      { type: 'configureProducer', client: 'p', config: { acks: 'all' } },
+      ...first,
+      { type: 'produce', acks: '1', values: ['y'] },
+      { type: 'advanceClock', ms: 100 },
+    ];
+    return cardAt(await framesOf('slow-follower', { commands }), 'producer');
+  };
+  expect(await cardAfter()).toMatch(/^Producer\|acks=1\|y\|/);
+  expect(await cardAfter({ type: 'send', client: 'p', value: 'x' })).toMatch(
+    /^Producer\|acks=all\|y\|✓ acknowledged\|acks=1\|x/,
+  );
+});

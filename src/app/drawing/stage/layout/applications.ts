@@ -161,7 +161,14 @@ export function withProducers(
         : [{ ...plainRow('hidden', t().lastError), notes, isOnlyNotes: true, tooltip }]),
     ];
   };
-  const request = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);
+  const newest = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);
+  const subtitle = producers.length === 1 ? subtitleOf(first, newest.length > 0) : null;
+  // Under a heading with the producer's acks, a request with other acks names its own.
+  const ownAcks = handMade.subtitle;
+  const differs = ownAcks && subtitle?.startsWith('acks=') === true && ownAcks.text !== subtitle;
+  const request = newest.map((row) =>
+    differs && records.length > 0 ? { ...row, notes: [ownAcks, ...(row.notes ?? [])] } : row,
+  );
   const byPriority = [
     ...records.slice(0, 1).flatMap(rowsOf),
     ...request,
@@ -170,7 +177,11 @@ export function withProducers(
   return {
     ...handMade,
     subtitle:
-      producers.length === 1 ? { text: subtitleOf(first, request.length > 0), tone: 'ink2' } : null,
+      differs && records.length === 0
+        ? ownAcks
+        : subtitle === null
+          ? null
+          : { text: subtitle, tone: 'ink2' },
     description: describeProducers(producers),
     ...(records.length > 0 && {
       rows: [...request, ...sorted.flatMap(rowsOf)],
