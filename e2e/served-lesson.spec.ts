@@ -7,15 +7,13 @@ import { expect, test } from './simulator-page';
 // The updates must get past the service worker.
 test.use({ serviceWorkers: 'allow' });
 
-function lesson(caption: string, firstSteps: readonly object[] = []): string {
-  const steps = [
-    ...firstSteps,
-    { command: { type: 'produce', values: ['a'] } },
-    { command: { type: 'advanceClock', ms: 100 }, beat: { label: 'commit', text: caption } },
-    { command: { type: 'crash', node: 3 }, beat: { label: 'crash', text: 'Broker 3 crashes.' } },
-  ];
-  const start = { label: 'start', text: 'Three brokers are in sync.' };
-  return JSON.stringify({ format: 'isrscope-lesson/1', title: 'One write', start, steps }, null, 2);
+function step(heading: string, commands: string, caption: string): string {
+  return `## ${heading}\n\n\`\`\`run\n${commands}\n\`\`\`\n\n${caption}\n\n`;
+}
+
+function lesson(caption: string, firstStep = ''): string {
+  const commit = step('Commit', 'produce a\nwait until acknowledgement', caption);
+  return `Three brokers are in sync.\n\n${firstStep}${commit}${step('Crash', 'crash 3', 'Broker 3 crashes.')}`;
 }
 
 test('a served lesson follows each save at the same step, and outlasts a mistake @rest', async ({
@@ -23,7 +21,7 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
   page,
 }, info) => {
   mkdirSync(info.outputDir, { recursive: true });
-  const path = info.outputPath('lesson.json');
+  const path = info.outputPath('lesson.md');
   writeFileSync(path, lesson('The first wording.'));
   const server = await serveFolder(BUILT_PAGE, 0, serveLesson(path));
   try {
@@ -37,15 +35,14 @@ test('a served lesson follows each save at the same step, and outlasts a mistake
     page.on('load', () => (loads += 1));
 
     const banner = page.getByTestId('lesson-file');
-    writeFileSync(path, lesson('The second wording.').replace('"One write",', '"One write"'));
-    await expect(banner).toContainText('Cannot open lesson.json (line 4, column 3): a comma');
+    writeFileSync(path, lesson('The second wording.').replace('produce', 'prodcue'));
+    await expect(banner).toContainText(
+      'Cannot open lesson.md (line 6): “prodcue” is not a command',
+    );
     await expect(simulator.captionText).toContainText('The first wording.');
 
-    const earlier = {
-      command: { type: 'produce', values: ['b'] },
-      beat: { label: 'earlier', text: 'A new step.' },
-    };
-    writeFileSync(`${path}~`, lesson('The second wording.', [earlier]));
+    const earlier = step('Earlier', 'produce b\nwait 1s', 'A new step.');
+    writeFileSync(`${path}~`, lesson('The second wording.', earlier));
     renameSync(`${path}~`, path);
     await expect(simulator.captionText).toContainText('The second wording.');
     await expect(banner).toBeHidden();

@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { Installation } from './subcommand';
 import { cli } from './testing/terminal';
 
@@ -91,4 +93,24 @@ test.each([
   'library/minikafka/min-insync',
 ])('the built-in document %s is a lesson file like any other', async (name) => {
   expect(await cli(['run', `src/content/${name}.md`])).toMatchObject({ code: 0, stderr: '' });
+});
+
+test('a video’s transcript is not named like the lesson’s own file', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'isrscope-'));
+  onTestFinished(() => {
+    rmSync(folder, { recursive: true });
+  });
+  const ids: unknown[] = [];
+  const record: Awaited<ReturnType<typeof loadRecorder>>['record'] = async (names, resolve) => {
+    for (const subject of (await resolve(names)).subjects)
+      ids.push(typeof subject === 'string' ? subject : subject.id);
+    return 0;
+  };
+  for (const name of ['crash.md', 'crash.lesson.md']) {
+    writeFileSync(join(folder, name), EXAMPLE);
+    await cli(['record', join(folder, name)], '', {
+      loadRecorder: () => Promise.resolve({ OPTIONS_HELP: '', record }),
+    });
+  }
+  expect(ids).toEqual(['crash.lesson', 'crash.2.lesson']);
 });

@@ -101,7 +101,9 @@ async function wholeOf(playable: Playable, taken: Set<string>, context: Context)
   const title = source.name?.replace(/(\.isrscope|\.lesson)?\.\w+$/, '') ?? content.title;
   // The suffix keeps the video from replacing that of a scenario with the same name.
   let id = fileNameOf(title, kind);
-  for (let count = 2; taken.has(id); count += 1) id = fileNameOf(title, `${count}.${kind}`);
+  // Nor may the transcript, ID.md, replace the lesson itself.
+  const isTaken = (): boolean => taken.has(id) || `${id}.md` === source.name?.toLowerCase();
+  for (let count = 2; isTaken(); count += 1) id = fileNameOf(title, `${count}.${kind}`);
   taken.add(id);
   const file = {
     id,

@@ -111,9 +111,10 @@ export function scenarioSteps(
   });
 }
 
-/** A step that its author has left without text is told as any run would be. */
+/** A step that its author has left without text is told as any run would be. An opening without a name gets one. */
 function withCaption(track: TrackHandle, info: StepInfo, previous: StepInfo | undefined): StepInfo {
-  if (info.text !== null || previous === undefined) return info;
+  if (previous === undefined) return info.name === 'start' ? { ...info, name: t().opening } : info;
+  if (info.text !== null) return info;
   // The previous step may have stopped at an event whose consequences are still going on.
   const own = stepsIn(track.story, previous.frame, info.frame).find(
     ({ main }) => main.frame > previous.frame,

@@ -4,7 +4,7 @@ import { messages, type Value } from '#i18n/messages';
 export const myLessons = messages('my-lessons', {
   heading: 'My lessons',
   empty:
-    'To write a lesson, open any run or scenario and choose “Turn into a lesson” or “Edit a copy” in the menu at the top right.',
+    'To write a lesson, open any run or scenario and choose “Turn into a lesson” or “Edit a copy” in the menu at the top right. You can also drop a lesson’s Markdown file here.',
   facts: (minutes: Value, model: Value) => `${minutes} min · ${model}`,
   actionsFor: (title: Value) => `Actions for “${title}”`,
   edit: 'Edit',

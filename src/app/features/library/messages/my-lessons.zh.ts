@@ -3,7 +3,8 @@ import type { myLessons as english } from './my-lessons';
 
 export const myLessons: Translation<typeof english> = {
   heading: '我的课程',
-  empty: '要编写课程，请打开任意运行或场景，然后在右上角的菜单中选择“转为课程”或“复制并编辑”。',
+  empty:
+    '要编写课程，请打开任意运行或场景，然后在右上角的菜单中选择“转为课程”或“复制并编辑”。也可以把课程的 Markdown 文件拖到这里。',
   facts: (minutes, model) => `${minutes} 分钟 · ${model}`,
   actionsFor: (title) => `对“${title}”的操作`,
   edit: '编辑',
