@@ -73,9 +73,9 @@ function goldenLine(
   return `${place.padEnd(18)} ${name}${state}  ${sentenceOf(event, before.view, after.view)}`;
 }
 
-describe.each(scenarios.map((scenario) => [scenario.number, scenario] as const))(
+describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   'scenario %s',
-  (_number, scenario) => {
+  (_id, scenario) => {
     const { breaks, frames, sentenceOf } = play(scenario);
     const beats = lessonStepsOf(scenario);
     const stepOf = stepOfLabel(scenario);

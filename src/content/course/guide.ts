@@ -21,7 +21,7 @@ const articleWords = {
 };
 
 export const courseBlock = v.strictObject({
-  /** The label of the step whose picture shows the problem, which is the lesson's first sentence. It must answer no question. */
+  /** The label of the step whose picture shows the problem, which is the lesson's first sentence. It is not the opening, and answers no question. */
   symptom: sentences,
   /** The labels of the steps that get no figure in the article. */
   withoutFigure: v.exactOptional(v.array(sentences)),

@@ -1,5 +1,6 @@
 import { pairs, range } from 'd3';
 import { expect, test } from 'vitest';
+import { COURSE_PARTS } from '#content/course/order';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
@@ -9,7 +10,7 @@ import { DESKTOP, framesOf, momentAt, pictureOf, picturesIn, type Size } from '.
 
 const LAPTOP = { width: 1280, height: 443 };
 const course = scenarios.filter(({ chapter }) => chapter === 'The course').map(({ id }) => id);
-const partOne = course.slice(0, 10);
+const partOne = course.slice(0, COURSE_PARTS[0].lessons.length);
 const lessons = [...partOne, 'reading-from-a-follower', 'moving-a-replica'];
 
 const stillOf = (frame: FrameData, size: Size) =>
