@@ -186,14 +186,15 @@ function takeUnnamed({ name, schema }: Field, words: Word[]): unknown {
   const inner = bare(schema);
   const isBroker = [brokerId, nodeId, endPoint].some((each) => each === inner);
   if (isBroker && /^(broker|the)$/i.test(words[0]?.text ?? '')) words.shift();
-  const taken = words.splice(0, shapeOf(inner).type === 'array' ? words.length : 1);
+  const isList = shapeOf(inner).type === 'array';
+  const taken = words.splice(0, isList ? words.length : 1);
   const [{ text } = { text: '' }] = taken;
   const isName = /^[^\d-]/.test(text) && !v.is(inner, text.toLowerCase());
   if (isBroker && isName) throw new InputError('', t().notABroker(text.slice(0, 40)));
   checkUnit('', name, text);
   return taken.length === 0
     ? undefined
-    : valueOf(name, schema, { words: taken, hasBrackets: false });
+    : valueOf(name, schema, { words: taken, hasBrackets: isList });
 }
 
 /** Nobody could tell seconds from milliseconds, unless the name that is written ends with `Ms`. Throws InputError. */

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { shortHash } from '#core/short-hash';
 import { kafkaBasics } from '#models/kafka/basics';
 import { FileError } from '../file-error';
 import { identify, looksLikeOurs } from '../read-file';
@@ -140,6 +141,7 @@ test.each<[string, (text: string) => string]>([
 });
 
 test.each([
+  ['produce none', { type: 'produce', acks: 'all', values: ['none'] }],
   ['crash broker 1', { type: 'crash', node: 1 }],
   ['produce a b acks=1', { type: 'produce', acks: '1', values: ['a', 'b'] }],
   [
@@ -283,6 +285,13 @@ test('settings have Kafka’s names and units, and MiniKafka’s commands choose
   expect(read(step('produce a', 'fetchFollowers')).modelId).toBe('minikafka');
 });
 
+test('a base never changes', () => {
+  const hashes = ['kafka/1', 'kafka/2', 'minikafka/1'].map((base) =>
+    shortHash(JSON.stringify(read(withHead(`base: ${base}`)).config)),
+  );
+  expect(hashes).toEqual(['bfeadd24', 'c1a52194', '81e5d3aa']);
+});
+
 const MISTAKES = [
   step('produce a acks 1'),
   step('produce a; wait 1s'),
@@ -356,6 +365,7 @@ const MISTAKES = [
   withHead('title: Mine', 'brokers: 99'),
   withHead('title: Mine', 'broker.session.timeout.ms: soon'),
   withHead('title: Mine', 'replication.factor: 4'),
+  withHead('topics: [{name: orders}]', 'replication.factor: 2'),
   withHead('title: Mine', 'kafka: latest'),
   withHead('title: Mine', 'title: Yours'),
   withHead('title: Mine', 'keywords: [a, b', 'brokers: 3'),

@@ -21,8 +21,6 @@ import { unknownName } from './unknown-name';
 import { nodeValueOf } from './write-yaml';
 import { fieldOfNode, type Node, type Reading } from './yaml';
 
-const FIRST = kafkaCluster();
-
 /**
  * What `base` can name. Without it, a document has the defaults of a new run, which a release may change. These never
  * change, because links and stored branches depend on the runs of documents that name them.
@@ -37,7 +35,7 @@ export const BASES: ReadonlyMap<string, { modelId: string; config: ClusterConfig
       }),
     },
   ],
-  ['kafka/1', { modelId: 'kafka', config: FIRST }],
+  ['kafka/1', { modelId: 'kafka', config: kafkaCluster() }],
   [
     'minikafka/1',
     {
@@ -128,6 +126,11 @@ export function configOf(
     } else if (path.endsWith('behaviour')) {
       kafka['behaviour'] = { ...(kafka['behaviour'] as Fields), [name]: value };
     } else if (FACTOR.includes(name)) {
+      if (['topics', 'replicas'].some((other) => matchingName(other, [...settings.keys()])))
+        throw errorAt(
+          node.line,
+          t().inFrontMatter('topics: [{name: orders, replication.factor: 2}]'),
+        );
       const brokers = fieldOf(
         Object.fromEntries([...settings].map(([each, one]) => [each, one.value])),
         'brokers',
