@@ -23,7 +23,7 @@ export function readConfig(
   return validate(model.configSchema, completeConfig(model, typed, base), 'config');
 }
 
-/** The same before its validation. `base` has the defaults. */
+/** The configuration with the defaults from `base`, before its validation. */
 export function completeConfig(
   model: ModelDefinition,
   typed: unknown,

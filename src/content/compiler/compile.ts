@@ -27,14 +27,14 @@ export function compile(path: string, part: Part, read: (path: string) => string
       const { texts, article } = translationOf(read(path), english.lesson);
       return part === 'article' ? article : texts;
     }
-    if (part === 'lesson') return scenarioOf(path, english);
+    if (part === 'lesson') return builtInLesson(path, english);
     const { transition, rationale, leadsTo, ...guide } = guideOf(english);
     return part === 'article' ? { transition, rationale, leadsTo } : guide;
   });
 }
 
 /** A run's id is a hash of its configuration and commands as JSON, so those keep the order in which they are written. */
-function scenarioOf(path: string, { lesson, written, outline }: Document): Scenario {
+function builtInLesson(path: string, { lesson, written, outline }: Document): Scenario {
   if (!outline.frontMatter.some(({ text }) => text.startsWith('base:')))
     throw errorAt(
       1,

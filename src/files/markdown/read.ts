@@ -64,14 +64,14 @@ export function readMarkdown({ text, name }: Source): Document {
   const lines = new FieldLines();
   try {
     const outline = outlineOf(text);
-    const written = fieldsOf(outline, lines);
+    const written = lessonFields(outline, lines);
     return { lesson: readLesson(written, name), lines, written, outline };
   } catch (error) {
     throw error instanceof InputError ? lines.locate(error) : error;
   }
 }
 
-function fieldsOf(outline: Outline, lines: FieldLines): Fields {
+function lessonFields(outline: Outline, lines: FieldLines): Fields {
   const { frontMatter, sections, takeaway, fences, title } = outline;
   const head = readYaml(frontMatter, 1);
   const reading = { modelId: modelIdOf(head, outline), lines };

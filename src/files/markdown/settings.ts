@@ -165,7 +165,7 @@ function unknownSetting(given: string, known: readonly string[], isKafka: boolea
 }
 
 /** The fewest settings that give a configuration, with their base. Null if no base leads to it. */
-export function settingsOf(modelId: string, config: ClusterConfig): Fields | null {
+export function fewestSettings(modelId: string, config: ClusterConfig): Fields | null {
   const spellings = [...BASES].flatMap(([base, frozen]) => {
     if (frozen.modelId !== modelId) return [];
     const from = readConfig(

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scenarioOf, scenarios } from '#content/catalogue';
+import { scenarios } from '#content/catalogue';
+import plain from '#content/course/leader-failover.md';
 import { InputError } from '#core/model';
 import { without } from '#lessons/edit';
 import { LESSON_PARTS, lessonSchema } from '#lessons/lesson-schema';
@@ -65,7 +66,6 @@ describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
 });
 
 describe('a random lesson reads back the same', () => {
-  const plain = scenarioOf('leader-failover');
   const beat = arbitraryOf(LESSON_PARTS.beat).map(({ name, ...rest }) => ({
     ...rest,
     ...(name && { name }),

@@ -13,7 +13,7 @@ import { markdownOf } from './prose';
 import { CHALLENGE_WAIT_MS, HEAD_FIELDS, readMarkdown } from './read';
 import { readValidLine } from './read-line';
 import { NO_STEP, slugOf } from './sections';
-import { settingsOf } from './settings';
+import { fewestSettings } from './settings';
 import { tryItFields } from './try-it';
 import { quoted } from './words';
 import { readsBack, writeLine } from './write-line';
@@ -130,7 +130,7 @@ function isInOrder(positions: readonly number[]): boolean {
 
 /** Null if no settings give exactly this configuration. */
 function exactSettings(modelId: string, config: ClusterConfig): Fields | null {
-  const settings = settingsOf(modelId, config);
+  const settings = fewestSettings(modelId, config);
   const text = ['---', ...writeYaml(settings ?? {}), '---'].join('\n');
   return readsBack(config, () => readMarkdown({ text, name: null }).lesson.config)
     ? settings

@@ -177,7 +177,7 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
   return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
 }
 
-/** The same in Markdown. */
+/** Any scenario as a Markdown file. */
 export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   const lesson = asUserLesson(await find(context, id), 'lesson');
   const { writeMarkdown } = await import('#files/markdown/write');

@@ -162,12 +162,14 @@ export function withProducers(
     ];
   };
   const newest = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);
-  const subtitle = producers.length === 1 ? subtitleOf(first, newest.length > 0) : null;
+  const heading: Line | null =
+    producers.length === 1 ? { text: subtitleOf(first, newest.length > 0), tone: 'ink2' } : null;
   // Under a heading with the producer's acks, a request with other acks names its own.
   const ownAcks = handMade.subtitle;
-  const differs = ownAcks && subtitle?.startsWith('acks=') === true && ownAcks.text !== subtitle;
+  const differs =
+    ownAcks && heading?.text.startsWith('acks=') === true && ownAcks.text !== heading.text;
   const request = newest.map((row) =>
-    differs && records.length > 0 ? { ...row, notes: [ownAcks, ...(row.notes ?? [])] } : row,
+    differs ? { ...row, notes: [ownAcks, ...(row.notes ?? [])] } : row,
   );
   const byPriority = [
     ...records.slice(0, 1).flatMap(rowsOf),
@@ -176,12 +178,7 @@ export function withProducers(
   ];
   return {
     ...handMade,
-    subtitle:
-      differs && records.length === 0
-        ? ownAcks
-        : subtitle === null
-          ? null
-          : { text: subtitle, tone: 'ink2' },
+    subtitle: differs && records.length === 0 ? ownAcks : heading,
     description: describeProducers(producers),
     ...(records.length > 0 && {
       rows: [...request, ...sorted.flatMap(rowsOf)],
