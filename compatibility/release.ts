@@ -15,7 +15,7 @@ export interface ReleasedRun {
   readonly runId: string;
   readonly address: string;
   readonly title: string;
-  /** Recorded up to 0.3.0. See {@link Release.stepsOf}. */
+  /** Recorded up to 0.3.0. See {@link Release.commandCountOf}. */
   readonly steps?: number;
   readonly ending?: { readonly solvedAt: number };
   readonly frames: number;
@@ -198,7 +198,7 @@ export class Release<Shown extends Expected = Expected> {
     return JSON.parse(this.text(file));
   }
 
-  stepsOf({ steps, file }: ReleasedRun): number {
+  commandCountOf({ steps, file }: ReleasedRun): number {
     return steps ?? (this.json(file) as { commands: readonly unknown[] }).commands.length;
   }
 

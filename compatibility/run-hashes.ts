@@ -21,7 +21,11 @@ export function hashesOf(track: TrackHandle): RunHashes {
   const all = { from: 0, to: track.frameCount };
   const events = track
     .frames(all)
-    .map(({ step, event, after }) => [step, after.view.nowMs, withoutWording(event)]);
+    .map(({ commandNumber, event, after }) => [
+      commandNumber,
+      after.view.nowMs,
+      withoutWording(event),
+    ]);
   const messages = track
     .traffic(all)
     .travels.map(({ message: { id, kind, from, to }, change, nowMs, frame }) => [

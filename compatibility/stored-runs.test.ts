@@ -66,7 +66,7 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     const { run, frame } = await tab.ask({ type: 'openRun', runId, frame: null });
     expect(run).toMatchObject({
       title,
-      steps: release.stepsOf(released),
+      commandCount: release.commandCountOf(released),
       ...(ending && { conclusion: ending }),
       frames,
       storage: { kind: 'indexeddb', trouble: null },
@@ -88,7 +88,7 @@ describe.each(RELEASES)('the IndexedDB database of $commit', (release) => {
     const { run } = await openStoredTab().ask({ type: 'openLast' });
     expect(run).toMatchObject({
       runId: extended.run.runId,
-      steps: release.stepsOf(released) + 1,
+      commandCount: release.commandCountOf(released) + 1,
       storage: { trouble: null },
     });
   });
@@ -111,8 +111,8 @@ describe('the database of 6bab38c', () => {
   test('reopens the last run, and can redo the command that was undone in it', async () => {
     const tab = await restored(RELEASE_0_1);
     const { run } = await tab.ask({ type: 'openLast' });
-    expect(run).toMatchObject({ runId: 'run-a9bd2ca5', steps: 5 });
-    expect((await tab.ask({ type: 'redo' })).run.steps).toBe(6);
+    expect(run).toMatchObject({ runId: 'run-a9bd2ca5', commandCount: 5 });
+    expect((await tab.ask({ type: 'redo' })).run.commandCount).toBe(6);
   });
 
   test.each([
@@ -170,7 +170,7 @@ describe.each(RELEASES)('the exported runs of $commit', (release) => {
     const { file, title, frames, end } = released;
     const tab = openTab({ scenarios });
     const { run } = await tab.ask({ type: 'importRun', text: release.text(file) });
-    expect(run).toMatchObject({ title, steps: release.stepsOf(released), frames });
+    expect(run).toMatchObject({ title, commandCount: release.commandCountOf(released), frames });
     expect(await endState(tab, frames)).toEqual(end);
     const { text } = await tab.ask({ type: 'exportRun', runId: run.runId });
     // An empty browser lacks the own lesson that this run branched from.

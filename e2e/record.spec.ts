@@ -285,7 +285,7 @@ test('a comparison and a lesson file are recorded, and the lesson’s text stays
   const markup = '<u>x</u>';
   const file = join(folder, 'markup.lesson.json');
   const beat = { name: `${markup}\u001b[31m`, text: `${markup} --> & more.` };
-  const steps = [
+  const entries = [
     {
       command: { type: 'produce', acks: '1', values: [markup] },
       beat: { label: 'write', ...beat },
@@ -294,7 +294,7 @@ test('a comparison and a lesson file are recorded, and the lesson’s text stays
   const start = { label: 'start', ...beat };
   writeFileSync(
     file,
-    JSON.stringify({ title: markup, summary: markup, modelId: 'minikafka', start, steps }),
+    JSON.stringify({ title: markup, summary: markup, modelId: 'minikafka', start, steps: entries }),
   );
   const small = ['--size', '320x180', '--fps', '1', '--pace', '10', '--format', 'mp4'];
   expectSuccess(await record(['versus/retry', file, ...small]));

@@ -64,7 +64,7 @@ function lessonBlocks(): readonly string[] {
     '[lesson.schema.json](../../public/lesson.schema.json) has every allowed name.',
     lesson.fields(lessonSchema, 'lessonEntries'),
     '### `steps`',
-    lesson.fields(schemaAt(lessonSchema, 'steps'), 'step'),
+    lesson.fields(schemaAt(lessonSchema, 'steps'), 'lessonCommand'),
     '### `start` and `beat`',
     lesson.fields(beat, 'beat'),
     '### `subject`',

@@ -6,7 +6,7 @@ import type { ClusterConfig } from '#core/model';
 export interface Workload {
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Returns the command of step `index` + 1. */
+  /** Returns command `index` + 1. */
   readonly command: (index: number) => Command;
 }
 

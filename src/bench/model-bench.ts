@@ -1,4 +1,4 @@
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import type { TimelineModel } from '#engine/timeline-model';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import type { Workload } from './long-run';
@@ -75,8 +75,13 @@ function trackOf<State>(model: TimelineModel<State>, load: Workload, frames: num
 
 function runRules<State>(model: TimelineModel<State>, load: Workload, events: number): void {
   let state = model.create(load.config);
-  for (let step = 0, count = 0; count < events; step += 1) {
-    const frames = takeStep(model, state, step, step === 0 ? null : load.command(step - 1));
+  for (let commandNumber = 0, count = 0; count < events; commandNumber += 1) {
+    const frames = executeCommand(
+      model,
+      state,
+      commandNumber,
+      commandNumber === 0 ? null : load.command(commandNumber - 1),
+    );
     count += frames.length;
     state = frames.at(-1)?.state ?? state;
   }

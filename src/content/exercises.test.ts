@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { miniKafka } from '#models/minikafka/model';
-import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
 import { exercises } from './exercises';
 import { scenarios } from './catalogue';
 
@@ -30,9 +30,11 @@ function solvedAt(id: string, config: ClusterConfig, commands: readonly Command[
   const exercise = exercises.find((one) => one.id === id);
   if (exercise === undefined) throw new Error(id);
   const track = createTrack(miniKafka, config);
-  for (const command of commands) appendStep(track, miniKafka, command);
+  for (const command of commands) appendCommand(track, miniKafka, command);
   const frames = framesBetween(track, miniKafka, { from: 0, to: frameCount(track) });
-  return frames.find((frame) => exercise.solvedBy({ ...frame, config, commands }))?.step ?? null;
+  return (
+    frames.find((frame) => exercise.solvedBy({ ...frame, config, commands }))?.commandNumber ?? null
+  );
 }
 
 describe('exercises', () => {

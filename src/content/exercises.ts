@@ -15,8 +15,8 @@ const closeIsNotEnough: Exercise = {
     'Low lag does not prove that a follower has every committed record, or that it has fetched recently. While the follower is out of the ISR, the high watermark can move past the end of its log. If the follower rejoined then, an ISR member would be missing records that consumers may already have read. That is why a follower also needs LEO ≥ HW.',
   modelId: 'minikafka',
   scenarioId: 'shrink-recover-fence',
-  solvedBy: ({ event, before, after, step, commands }) => {
-    const computed = computedFrom(event, { before, after }, commands[step - 1]);
+  solvedBy: ({ event, before, after, commandNumber, commands }) => {
+    const computed = computedFrom(event, { before, after }, commands[commandNumber - 1]);
     return computed !== null && followersOf(computed).some((one) => onlyUncovered(computed, one));
   },
 };

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '#core/model';
 import { KAFKA_4_4, settingsOf } from '#models/kafka/defaults';
 import { kafka } from '#models/kafka/model';
 import { VIOLATIONS } from '#models/kafka/testing/violations';
-import { appendStep, createTrack } from '#engine/track';
+import { appendCommand, createTrack } from '#engine/track';
 import { scenarios } from './catalogue';
 import type { Scenario } from '#lessons/scenario';
 
@@ -22,7 +22,7 @@ function brokenIn44({ config, steps }: Scenario): readonly string[] {
   const kafkaConfig = { ...settingsOf(config), behaviour: KAFKA_4_4 };
   const current: ClusterConfig = { ...config, kafka: kafkaConfig };
   const track = createTrack(kafka, current);
-  for (const { command } of steps) appendStep(track, kafka, command);
+  for (const { command } of steps) appendCommand(track, kafka, command);
   return track.breaks.map(({ invariant }) => invariant);
 }
 

@@ -3,8 +3,8 @@ import { openTrack } from '#models/load';
 import { scenarios } from './catalogue';
 import { COURSE } from './course/order';
 import { testDataOf } from './course/testing/lesson-data';
-import { stepOfLabel } from '#lessons/check';
-import { probeStep, sameValue, valuesOf } from '#lessons/probe';
+import { commandNumberOfLabel } from '#lessons/check';
+import { probeCommand, sameValue, valuesOf } from '#lessons/probe';
 import type { Probe } from '#lessons/scenario';
 
 /** The library's questions whose answer is the value on the stage, because the point is that it does not change. By reason. */
@@ -132,7 +132,7 @@ const asked = await Promise.all(
         question,
         shown: track.frame(from - 1),
         frames,
-        stepOf: stepOfLabel(scenario),
+        commandNumberOf: commandNumberOfLabel(scenario),
       };
     });
   }),
@@ -140,9 +140,12 @@ const asked = await Promise.all(
 
 test('no answer can be read off the stage, unless the point is that nothing changes', () => {
   const unchanged = asked.filter(
-    ({ question: { about }, shown, frames, stepOf }) =>
+    ({ question: { about }, shown, frames, commandNumberOf }) =>
       !EVENT_PROBES.includes(about.of) &&
-      sameValue(probeStep(about, [shown], stepOf), probeStep(about, frames, stepOf)),
+      sameValue(
+        probeCommand(about, [shown], commandNumberOf),
+        probeCommand(about, frames, commandNumberOf),
+      ),
   );
   const inCourse = COURSE.flatMap((id) =>
     Object.keys(testDataOf(id).unchangedOnPurpose ?? {}).map((label) => `${id}/${label}`),

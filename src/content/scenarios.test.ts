@@ -10,14 +10,14 @@ import {
   type TraceHead,
   type TraceLine,
 } from '#models/minikafka/oracle/trace';
-import { appendStep, createTrack, frameCount, framesBetween, type Track } from '#engine/track';
+import { appendCommand, createTrack, frameCount, framesBetween, type Track } from '#engine/track';
 import type { Frame } from '#engine/frame';
-import { lessonStepsOf, failedChecks, stepOfLabel } from '#lessons/check';
+import { lessonStepsOf, failedChecks, commandNumberOfLabel } from '#lessons/check';
 import { scenarios } from './catalogue';
 import { testDataOf } from './course/testing/lesson-data';
 import { linkNameOf } from '#input/scenario-aliases';
 import { SITUATIONS } from '#lessons/situations';
-import { probeStep, sameValue } from '#lessons/probe';
+import { probeCommand, sameValue } from '#lessons/probe';
 import experiment from './library/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#lessons/scenario';
 import type { TimelineModel } from '#engine/timeline-model';
@@ -28,7 +28,7 @@ const SENTENCE_MAX = 160;
 
 function playWith<State>(model: TimelineModel<State>, scenario: Scenario) {
   const track = createTrack(model, scenario.config);
-  for (const { command } of scenario.steps) appendStep(track, model, command);
+  for (const { command } of scenario.steps) appendCommand(track, model, command);
   const { breaks } = track;
   const { sentenceOf } = model;
   return {
@@ -55,12 +55,12 @@ function play(scenario: Scenario): Played {
   }
 }
 
-function framesOfStep(frames: readonly Frame[], step: number): readonly Frame[] {
-  return frames.filter((frame) => frame.step === step);
+function framesOfCommand(frames: readonly Frame[], commandNumber: number): readonly Frame[] {
+  return frames.filter((frame) => frame.commandNumber === commandNumber);
 }
 
 function goldenLine(
-  { index, step, event, before, after, partitions }: Frame,
+  { index, commandNumber, event, before, after, partitions }: Frame,
   sentenceOf: Played['sentenceOf'],
 ): string {
   const { partition, nowMs, brokers } = after.view;
@@ -68,7 +68,7 @@ function goldenLine(
   const isr = `ISR {${partition.isr.join(',')}}`.padEnd(6 + 2 * brokers.length);
   const epochs = `e${partition.leaderEpoch}${partition.partitionEpoch === null ? '' : `/${partition.partitionEpoch}`}`;
   const state = `L${partition.leader ?? '-'} ${epochs}  ${isr}  HW ${partition.highWatermark}  LEO ${ends}`;
-  const place = `${String(index).padStart(3)} ${String(step).padStart(3)}  t=${nowMs}`;
+  const place = `${String(index).padStart(3)} ${String(commandNumber).padStart(3)}  t=${nowMs}`;
   const name = partitions === undefined ? '' : `${partitions.names()[event.partition ?? 0]}  `;
   return `${place.padEnd(18)} ${name}${state}  ${sentenceOf(event, before.view, after.view)}`;
 }
@@ -78,7 +78,7 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   (_id, scenario) => {
     const { breaks, frames, sentenceOf } = play(scenario);
     const beats = lessonStepsOf(scenario);
-    const stepOf = stepOfLabel(scenario);
+    const commandNumberOf = commandNumberOfLabel(scenario);
 
     it('meets every one of its checks', () => {
       expect(failedChecks(scenario, frames)).toEqual([]);
@@ -86,10 +86,11 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     });
 
     it('breaks exactly the invariants it declares, at the beats it declares', () => {
-      const labelOf = (step: number) => beats.find((beat) => beat.step === step)?.beat.label;
+      const labelOf = (commandNumber: number) =>
+        beats.find((beat) => beat.commandNumber === commandNumber)?.beat.label;
       const broken = breaks.map(({ invariant, frame }) => ({
         invariant,
-        at: labelOf(frames[frame]?.step ?? -1),
+        at: labelOf(frames[frame]?.commandNumber ?? -1),
       }));
       const order = (one: { invariant: string }, other: { invariant: string }) =>
         one.invariant < other.invariant ? -1 : 1;
@@ -99,7 +100,11 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     it('has one right choice in each question, confirmed by the model, and feedback or a plain assumption for the others', () => {
       scenario.steps.forEach(({ question }, index) => {
         if (question === undefined) return;
-        const value = probeStep(question.about, framesOfStep(frames, index + 1), stepOf);
+        const value = probeCommand(
+          question.about,
+          framesOfCommand(frames, index + 1),
+          commandNumberOf,
+        );
         const right = question.choices.filter(({ answer }) => sameValue(answer, value));
         expect(right, question.ask).toHaveLength(1);
         expect(right[0]?.ifOnly ?? right[0]?.feedback, question.ask).toBeUndefined();
@@ -116,8 +121,16 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     it('asks for no answer that the stage shows on its way already', () => {
       scenario.steps.forEach(({ question }, index) => {
         if (question === undefined) return;
-        const shown = probeStep({ of: 'reply' }, framesOfStep(frames, index), stepOf);
-        const right = probeStep(question.about, framesOfStep(frames, index + 1), stepOf);
+        const shown = probeCommand(
+          { of: 'reply' },
+          framesOfCommand(frames, index),
+          commandNumberOf,
+        );
+        const right = probeCommand(
+          question.about,
+          framesOfCommand(frames, index + 1),
+          commandNumberOf,
+        );
         if (shown !== 'none') expect(right, question.ask).not.toBe(shown);
       });
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
 import { lessonStepsOf } from '#lessons/check';
-import { probeStep } from '#lessons/probe';
+import { probeCommand } from '#lessons/probe';
 import { openTrack } from '#models/load';
 import { scenarios } from './catalogue';
 import { CHAPTER_LESSONS } from './chapter';
@@ -12,20 +12,20 @@ test.each([...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)])(
   'the symptom of %s is a later step that shows no answer',
   async (id) => {
     const lesson = defined(scenarios.find((each) => each.id === id));
-    const { step } = defined(
+    const { commandNumber } = defined(
       lessonStepsOf(lesson).find(({ beat }) => beat.label === symptomOf(id)),
     );
-    const played = lesson.steps.slice(0, step);
+    const played = lesson.steps.slice(0, commandNumber);
     const track = await openTrack(lesson.modelId, lesson.config);
     for (const { command } of played) track.perform(command);
     const shown = played.filter(({ question }, at) => {
       if (question === undefined) return false;
-      const [answer, seen] = [at + 1, step].map((each) =>
-        probeStep(question.about, [track.frame(track.lastFrameOf(each))], () => undefined),
+      const [answer, seen] = [at + 1, commandNumber].map((each) =>
+        probeCommand(question.about, [track.frame(track.lastFrameOf(each))], () => undefined),
       );
       return String(answer) === String(seen);
     });
-    expect(step).toBeGreaterThan(0);
+    expect(commandNumber).toBeGreaterThan(0);
     expect(shown).toEqual([]);
   },
 );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Selection } from '#core/model';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { explain } from '#models/kafka/explain/index';
 import { registrationOf } from '#models/kafka/metadata-image';
 import { kafka } from '#models/kafka/model';
@@ -13,8 +13,10 @@ const broker = (id: number): Selection => ({ kind: 'broker', broker: id });
 /** The state after each frame of a scenario. */
 function statesOf({ config, steps }: (typeof scenarios)[number]) {
   let state = kafka.create(config);
-  return [null, ...steps].flatMap((given, step) =>
-    takeStep(kafka, state, step, given?.command ?? null).map((frame) => (state = frame.state)),
+  return [null, ...steps].flatMap((given, commandNumber) =>
+    executeCommand(kafka, state, commandNumber, given?.command ?? null).map(
+      (frame) => (state = frame.state),
+    ),
   );
 }
 

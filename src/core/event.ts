@@ -1,5 +1,5 @@
 import type { CommandType } from './command';
-import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, StepNumber } from './ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, CommandNumber } from './ids';
 import type { ErrorCode } from './error-codes';
 import type { Batch, LogRecord, RecordValue } from './log';
 import type { AnyModel } from './registry';
@@ -30,7 +30,7 @@ export type SharedEvent =
   | ProduceAcknowledged
   | ProduceRejected
   | ProduceFailed
-  | { readonly type: 'ProduceAbandoned'; readonly request: StepNumber }
+  | { readonly type: 'ProduceAbandoned'; readonly request: CommandNumber }
   | FollowerFetched
   | LogTruncated
   | HighWatermarkAdvanced
@@ -53,7 +53,7 @@ export interface ClusterOpened {
 /** `batch` was appended to the leader's log. */
 export interface RecordsAppended {
   readonly type: 'RecordsAppended';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly acks: Acks;
   readonly batch: Batch;
@@ -70,7 +70,7 @@ export type Acks = 'all' | '1' | '0';
  */
 export interface ProduceWaiting {
   readonly type: 'ProduceWaiting';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly values: readonly RecordValue[];
   readonly baseOffset: Offset;
   readonly target: Offset;
@@ -80,7 +80,7 @@ export interface ProduceWaiting {
 /** The producer gets a successful response. With acks=0 nobody listens and `baseOffset` is null. */
 export interface ProduceAcknowledged {
   readonly type: 'ProduceAcknowledged';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly acks: Acks;
   readonly values: readonly RecordValue[];
@@ -95,7 +95,7 @@ export interface ProduceAcknowledged {
 /** The request was rejected before anything was written. */
 export interface ProduceRejected {
   readonly type: 'ProduceRejected';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly acks: string;
   readonly values: readonly RecordValue[];
@@ -108,7 +108,7 @@ export interface ProduceRejected {
 /** A waiting request ends with an error although its batch is in the leader's log. */
 export interface ProduceFailed {
   readonly type: 'ProduceFailed';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly error:
     | 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'

@@ -32,7 +32,7 @@ type FlightState =
   | 'checked'
   /** The receiver takes it in. No whole frame shows this. */
   | 'delivered'
-  /** An error response that has arrived, and stays for the rest of the step. */
+  /** An error response that has arrived, and stays for the rest of the command. */
   | 'failed';
 
 /** How a receiver decided on a request. */

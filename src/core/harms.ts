@@ -1,7 +1,7 @@
 /** What the applications of one partition have suffered so far, kept event by event as a part of the history. */
 import type { ClientsView } from './clients-view';
 import type { SimulationEvent } from './event';
-import type { Ms, Offset, StepNumber } from './ids';
+import type { Ms, Offset, CommandNumber } from './ids';
 import type { RecordValue } from './log';
 import { requestOf, storedValuesOf, type ProduceRequests } from './produce-requests';
 import { OUTAGE_AFTER_MS } from './scoreboard';
@@ -11,8 +11,8 @@ import type { ClusterView, TrackedProduce } from './view';
 /** A consumer is stuck once a committed or acknowledged record has waited longer than this for it. Finding a new leader takes less. */
 const STUCK_AFTER_MS = 5_000;
 
-/** A simulated producer's record has an id, and a hand-made request has its step. */
-type RecordId = { readonly record: number } | { readonly request: StepNumber };
+/** A simulated producer's record has an id, and a hand-made request has its command. */
+type RecordId = { readonly record: number } | { readonly request: CommandNumber };
 
 /** A wait of the producers for an acknowledgement, or of a consumer for a record. */
 export interface Wait {

@@ -19,7 +19,7 @@ export type LeaderEpoch = number;
 export type Ms = number;
 
 /** Number of a command within a run; 0 is the opening of the cluster. Also names the produce request it sent. */
-export type StepNumber = number;
+export type CommandNumber = number;
 
 /** Number of a frame within a run, from 0. */
 export type FrameIndex = number;
@@ -30,7 +30,7 @@ export type NodeId = BrokerId | 'controller';
 /** Either end of a link: a process of the cluster, or whoever talks to it from outside. */
 export type EndPoint = NodeId | 'client';
 
-/** Whether a request came from a simulated client. Its id is negative; a hand-made request's id is its step. */
+/** Whether a request came from a simulated client. Its id is negative; a hand-made request's id is its command. */
 export function isClientRequest(request: number): boolean {
   return request < 0;
 }

@@ -21,7 +21,7 @@ export const BATCH_RECORDS_MAX = 100;
 /** Characters of a record value or a key. */
 export const VALUE_LENGTH_MAX = 200;
 /** Commands of one run. This also bounds the waiting requests. */
-export const RUN_STEPS_MAX = 200_000;
+export const RUN_COMMANDS_MAX = 200_000;
 /** Frames of one run. Only simulating a command shows that it makes more, so its rejection can take ten seconds or more. A larger stored run opens only on request. */
 export const RUN_FRAMES_MAX = 500_000;
 /** Messages and timers that one run handles, including background traffic and the look-ahead of `runUntil`. */
@@ -85,11 +85,11 @@ export const METADATA_RECORDS_KEPT = 32;
 /** Records of one log that travel to the page for one frame. */
 export const WINDOW_RECORDS_MAX = 400;
 /** Cluster time of one `advanceClock` or `runUntil` in Kafka outside live play, in ms. */
-export const CLUSTER_STEP_MS_MAX = 600_000;
+export const CLUSTER_COMMAND_MS_MAX = 600_000;
 /** Longest time under `config.kafka`, delay of a disk, or interval of a producer, in ms. */
 export const CLUSTER_TIME_MAX_MS = 86_400_000;
 /**
- * Shortest interval under `config.kafka`, in ms, which bounds the work of a step. A session timeout is at least eight
+ * Shortest interval under `config.kafka`, in ms, which bounds the work of a command. A session timeout is at least eight
  * times this.
  */
 export const CLUSTER_INTERVAL_MIN_MS = 10;

@@ -2,7 +2,7 @@ import type { FrameIndex, Ms } from './ids';
 import type { MessageView } from './view';
 
 /**
- * What happens to one message while a step is decided. A frame shows what is on its way after it; this also tells of
+ * What happens to one message while a command is decided. A frame shows what is on its way after it; this also tells of
  * what was sent and has arrived in between. `handled` follows `arrived` when the receiver has acted on it.
  */
 export interface MessageTransition {

@@ -2,7 +2,7 @@ import type { ClusterConfig } from './config';
 import type { Command } from './command';
 import type { SimulationEvent } from './event';
 import type { History, HistoryTracker } from './history';
-import type { BrokerId, EndPoint, Offset, PartitionIndex, StepNumber } from './ids';
+import type { BrokerId, EndPoint, Offset, PartitionIndex, CommandNumber } from './ids';
 import type { MetricIndex } from './metric';
 import type { Invariant } from './invariant';
 import type { MessageTransition } from './message-transition';
@@ -12,26 +12,26 @@ import type { Why } from './why';
 export type { ClusterConfig } from './config';
 
 /** One command being decided. `state` is always the latest that was written. */
-export interface StepContext<State> {
+export interface CommandContext<State> {
   readonly state: State;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   /** Sets the state. It is seen with the next event: what changes without one has no frame of its own. */
   write(state: State): void;
   /** Makes a frame of this event and of the state as it was written last. */
   emit(event: SimulationEvent): void;
   /** Only where somebody follows the messages: called for each thing that happens to one, in order. */
   readonly tell?: ((travel: MessageTransition) => void) | undefined;
-  /** Only where a long step is run in parts. */
-  readonly part?: StepPart<State> | undefined;
+  /** Only where a long command is run in parts. */
+  readonly part?: CommandPart<State> | undefined;
 }
 
 /**
- * One part of a step. A model whose clock can run for long asks `suspend` before it handles a message or a timer. If
+ * One part of a command. A model whose clock can run for long asks `suspend` before it handles a message or a timer. If
  * the result is true, it returns at once, and is later given the same command again to continue. The frames must not
- * depend on where a step is split.
+ * depend on where a command is split.
  */
-export interface StepPart<State> {
-  /** The state before the step if this part continues it; null in the first part. */
+export interface CommandPart<State> {
+  /** The state before the command if this part continues it; null in the first part. */
   readonly start: State | null;
   suspend(): boolean;
   /** Counts a message or timer that was handled; a `trial` one was handled on a copy, to look ahead. */
@@ -45,7 +45,7 @@ export type Selection =
   | { readonly kind: 'record'; readonly broker: BrokerId; readonly offset: Offset }
   | { readonly kind: 'highWatermark' }
   | { readonly kind: 'isr'; readonly broker: BrokerId | null }
-  | { readonly kind: 'request'; readonly request: StepNumber }
+  | { readonly kind: 'request'; readonly request: CommandNumber }
   /** Something on its way, by its id. */
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'controller' }
@@ -86,10 +86,10 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   readonly metrics: MetricIndex;
   /** The state before the cluster is opened. Throws InputError for a configuration that it rejects. */
   create(config: Config): State;
-  /** Step 0: opens the cluster with a fresh topic. */
-  open(context: StepContext<State>): void;
+  /** Command 0: opens the cluster with a fresh topic. */
+  open(context: CommandContext<State>): void;
   /** Emits at least one event; CommandNotApplicable for another model's command. */
-  decide(context: StepContext<State>, command: Command): void;
+  decide(context: CommandContext<State>, command: Command): void;
   /** With several partitions, the view of the first, or of the one that the state was scoped to. */
   view(state: State): ClusterView;
   /** A cheaper view without messages, timers, the throttle, or more of the clients than their scoreboard. History, invariants and metrics read none of those. */

@@ -1,5 +1,5 @@
 import type { SimulationEvent } from './event';
-import { isClientRequest, type Offset, type StepNumber } from './ids';
+import { isClientRequest, type Offset, type CommandNumber } from './ids';
 import { batchAt, holdsBatch, sameBatch, type Log, type RecordValue } from './log';
 import { append, at, emptyVector, last, replaceAt, search, slice, type Vector } from './vector';
 import { brokerOf, type ClusterView, type TrackedProduce } from './view';
@@ -57,7 +57,7 @@ export function storedValuesOf(request: TrackedProduce): readonly RecordValue[] 
 
 export function requestOf(
   produceRequests: ProduceRequests,
-  request: StepNumber,
+  request: CommandNumber,
 ): TrackedProduce | undefined {
   const found = at(produceRequests.promises, indexOfRequest(produceRequests, request));
   return found?.request === request ? found : undefined;
@@ -178,7 +178,7 @@ function recounted(
 
 function settled(
   produceRequests: ProduceRequests,
-  request: StepNumber,
+  request: CommandNumber,
   change: Change,
 ): ProduceRequests {
   const index = indexOfRequest(produceRequests, request);
@@ -188,7 +188,7 @@ function settled(
 }
 
 /** Index of the first request at or after `request`. Most requests are settled while they are the newest. */
-function indexOfRequest({ promises }: ProduceRequests, request: StepNumber): number {
+function indexOfRequest({ promises }: ProduceRequests, request: CommandNumber): number {
   const newest = last(promises);
   if (newest === undefined || newest.request < request) return promises.size;
   if (newest.request === request) return promises.size - 1;
@@ -228,7 +228,7 @@ export function checkLossesAbove(
 export function checkLossOf(
   produceRequests: ProduceRequests,
   log: Log,
-  request: StepNumber,
+  request: CommandNumber,
 ): ProduceRequests {
   const next = judged(produceRequests, log, indexOfRequest(produceRequests, request));
   return withLossesListed(produceRequests, next);

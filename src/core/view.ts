@@ -8,7 +8,7 @@ import type {
   NodeId,
   Offset,
   PartitionIndex,
-  StepNumber,
+  CommandNumber,
 } from './ids';
 import type { MessageSummary } from './message-summary';
 import type { Batch, Log, LogRecord, RecordSequence, RecordValue } from './log';
@@ -230,7 +230,7 @@ export interface PartitionView {
 
 /** An acks=all request that waits for its answer. */
 export interface WaiterView {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly target: Offset;
   /** Broker at which it waits. */
   readonly broker: BrokerId;
@@ -349,7 +349,7 @@ export type ProduceStatus =
 
 /** A produce request from its sending to its outcome. */
 export interface TrackedProduce {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly values: readonly RecordValue[];
   readonly acks: string;
   /** Broker that it was sent to; null without a network. */

@@ -37,8 +37,8 @@ function partition(
   };
 }
 
-/** Frames by a name, in steps. */
-const STEPS: readonly (readonly (readonly [string, ...ScriptedFrame])[])[] = [
+/** Frames by a name, in commands. */
+const COMMANDS: readonly (readonly (readonly [string, ...ScriptedFrame])[])[] = [
   [
     [
       'open',
@@ -175,10 +175,10 @@ const STEPS: readonly (readonly (readonly [string, ...ScriptedFrame])[])[] = [
   ],
 ];
 
-const NAMES = STEPS.flatMap((step) => step.map(([name]) => name));
+const NAMES = COMMANDS.flatMap((frames) => frames.map(([name]) => name));
 const track = scriptedTrack(
   EMPTY,
-  STEPS.map((step) => step.map(([, fact, picture]) => [fact, picture])),
+  COMMANDS.map((frames) => frames.map(([, fact, picture]) => [fact, picture])),
 );
 
 function causeOf(name: string): string | null {
@@ -231,16 +231,16 @@ describe('the overview of a cluster', () => {
   });
 });
 
-describe('a track with steps of many frames', () => {
-  const clock = (step: number, frames: number): readonly ScriptedFrame[] =>
+describe('a track with commands of many frames', () => {
+  const clock = (commandNumber: number, frames: number): readonly ScriptedFrame[] =>
     Array.from({ length: frames }, (_, at) => [
-      { type: 'ClockAdvanced', fromMs: step, toMs: at },
-      { logs: LOGS, nowMs: step * 1000 + at },
+      { type: 'ClockAdvanced', fromMs: commandNumber, toMs: at },
+      { logs: LOGS, nowMs: commandNumber * 1000 + at },
     ]);
   const sizes = [1, 70, 3, 60, 2, 200, 1, 1, ...Array.from({ length: 40 }, () => 1)];
   const long = scriptedTrack(
     EMPTY,
-    sizes.map((size, step) => clock(step, size)),
+    sizes.map((size, commandNumber) => clock(commandNumber, size)),
   );
 
   it('gives every frame, forwards, backwards and by ranges', () => {
@@ -254,11 +254,11 @@ describe('a track with steps of many frames', () => {
     expect(long.frames({ from: 60, to: 140 })).toEqual(frames.slice(60, 140));
   });
 
-  it.each([0, 1, 2, 3, 5, 20, sizes.length - 1])('can be cut after step %i', (step) => {
-    const cut = long.upTo(step);
+  it.each([0, 1, 2, 3, 5, 20, sizes.length - 1])('can be cut after command %i', (commandNumber) => {
+    const cut = long.upTo(commandNumber);
     const short = scriptedTrack(
       EMPTY,
-      sizes.slice(0, step + 1).map((size, at) => clock(at, size)),
+      sizes.slice(0, commandNumber + 1).map((size, at) => clock(at, size)),
     );
     expect(cut.rows).toEqual(short.rows);
     expect(cut.end).toEqual(short.end);

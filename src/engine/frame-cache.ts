@@ -1,15 +1,15 @@
 import { isLive, type Command } from '#core/command';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { ObservedFrame } from './situations';
 import {
-  appendingStep,
+  appendingCommand,
   blockOf,
   frameCount,
   frameOf,
   framesBetween,
   framesOfBlock,
   lastFrameOf,
-  stepOf,
+  commandNumberOf,
   type Track,
 } from './track';
 import type { Frame } from './frame';
@@ -24,11 +24,11 @@ const BLOCKS_KEPT_MIN = 4;
 /** Of a long wait without frames, only the traffic of this many blocks at each end is replayed. */
 const IDLE_BLOCKS_REPLAYED = 2;
 
-/** The newest steps whose frames are kept as they were recorded, and how many frames such a step may have. */
-const STEPS_KEPT = 32;
-const STEP_FRAMES_MAX = 128;
+/** The newest commands whose frames are kept as they were recorded, and how many frames such a command may have. */
+const COMMANDS_KEPT = 32;
+const COMMAND_FRAMES_MAX = 128;
 
-interface KeptStep<State> {
+interface KeptCommand<State> {
   readonly first: FrameIndex;
   readonly recorded: readonly ObservedFrame<State>[];
   /** Made from `recorded` when they are first wanted. */
@@ -42,12 +42,12 @@ interface BlockTraffic {
 }
 
 /**
- * Frames of a track, replayed a block (the steps between two checkpoints) at a time. Moving on by a frame then
+ * Frames of a track, replayed a block (the commands between two checkpoints) at a time. Moving on by a frame then
  * costs nothing, and a jump costs one block at most, whatever the length of the run: it is replayed as far as the jump
  * needs, and whole when more of it is wanted.
  *
- * A `runUntil` step handles thousands of messages for a few frames, and replaying a later step of its block would
- * run it again. From the first such step on, the frames of the newest steps are therefore kept as they were recorded.
+ * A `runUntil` command handles thousands of messages for a few frames, and replaying a later command of its block would
+ * run it again. From the first such command on, the frames of the newest commands are therefore kept as they were recorded.
  */
 export class FrameCache<State> {
   private readonly track: Track<State>;
@@ -55,7 +55,7 @@ export class FrameCache<State> {
   /** Least recently used first. */
   private readonly blocks = new Map<number, readonly Frame[]>();
   /** Oldest first. */
-  private readonly steps = new Map<StepNumber, KeptStep<State>>();
+  private readonly commands = new Map<CommandNumber, KeptCommand<State>>();
   private readonly traffics = new Map<number, BlockTraffic>();
   /** The traffic of several blocks that was asked for last. */
   private joined: readonly { readonly key: string; readonly traffic: Traffic }[] = [];
@@ -65,25 +65,25 @@ export class FrameCache<State> {
     this.model = model;
   }
 
-  /** {@link appendingStep} on the track. */
+  /** {@link appendingCommand} on the track. */
   *appending(command: Command, onFrame?: (frame: Frame) => void): Generator<Ms, void> {
-    const { track, model, steps } = this;
-    const isKept = !isLive(command) && (command.type === 'runUntil' || steps.size > 0);
+    const { track, model, commands } = this;
+    const isKept = !isLive(command) && (command.type === 'runUntil' || commands.size > 0);
     if (!isKept && onFrame === undefined) {
-      yield* appendingStep(track, model, command);
+      yield* appendingCommand(track, model, command);
       return;
     }
     const first = frameCount(track);
     const recorded: ObservedFrame<State>[] = [];
-    const isShort = (): boolean => frameCount(track) - first <= STEP_FRAMES_MAX;
-    yield* appendingStep(track, model, command, (frame) => {
+    const isShort = (): boolean => frameCount(track) - first <= COMMAND_FRAMES_MAX;
+    yield* appendingCommand(track, model, command, (frame) => {
       if (isKept && isShort()) recorded.push(frame);
-      onFrame?.(frameOf(model, frame, frameCount(track) - 1, track.stepStarts.length));
+      onFrame?.(frameOf(model, frame, frameCount(track) - 1, track.commandStarts.length));
     });
     if (!isKept || !isShort()) return;
-    steps.set(track.commands.length, { first, recorded });
-    const [oldest] = steps.keys();
-    if (steps.size > STEPS_KEPT && oldest !== undefined) steps.delete(oldest);
+    commands.set(track.commands.length, { first, recorded });
+    const [oldest] = commands.keys();
+    if (commands.size > COMMANDS_KEPT && oldest !== undefined) commands.delete(oldest);
   }
 
   /** Frame `index`; throws RangeError outside the track. */
@@ -129,7 +129,7 @@ export class FrameCache<State> {
       travels: parts.flatMap(({ travels }) => travels),
       effects: new Map(parts.flatMap(({ effects }) => [...effects])),
     };
-    // A transition looks at its own frame, the one before, its step and its messages' arrivals in turn.
+    // A transition looks at its own frame, the one before, its command and its messages' arrivals in turn.
     this.joined = [{ key, traffic }, ...this.joined.slice(0, 3)];
     return traffic;
   }
@@ -140,31 +140,32 @@ export class FrameCache<State> {
     for (const [block, frames] of this.blocks) {
       if ((frames.at(-1)?.index ?? Infinity) < frameCount(copy)) cache.blocks.set(block, frames);
     }
-    for (const [step, kept] of this.steps) {
-      if (step <= copy.commands.length) cache.steps.set(step, kept);
+    for (const [commandNumber, kept] of this.commands) {
+      if (commandNumber <= copy.commands.length) cache.commands.set(commandNumber, kept);
     }
     return cache;
   }
 
-  /** Forgets block `first` and all later ones, which were run again as part of the last step. */
+  /** Forgets block `first` and all later ones, which were run again as part of the last command. */
   forgetFrom(first: number): void {
     this.joined = [];
-    this.steps.delete(this.track.commands.length);
+    this.commands.delete(this.track.commands.length);
     for (const kept of [this.blocks, this.traffics]) {
       for (const block of kept.keys()) if (block >= first) kept.delete(block);
     }
   }
 
-  /** The blocks of frames `first` to `last` (inclusive). In a long step, the way to a frame can begin blocks earlier. */
+  /** The blocks of frames `first` to `last` (inclusive). In a long command, the way to a frame can begin blocks earlier. */
   private blocksLeadingTo(first: FrameIndex, last: FrameIndex): readonly number[] {
     const { track } = this;
     const blocks: number[] = [];
     for (let index = first; index <= last;) {
       const own = blockOf(track, index);
-      const { frame = 0, step = 0, position = 0 } = track.checkpoints[own] ?? {};
+      const { frame = 0, commandNumber = 0, position = 0 } = track.checkpoints[own] ?? {};
       if (frame === index && position > 0) {
         const before = blockOf(track, index - 1);
-        const start = track.checkpoints[before]?.step === step ? before : before + 1;
+        const start =
+          track.checkpoints[before]?.commandNumber === commandNumber ? before : before + 1;
         for (let block = start; block < own; block += 1) {
           if (block === start + IDLE_BLOCKS_REPLAYED)
             block = Math.max(block, own - IDLE_BLOCKS_REPLAYED);
@@ -189,17 +190,17 @@ export class FrameCache<State> {
 
   /** Consecutive frames that include `index`; `to` (exclusive) is what is wanted. */
   private framesAround(index: FrameIndex, to: FrameIndex): readonly Frame[] {
-    const { track, model, steps } = this;
-    if (steps.size === 0) return this.blockAt(index, to);
-    const step = stepOf(track, index);
-    const kept = steps.get(step);
+    const { track, model, commands } = this;
+    if (commands.size === 0) return this.blockAt(index, to);
+    const commandNumber = commandNumberOf(track, index);
+    const kept = commands.get(commandNumber);
     if (kept !== undefined) {
       kept.frames ??= this.named(
-        kept.recorded.map((frame, at) => frameOf(model, frame, kept.first + at, step)),
+        kept.recorded.map((frame, at) => frameOf(model, frame, kept.first + at, commandNumber)),
       );
       return kept.frames;
     }
-    const nextKept = [...steps.keys()].find((each) => each > step);
+    const nextKept = [...commands.keys()].find((each) => each > commandNumber);
     const end = nextKept === undefined ? to : Math.min(to, lastFrameOf(track, nextKept - 1) + 1);
     return this.blockAt(index, end);
   }

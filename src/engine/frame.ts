@@ -1,11 +1,11 @@
 import type { SimulationEvent } from '#core/event';
-import type { FrameIndex, PartitionIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, PartitionIndex, CommandNumber } from '#core/ids';
 import type { Situation } from '#core/invariant';
 
 /** One event and the situation around it: with several partitions, that of its own or else of the first. */
 export interface Frame {
   readonly index: FrameIndex;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   readonly before: Situation;
   readonly after: Situation;

@@ -122,7 +122,7 @@ function spotOf(
   const from = nowMs[frame - 1];
   if (to === undefined || from === undefined) return { frame, at: frame, ms };
   if (ms <= from) {
-    // Of two frames at that time it belongs to the later, but to none that only ends a step.
+    // Of two frames at that time it belongs to the later, but to none that only ends a command.
     const joins = to === from && kinds[frame] !== 'ClockAdvanced';
     return { frame, at: joins ? frame : frame - 1, ms };
   }

@@ -21,7 +21,7 @@ const tick = (track: TrackHandle, ms: number) => {
 };
 const summaryOf = (track: TrackHandle) => ({
   commands: track.commands,
-  stepStarts: track.stepStarts,
+  commandStarts: track.commandStarts,
   rows: track.rows,
   breaks: track.breaks,
   changes: track.lastChanges(track.frameCount - 1),
@@ -79,7 +79,7 @@ describe.each(CASES)('live play in %s', (_, open, fault) => {
     const track = open();
     track.perform(live(20_000));
     const events = eventsOf(track);
-    for (let shown = track.stepStarts[1] ?? 0; shown < track.frameCount - 1; shown += 7) {
+    for (let shown = track.commandStarts[1] ?? 0; shown < track.frameCount - 1; shown += 7) {
       const fork = forkAt(track, shown);
       expect(eventsOf(fork.track).slice(0, shown + 1)).toEqual(events.slice(0, shown + 1));
       expect(fork.track.end.view.nowMs).toBe(track.rows.nowMs[shown]);
@@ -88,7 +88,7 @@ describe.each(CASES)('live play in %s', (_, open, fault) => {
   });
 });
 
-test('a live step animates the same messages as an ordinary clock step, across its checkpoints', () => {
+test('a live command animates the same messages as an ordinary clock command, across its checkpoints', () => {
   const messagesOf = (command: Command) => {
     const track = openTrackOf(kafka, busyKafka(300));
     track.perform(command);
@@ -144,7 +144,7 @@ test('skipping ahead stops before an election', () => {
   const track = openTrackOf(kafka, busyKafka(250));
   for (const command of [live(2_000), { type: 'crash', node: 1 } as const, live(20_000)])
     track.perform(command);
-  const elected = track.rows.marks.indexOf('elected', track.stepStarts[3]);
+  const elected = track.rows.marks.indexOf('elected', track.commandStarts[3]);
   expect(skipTarget(track.rows, elected - 1, Infinity)).toBe(elected - 1);
   const calm = track.frameCount - 40;
   expect(skipTarget(track.rows, calm, Infinity)).toBe(track.frameCount - 2);

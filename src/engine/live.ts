@@ -6,7 +6,7 @@ import {
   LIVE_MS_MAX,
   LIVE_WORK_MAX,
   NUMBER_MAX,
-  RUN_STEPS_MAX,
+  RUN_COMMANDS_MAX,
 } from '#core/limits';
 import { IMPORTANCE } from './importance';
 import type { Rows } from './rows';
@@ -27,7 +27,7 @@ export function isFull({ frameCount, work, rows, commands, end }: TrackHandle): 
     frameCount >= LIVE_FRAMES_MAX ||
     work >= LIVE_WORK_MAX ||
     end.view.nowMs >= latestMs(rows) ||
-    commands.length >= RUN_STEPS_MAX
+    commands.length >= RUN_COMMANDS_MAX
   );
 }
 
@@ -49,14 +49,14 @@ export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number 
 }
 
 /**
- * Shortens the last step, if it is a live one, so that it ends at a moment. It keeps the frames that cannot be separated
+ * Shortens the last command, if it is a live one, so that it ends at a moment. It keeps the frames that cannot be separated
  * from that moment: what one message or timer causes, or in a model without a network all that has the same time.
  */
 export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
-  const step = track.commands.length;
-  if (!isLive(track.commands[step - 1])) return;
+  const commandNumber = track.commands.length;
+  if (!isLive(track.commands[commandNumber - 1])) return;
   const { nowMs, capabilities } = track.rows;
-  const startMs = nowMs[track.lastFrameOf(step - 1)] ?? 0;
+  const startMs = nowMs[track.lastFrameOf(commandNumber - 1)] ?? 0;
   const endMs = 'frame' in moment ? (nowMs[moment.frame] ?? Infinity) : moment.nowMs;
   const isLastFrame = 'frame' in moment && moment.frame >= track.frameCount - 1;
   if (isLastFrame || ('nowMs' in moment && endMs >= track.end.view.nowMs)) return;
@@ -68,7 +68,7 @@ export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
   endClockAt(track, moment.frame, { type: 'advanceClock', ms, live: true });
 }
 
-/** Replaces the last step by `clock`, which stops as soon as it has made frame `frame` in its last ms. */
+/** Replaces the last command by `clock`, which stops as soon as it has made frame `frame` in its last ms. */
 export function endClockAt(
   track: TrackHandle,
   frame: FrameIndex,

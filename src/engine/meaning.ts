@@ -1,5 +1,5 @@
 import type { EventData, EventType, SimulationEvent } from '#core/event';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Topic } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import type { Importance } from './importance';
@@ -41,20 +41,20 @@ export type Meanings<Type extends EventType> = {
 export interface Effect {
   readonly index: FrameIndex;
   readonly event: SimulationEvent;
-  /** The first frame of its step. */
-  readonly stepStart: FrameIndex;
-  /** The first frame of any step; without it, a request is not traced back to its sending. */
-  readonly startOfStep?: (step: StepNumber) => FrameIndex | undefined;
+  /** The first frame of its command. */
+  readonly commandStart: FrameIndex;
+  /** The first frame of any command; without it, a request is not traced back to its sending. */
+  readonly startOfCommand?: (commandNumber: CommandNumber) => FrameIndex | undefined;
 }
 
-/** The cause of an event that follows from the frame before, if that belongs to the same step. */
-export function previousInStep(
+/** The cause of an event that follows from the frame before, if that belongs to the same command. */
+export function previousInCommand(
   _rows: ModelRows,
   _event: unknown,
   before: FrameIndex,
-  { stepStart }: Effect,
+  { commandStart }: Effect,
 ): FrameIndex | null {
-  return before >= stepStart ? before : null;
+  return before >= commandStart ? before : null;
 }
 
 /** A model's table of meanings, asked about one event. Each function throws TypeError for another model's event. */

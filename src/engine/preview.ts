@@ -1,6 +1,6 @@
 import { isLive, type Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
-import type { PartitionIndex, StepNumber } from '#core/ids';
+import type { PartitionIndex, CommandNumber } from '#core/ids';
 import { PREVIEW_EVENTS_MAX } from '#core/limits';
 import { viewOfPartition } from '#core/model';
 import type { ClusterView } from '#core/view';
@@ -11,7 +11,7 @@ import type { TimelineModel } from './timeline-model';
 
 /** An event that would happen and the views around it. */
 export interface PreviewedEvent {
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   readonly importance: Importance;
   readonly before: ClusterView;
@@ -27,21 +27,25 @@ const SLICE_LENGTH = 1_000;
  * What commands would do from a state on, up to {@link PREVIEW_EVENTS_MAX} events. With `partition`, only what
  * concerns that one.
  */
-export function previewSteps<State>(
+export function previewCommands<State>(
   model: TimelineModel<State>,
   first: State,
-  next: { after: StepNumber; commands: readonly Command[]; partition?: PartitionIndex | undefined },
+  next: {
+    after: CommandNumber;
+    commands: readonly Command[];
+    partition?: PartitionIndex | undefined;
+  },
 ): readonly PreviewedEvent[] {
   const events: PreviewedEvent[] = [];
   const names = next.partition === undefined ? model.partitions?.namesOf(first) : [];
   let state = first;
   let last = { state, partition: 0, view: model.view(state) };
   for (const [index, command] of next.commands.entries()) {
-    const step = next.after + index + 1;
+    const commandNumber = next.after + index + 1;
     const start = state;
     for (let from = 0, isOver = false; !isOver; from += SLICE_LENGTH) {
       const to = isLive(command) ? null : from + SLICE_LENGTH;
-      const slice = { step, command, start: from === 0 ? null : start, from, to };
+      const slice = { commandNumber, command, start: from === 0 ? null : start, from, to };
       const result = runSlice(model, state, slice);
       for (const frame of result.frames) {
         const { event } = frame;
@@ -56,7 +60,7 @@ export function previewSteps<State>(
         };
         const partitionName = names?.[event.partition ?? -1];
         events.push({
-          step,
+          commandNumber,
           event,
           importance: model.importanceOf(event),
           before,
@@ -65,7 +69,7 @@ export function previewSteps<State>(
         });
         if (events.length >= PREVIEW_EVENTS_MAX) return events;
       }
-      ({ state, endsStep: isOver } = result);
+      ({ state, endsCommand: isOver } = result);
     }
   }
   return events;

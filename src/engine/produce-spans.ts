@@ -1,4 +1,4 @@
-import type { FrameIndex, Offset, StepNumber } from '#core/ids';
+import type { FrameIndex, Offset, CommandNumber } from '#core/ids';
 import { requestOf, type ProduceRequests } from '#core/produce-requests';
 import type { RecordValue } from '#core/log';
 import { at } from '#core/vector';
@@ -7,7 +7,7 @@ import type { Frame } from './frame';
 
 /** A produce request from its sending to its outcome. */
 export interface ProduceSpan {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   /** At most the first two. */
   readonly values: readonly RecordValue[];
   readonly acks: string;
@@ -26,17 +26,17 @@ export interface ProduceSpan {
 /** Newest requests in which one that is open, or has just been lost, is looked for. */
 const LOOK_BACK = 400;
 
-/** Requests that were open at some of the frames, oldest first. `stepStarts`: first frame of each step. */
+/** Requests that were open at some of the frames, oldest first. `commandStarts`: first frame of each command. */
 export function produceSpans(
   frames: readonly Frame[],
-  stepStarts: readonly FrameIndex[],
+  commandStarts: readonly FrameIndex[],
 ): readonly ProduceSpan[] {
-  const spans = new Map<StepNumber, ProduceSpan>();
+  const spans = new Map<CommandNumber, ProduceSpan>();
   const [first] = frames;
   if (first === undefined) return [];
   for (const promise of newest(first.before.history.produceRequests)) {
     if (promise.status === 'pending')
-      spans.set(promise.request, open(promise, stepStarts, first.index));
+      spans.set(promise.request, open(promise, commandStarts, first.index));
   }
   for (const frame of frames) {
     const { before, after, event, index } = frame;
@@ -45,7 +45,7 @@ export function produceSpans(
     if ('request' in event) {
       const promise = requestOf(produceRequests, event.request);
       if (promise !== undefined) {
-        const known = spans.get(event.request) ?? open(promise, stepStarts, index);
+        const known = spans.get(event.request) ?? open(promise, commandStarts, index);
         spans.set(event.request, settled(known, promise, index));
       }
       if (produceRequests.lost === before.history.produceRequests.lost) continue;
@@ -60,14 +60,14 @@ export function produceSpans(
   return [...spans.values()].sort((one, other) => one.request - other.request);
 }
 
-/** A request that a workload sent has no step of its own, and begins where it is first `seen`. */
+/** A request that a workload sent has no command of its own, and begins where it is first `seen`. */
 function open(
   promise: TrackedProduce,
-  stepStarts: readonly FrameIndex[],
+  commandStarts: readonly FrameIndex[],
   seen: FrameIndex,
 ): ProduceSpan {
   const { request, values, acks } = promise;
-  const sentFrame = stepStarts[request] ?? seen;
+  const sentFrame = commandStarts[request] ?? seen;
   return {
     request,
     values: values.slice(0, 2),

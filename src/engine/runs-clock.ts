@@ -1,26 +1,26 @@
 import { isLive, isWait } from '#core/command';
 import { firstIndex } from '#core/first-index';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
-/** Whether a step lets a cluster's clock run: then one thing happens after another. Any other step happens at once. */
-export function runsClock({ rows, commands }: TrackHandle, step: StepNumber): boolean {
-  return rows.capabilities.network && isWait(commands[step - 1]);
+/** Whether a command lets a cluster's clock run: then one thing happens after another. Any other command happens at once. */
+export function runsClock({ rows, commands }: TrackHandle, commandNumber: CommandNumber): boolean {
+  return rows.capabilities.network && isWait(commands[commandNumber - 1]);
 }
 
 /** The first frame at which a command comes after all of the run. */
 export function endsFrom(track: TrackHandle): FrameIndex {
-  const step = track.commands.length;
-  const first = track.stepStarts[step] ?? 0;
+  const commandNumber = track.commands.length;
+  const first = track.commandStarts[commandNumber] ?? 0;
   const last = track.frameCount - 1;
   const { nowMs } = track.rows;
-  if (isLive(track.commands[step - 1])) {
+  if (isLive(track.commands[commandNumber - 1])) {
     // Live play that was paused before any time had passed adds nothing to the command before it.
-    const followsCommand = step > 1 && !isWait(track.commands[step - 2]);
-    const from = followsCommand ? (track.stepStarts[step - 1] ?? first) : first;
+    const followsCommand = commandNumber > 1 && !isWait(track.commands[commandNumber - 2]);
+    const from = followsCommand ? (track.commandStarts[commandNumber - 1] ?? first) : first;
     return firstIndex(from, last, (frame) => nowMs[frame] === nowMs[last]);
   }
-  if (!runsClock(track, step)) return first;
+  if (!runsClock(track, commandNumber)) return first;
   // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
   if (last === first || nowMs[last - 1] !== nowMs[last]) return last;
   // Routine makes no frame, but it takes a message or a timer.

@@ -11,15 +11,15 @@ import {
 } from './search-back';
 
 /**
- * The frame, at or before `at`, that made the selected thing what it is, or null. `stepStarts` is the first frame
- * of each step. A selection of the frame itself has its own question: the model's `causeOf`.
+ * The frame, at or before `at`, that made the selected thing what it is, or null. `commandStarts` is the first frame
+ * of each command. A selection of the frame itself has its own question: the model's `causeOf`.
  */
 export function causeOfSelection(
   rows: Rows,
   selection: Exclude<Selection, { kind: 'frame' }>,
-  place: { at: FrameIndex; stepStarts: readonly FrameIndex[] },
+  place: { at: FrameIndex; commandStarts: readonly FrameIndex[] },
 ): FrameIndex | null {
-  const { at, stepStarts } = place;
+  const { at, commandStarts } = place;
   switch (selection.kind) {
     case 'broker':
       return rows.leaders[at] === selection.broker
@@ -32,8 +32,8 @@ export function causeOfSelection(
     case 'record':
       return lastEnd(rows, { ...selection, from: at });
     case 'request': {
-      // The first event of a produce request's step is its sending, its append or its refusal.
-      const first = stepStarts[selection.request];
+      // The first event of a produce request's command is its sending, its append or its refusal.
+      const first = commandStarts[selection.request];
       return first === undefined || first > at ? null : first;
     }
     case 'controller':

@@ -90,11 +90,11 @@ export function observeSlice<State>(
   from: Checkpoint<State>,
   slice: Slice<State>,
   { onFrame, isRecording = false }: Observer<State>,
-): { end: Checkpoint<State>; endsStep: boolean } {
-  const { frames: made, state, work, endsStep } = runSlice(model, from.state, slice);
+): { end: Checkpoint<State>; endsCommand: boolean } {
+  const { frames: made, state, work, endsCommand } = runSlice(model, from.state, slice);
   let { partitions } = from;
   let last: Situation = { view: from.view, history: from.history };
-  // Inside a step, the state has moved on since the last view was taken.
+  // Inside a command, the state has moved on since the last view was taken.
   let viewed = slice.from === 0 ? from.state : null;
   made.forEach(({ event, state, handled }, index) => {
     const isOutlined = isRecording && model.outline !== undefined && index < made.length - 1;
@@ -124,7 +124,7 @@ export function observeSlice<State>(
     });
   });
   const { view, history } = last;
-  return { end: { state, view, history, work: from.work + work, partitions }, endsStep };
+  return { end: { state, view, history, work: from.work + work, partitions }, endsCommand };
 }
 
 function observed<State>(

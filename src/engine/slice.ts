@@ -1,33 +1,33 @@
 import { isLive, type Command } from '#core/command';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { MessageTransition } from '#core/message-transition';
-import type { Model, StepPart } from '#core/model';
-import { takePart, type StepFrame } from '#core/step';
+import type { Model, CommandPart } from '#core/model';
+import { executePart, type CommandFrame } from '#core/execute';
 
 /**
- * What the model runs in one go: a whole step, or a part of a long one. A step can cover hours or handle a million
+ * What the model runs in one go: a whole command, or a part of a long one. A command can cover hours or handle a million
  * messages, so it is run, checkpointed and replayed in parts. The frames are the same wherever it is split.
  *
- * A position in a live step is the cluster time that has passed, in ms. In any other step it is the number of messages
+ * A position in a live command is the cluster time that has passed, in ms. In any other command it is the number of messages
  * and timers that have been handled.
  */
 export interface Slice<State> {
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   /** Null for the opening. */
   readonly command: Command | null;
-  /** The state before the step; null if the slice begins with it. */
+  /** The state before the command; null if the slice begins with it. */
   readonly start: State | null;
   readonly from: number;
-  /** Null if it reaches the end of the step. A step that is not live can also end before this position. */
+  /** Null if it reaches the end of the command. A command that is not live can also end before this position. */
   readonly to: number | null;
 }
 
 interface SliceResult<State> {
   /** Can be none. */
-  readonly frames: readonly StepFrame<State>[];
+  readonly frames: readonly CommandFrame<State>[];
   /** Can be later than the last frame. */
   readonly state: State;
-  readonly endsStep: boolean;
+  readonly endsCommand: boolean;
   /** The messages and timers that were handled, including those of a look ahead. */
   readonly work: number;
 }
@@ -38,32 +38,38 @@ export function runSlice<State>(
   slice: Slice<State>,
   tell?: (travel: MessageTransition, frames: number) => void,
 ): SliceResult<State> {
-  const { step, command, start, from, to } = slice;
+  const { commandNumber, command, start, from, to } = slice;
   if (!isLive(command)) {
     const part = new Part(start, (to ?? Infinity) - from);
-    const { frames, state } = takePart(model, before, slice, part, tell);
-    return { frames, state, endsStep: !part.isSuspended, work: part.work };
+    const { frames, state } = executePart(model, before, slice, part, tell);
+    return { frames, state, endsCommand: !part.isSuspended, work: part.work };
   }
   const part = new Part<State>(null, Infinity);
-  const endsStep = to === null;
-  const clock: Command = endsStep
+  const endsCommand = to === null;
+  const clock: Command = endsCommand
     ? { ...command, ms: command.ms - from }
     : { type: 'advanceClock', ms: to - from, live: true };
-  const { frames, state } = takePart(model, before, { step, command: clock }, part, tell);
+  const { frames, state } = executePart(
+    model,
+    before,
+    { commandNumber, command: clock },
+    part,
+    tell,
+  );
   const { work, handled } = part;
   const event = frames.at(-1)?.event;
-  if (event?.type !== 'ClockAdvanced') return { frames, state, endsStep, work };
-  // Only the end of the whole step has a frame that says where the clock stopped.
+  if (event?.type !== 'ClockAdvanced') return { frames, state, endsCommand, work };
+  // Only the end of the whole command has a frame that says where the clock stopped.
   const closing = { event: { ...event, fromMs: event.fromMs - from }, state, handled };
   return {
-    frames: endsStep ? frames.with(-1, closing) : frames.slice(0, -1),
+    frames: endsCommand ? frames.with(-1, closing) : frames.slice(0, -1),
     state,
-    endsStep,
+    endsCommand,
     work,
   };
 }
 
-class Part<State> implements StepPart<State> {
+class Part<State> implements CommandPart<State> {
   isSuspended = false;
   work = 0;
   handled = 0;

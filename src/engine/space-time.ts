@@ -1,5 +1,5 @@
 import type { EventType } from '#core/event';
-import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, LeaderEpoch, Ms, Offset, CommandNumber } from '#core/ids';
 import type { BrokerView, PartitionView } from '#core/view';
 import { journeysIn } from './journeys';
 import type { Journey } from './journey';
@@ -34,7 +34,7 @@ export interface SpaceTime {
 /** One frame. */
 export interface SpaceTimeRow {
   readonly frame: FrameIndex;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly nowMs: Ms;
   readonly kind: EventType;
   readonly sentence: string;
@@ -86,17 +86,17 @@ export function spaceTimeOf(
     before: from === 0 || first === undefined ? null : rowOf(track, first),
     rows: shown.map((frame) => rowOf(track, frame)),
     journeys: track.rows.capabilities.network ? journeysIn(track, { from, to }, frames) : [],
-    promises: produceSpans(shown, track.stepStarts),
+    promises: produceSpans(shown, track.commandStarts),
   };
 }
 
 function rowOf(track: TrackHandle, frame: Frame): SpaceTimeRow {
-  const { index, step, event, before, after } = frame;
+  const { index, commandNumber, event, before, after } = frame;
   const { view } = after;
   const { leader, leaderEpoch, partitionEpoch, isr, highWatermark } = view.partition;
   return {
     frame: index,
-    step,
+    commandNumber,
     nowMs: view.nowMs,
     kind: event.type,
     sentence: track.sentenceOf(event, before.view, view),

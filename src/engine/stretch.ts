@@ -14,9 +14,9 @@ export const NEWS_MS = 1_000;
 
 /** The frames of a command up to this one. Live play has no end to sum up, so only its last moment counts. */
 export function stretchTo(track: TrackHandle, frame: FrameIndex): Stretch {
-  const step = track.stepOf(frame);
-  const [from, to] = [track.stepStarts[step] ?? 0, frame + 1];
-  if (!isLive(track.commands[step - 1])) return { from, to };
+  const commandNumber = track.commandNumberOf(frame);
+  const [from, to] = [track.commandStarts[commandNumber] ?? 0, frame + 1];
+  if (!isLive(track.commands[commandNumber - 1])) return { from, to };
   const { nowMs } = track.rows;
   const sinceMs = (nowMs[frame] ?? 0) - NEWS_MS;
   return { from: firstIndex(from, frame, (at) => (nowMs[at] ?? 0) >= sinceMs), to };

@@ -25,9 +25,9 @@ export interface TimelineModel<State, Config = ClusterConfig, Past extends Histo
   whyNotOf(state: State, selection: Selection): WhyNot | null;
   /** What keeps an aim from being reached; null if nothing does. It needs the `network` capability. */
   whyNot?(state: State, aim: Aim): WhyNot | null;
-  /** Only without the `network` capability: the messages that the frames of one step stand for. */
+  /** Only without the `network` capability: the messages that the frames of one command stand for. */
   readonly impliedMessages?: (
-    step: readonly Frame[],
+    frames: readonly Frame[],
     command: Command | undefined,
   ) => readonly ImpliedMessage[];
 }

@@ -7,12 +7,13 @@ import { miniKafka } from '#models/minikafka/model';
 import { MINIKAFKA_LOAD } from '#bench/long-run';
 import { kafka } from '#models/kafka/model';
 import { IS_FULL } from '#testing/sweep';
-import { appendStep, createTrack, framesBetween } from './track';
+import { appendCommand, createTrack, framesBetween } from './track';
 import { openTrackOf, type TrackHandle } from './track-handle';
 
-function run(steps: number): TrackHandle {
+function run(commandCount: number): TrackHandle {
   const track = openTrackOf(miniKafka, MINIKAFKA_LOAD.config);
-  for (let index = 0; index < steps; index += 1) track.perform(MINIKAFKA_LOAD.command(index));
+  for (let index = 0; index < commandCount; index += 1)
+    track.perform(MINIKAFKA_LOAD.command(index));
   return track;
 }
 
@@ -31,7 +32,7 @@ describe('a track handle', () => {
     expect(track.frames({ from: -5, to: 2 })).toHaveLength(2);
   });
 
-  test('sees the frames of a step that was just performed', () => {
+  test('sees the frames of a command that was just performed', () => {
     const track = run(3);
     allFrames(track);
     track.perform({ type: 'advanceClock', ms: 1 });
@@ -39,16 +40,16 @@ describe('a track handle', () => {
   });
 
   test.each([0, 1, 15, 16, 17, ...(IS_FULL ? [128, 149, 150] : [])])(
-    'cut after step %i is the run that ended there',
-    (step) => {
-      const cut = run(150).upTo(step);
-      const short = run(step);
+    'cut after command %i is the run that ended there',
+    (commandNumber) => {
+      const cut = run(150).upTo(commandNumber);
+      const short = run(commandNumber);
       expect(cut.rows).toEqual(short.rows);
       expect(cut.breaks).toEqual(short.breaks);
       expect(cut.end).toEqual(short.end);
       expect(cut.commands).toEqual(short.commands);
-      cut.perform(MINIKAFKA_LOAD.command(step));
-      short.perform(MINIKAFKA_LOAD.command(step));
+      cut.perform(MINIKAFKA_LOAD.command(commandNumber));
+      short.perform(MINIKAFKA_LOAD.command(commandNumber));
       expect(allFrames(cut)).toEqual(allFrames(short));
     },
   );
@@ -61,13 +62,16 @@ describe('a track handle', () => {
     expect(track.commands).toHaveLength(10);
   });
 
-  test.each([5, 16, 17, 40])('a branch at step %i gets no frame of the other future', (step) => {
-    const track = run(40);
-    allFrames(track);
-    const [branch, fresh] = [track.upTo(step), run(step)];
-    for (const each of [branch, fresh]) each.perform({ type: 'advanceClock', ms: 7 });
-    expect(allFrames(branch)).toEqual(allFrames(fresh));
-  });
+  test.each([5, 16, 17, 40])(
+    'a branch at command %i gets no frame of the other future',
+    (command) => {
+      const track = run(40);
+      allFrames(track);
+      const [branch, fresh] = [track.upTo(commandNumber), run(commandNumber)];
+      for (const each of [branch, fresh]) each.perform({ type: 'advanceClock', ms: 7 });
+      expect(allFrames(branch)).toEqual(allFrames(fresh));
+    },
+  );
 
   test('shows what a command would do without doing it', () => {
     const track = run(5);
@@ -102,7 +106,7 @@ describe('a track handle', () => {
     expect(track.commands).toHaveLength(1);
     isBroken = false;
     track.perform(MINIKAFKA_LOAD.command(1));
-    expect(track.stepOf(track.frameCount - 1)).toBe(2);
+    expect(track.commandNumberOf(track.frameCount - 1)).toBe(2);
   });
 
   test('keeps what travelled in a block, and follows a last block that grows', async () => {
@@ -121,7 +125,7 @@ describe('a track handle', () => {
     expect(grown.slice(0, first.length)).toEqual(first);
   });
 
-  describe('with steps that run until the cluster has settled', () => {
+  describe('with commands that run until the cluster has settled', () => {
     const brokers = [1, 2, 3];
     const config = { ...MINIKAFKA_LOAD.config, brokers, kafka: kafkaDefaults(brokers) };
     const settle: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };
@@ -129,11 +133,11 @@ describe('a track handle', () => {
 
     function replayed(commands: readonly Command[]) {
       const track = createTrack(kafka, config);
-      for (const command of commands) appendStep(track, kafka, command);
+      for (const command of commands) appendCommand(track, kafka, command);
       return framesBetween(track, kafka, { from: 0, to: Infinity });
     }
 
-    test('gives the frames of a replay without running those steps again', () => {
+    test('gives the frames of a replay without running those commands again', () => {
       const decide = vi.fn(kafka.decide.bind(kafka));
       const track = openTrackOf({ ...kafka, decide }, config);
       for (const command of [crash(1), settle, crash(2), settle]) track.perform(command);
@@ -143,7 +147,7 @@ describe('a track handle', () => {
       expect(() => track.frame(track.frameCount)).toThrow(RangeError);
     });
 
-    test('gives a branch and a replaced step their own frames', () => {
+    test('gives a branch and a replaced command their own frames', () => {
       const track = openTrackOf(kafka, config);
       for (const command of [crash(1), settle]) track.perform(command);
       const branch = track.upTo(1);

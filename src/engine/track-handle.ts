@@ -2,7 +2,7 @@ import { isLive, type Command } from '#core/command';
 import { firstIndex } from '#core/first-index';
 import type { SimulationEvent } from '#core/event';
 import type { ImpliedMessage } from '#core/flight';
-import type { BrokerId, FrameIndex, Ms, Offset, PartitionIndex, StepNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, Ms, Offset, PartitionIndex, CommandNumber } from '#core/ids';
 import type { Invariant, Situation } from '#core/invariant';
 import type { ClusterConfig, EventGroup, Explanation, Selection } from '#core/model';
 import type { ClusterView } from '#core/view';
@@ -23,10 +23,10 @@ import {
   framesOfBlock,
   isSplit,
   lastFrameOf,
-  replaceClockStep,
+  replaceClockCommand,
   sizesAhead,
   statesAround,
-  stepOf,
+  commandNumberOf,
   trackUpTo,
   type SizeAhead,
   type Track,
@@ -34,7 +34,7 @@ import {
 import type { Frame } from './frame';
 import type { Traffic } from './traffic';
 import type { Explainer, MessageExplainer, TimelineModel } from './timeline-model';
-import { previewSteps, type PreviewedEvent } from './preview';
+import { previewCommands, type PreviewedEvent } from './preview';
 import type { EventSubject } from './meaning';
 
 /** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
@@ -43,9 +43,9 @@ export interface TrackHandle {
   readonly modelTitle: string;
   readonly invariants: readonly Pick<Invariant, 'id' | 'statement' | 'source' | 'isAboutLoss'>[];
   readonly config: ClusterConfig;
-  /** Commands of step 1, 2, 3... */
+  /** Commands 1, 2, 3... */
   readonly commands: readonly Command[];
-  readonly stepStarts: readonly FrameIndex[];
+  readonly commandStarts: readonly FrameIndex[];
   readonly rows: Rows;
   readonly breaks: readonly Violation[];
   /** Of the whole run, also in a handle that shows one partition. */
@@ -55,8 +55,8 @@ export interface TrackHandle {
   readonly work: number;
   /** What stands after the last frame. */
   readonly end: Situation;
-  stepOf(frame: FrameIndex): StepNumber;
-  lastFrameOf(step: StepNumber): FrameIndex;
+  commandNumberOf(frame: FrameIndex): CommandNumber;
+  lastFrameOf(commandNumber: CommandNumber): FrameIndex;
   /** Frames with `from` <= index < `to`, clamped to the track. */
   frames(range: { from: FrameIndex; to: FrameIndex }): readonly Frame[];
   /** What happened to messages in the blocks of frames `from` (inclusive) to `to` (exclusive), clamped to the track. */
@@ -68,16 +68,16 @@ export interface TrackHandle {
   /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
   perform(command: Command): void;
   /**
-   * Like `perform`, but yields after each slice with the cluster time of the step that has passed. Until it is done, only
-   * `frameCount` and `work` may be read. Leaving it early removes the step again. `onFrame` gets each new frame, which
+   * Like `perform`, but yields after each slice with the cluster time of the command that has passed. Until it is done, only
+   * `frameCount` and `work` may be read. Leaving it early removes the command again. `onFrame` gets each new frame, which
    * costs less than asking for it afterwards.
    */
   performing(command: Command, onFrame?: (frame: Frame) => void): Iterable<Ms>;
   /** While `performing` runs the first of these commands: the run's size after each further slice of all of them. */
   sizesAhead(commands: readonly Command[]): Iterable<SizeAhead>;
-  /** Whether a step is so long that it was run in slices. */
-  isSplit(step: StepNumber): boolean;
-  /** Makes the last step, which must be live or split, longer or shorter. Costs the difference, not the whole step. */
+  /** Whether a command is so long that it was run in slices. */
+  isSplit(commandNumber: CommandNumber): boolean;
+  /** Makes the last command, which must be live or split, longer or shorter. Costs the difference, not the whole command. */
   replaceClock(command: Command): void;
   /** The explainer must be that of the track's model. */
   explainedBy(explainer: Explainer<unknown>): TrackExplainer;
@@ -96,12 +96,12 @@ export interface TrackHandle {
   lowestLogEnd(broker: BrokerId, from: FrameIndex): Offset;
   /** The newest frame up to this one at which each metric changed, in the order of `listMetrics`; null: none did. */
   lastChanges(frame: FrameIndex): readonly (FrameIndex | null)[];
-  /** What commands would do after `step`, one after the other, on a copy. A very long preview ends early. */
-  preview(step: StepNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
-  /** The first part of the track, up to and including `step`, as a track of its own. */
-  upTo(step: StepNumber): TrackHandle;
+  /** What commands would do after `commandNumber`, one after the other, on a copy. A very long preview ends early. */
+  preview(commandNumber: CommandNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
+  /** The first part of the track, up to and including `commandNumber`, as a track of its own. */
+  upTo(commandNumber: CommandNumber): TrackHandle;
   /** The same for a replay that is never shown. Its further frames record no violations and no changes of metrics. */
-  scratchFrom(step: StepNumber): TrackHandle;
+  scratchFrom(commandNumber: CommandNumber): TrackHandle;
   /** The names of the partitions, by index; empty in a run with one. */
   readonly partitionNames: readonly string[];
   /** The one of several partitions that this handle shows; null if it shows the whole run. */
@@ -136,7 +136,7 @@ function handleOf<State>(
 ): TrackHandle {
   const { brokers } = track.rows;
   let asked = { from: 0, states: [] as readonly State[] };
-  // Consecutive frames ask about the same step.
+  // Consecutive frames ask about the same command.
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
@@ -171,9 +171,13 @@ function handleOf<State>(
     } satisfies Partial<TrackHandle>;
   }
 
-  function preview(step: StepNumber, commands: readonly Command[], partition?: PartitionIndex) {
-    const state = stateAfter(lastFrameOf(track, step));
-    return previewSteps(model, state, { after: step, commands, partition });
+  function preview(
+    commandNumber: CommandNumber,
+    commands: readonly Command[],
+    partition?: PartitionIndex,
+  ) {
+    const state = stateAfter(lastFrameOf(track, commandNumber));
+    return previewCommands(model, state, { after: commandNumber, commands, partition });
   }
 
   function partitionHandle(partition: PartitionIndex): TrackHandle {
@@ -214,15 +218,23 @@ function handleOf<State>(
       lowestLogEnd: (broker, from) =>
         lowestLogEnd(own, brokers.indexOf(broker), rowsBefore(own, from + 1) - 1),
       lastChanges: (frame) => lastChanges(own.metricChanges, frame),
-      preview: (step, ...commands) => preview(step, commands, partition),
-      upTo: (step) => whole.upTo(step).inPartition(partition),
-      scratchFrom: (step) => whole.scratchFrom(step).inPartition(partition),
+      preview: (commandNumber, ...commands) => preview(commandNumber, commands, partition),
+      upTo: (commandNumber) => whole.upTo(commandNumber).inPartition(partition),
+      scratchFrom: (commandNumber) => whole.scratchFrom(commandNumber).inPartition(partition),
     };
   }
 
-  function causeOf({ index, step, event }: Frame, partition: PartitionIndex): FrameIndex | null {
-    const startOfStep = (of: StepNumber) => track.stepStarts[of];
-    const effect = { index, event, stepStart: startOfStep(step) ?? 0, startOfStep };
+  function causeOf(
+    { index, commandNumber, event }: Frame,
+    partition: PartitionIndex,
+  ): FrameIndex | null {
+    const startOfCommand = (of: CommandNumber) => track.commandStarts[of];
+    const effect = {
+      index,
+      event,
+      commandStart: startOfCommand(commandNumber) ?? 0,
+      startOfCommand,
+    };
     const own = track.partitions[partition];
     return own === undefined
       ? model.causeOf(track.rows, effect)
@@ -235,7 +247,7 @@ function handleOf<State>(
     invariants: model.invariants,
     config: track.config,
     commands: track.commands,
-    stepStarts: track.stepStarts,
+    commandStarts: track.commandStarts,
     rows: track.rows,
     breaks: track.breaks,
     story: track.story,
@@ -248,8 +260,8 @@ function handleOf<State>(
     get end() {
       return { view: track.head.view, history: track.head.history };
     },
-    stepOf: (frame) => stepOf(track, frame),
-    lastFrameOf: (step) => lastFrameOf(track, step),
+    commandNumberOf: (frame) => commandNumberOf(track, frame),
+    lastFrameOf: (commandNumber) => lastFrameOf(track, commandNumber),
     frames: (range) => cache.between(range),
     traffic: (range) => cache.traffic(range),
     impliedMessages(frame) {
@@ -260,7 +272,7 @@ function handleOf<State>(
           messages:
             model.impliedMessages?.(
               cache.between(range),
-              track.commands[stepOf(track, frame) - 1],
+              track.commands[commandNumberOf(track, frame) - 1],
             ) ?? [],
         };
       }
@@ -272,11 +284,11 @@ function handleOf<State>(
     },
     performing: (command, onFrame) => cache.appending(command, onFrame),
     sizesAhead: (commands) => sizesAhead(track, model, commands),
-    isSplit: (step) => isSplit(track, step),
+    isSplit: (commandNumber) => isSplit(track, commandNumber),
     replaceClock(command) {
       const blocks = track.checkpoints.length;
       try {
-        replaceClockStep(track, model, command);
+        replaceClockCommand(track, model, command);
       } finally {
         const block = Math.min(blocks - 1, blockOf(track, frameCount(track) - 1));
         cache.forgetFrom(block);
@@ -297,15 +309,15 @@ function handleOf<State>(
     lowestLogEnd: (broker, from) => lowestLogEnd(track.rows, brokers.indexOf(broker), from),
     lastChanges: (frame) =>
       lastChanges(track.partitions[0]?.metricChanges ?? track.metricChanges, frame),
-    preview: (step, ...commands) => preview(step, commands),
-    upTo(step) {
-      const copy = trackUpTo(track, model, step);
+    preview: (commandNumber, ...commands) => preview(commandNumber, commands),
+    upTo(commandNumber) {
+      const copy = trackUpTo(track, model, commandNumber);
       return handleOf(model, copy, cache.forCopy(copy));
     },
-    scratchFrom(step) {
+    scratchFrom(commandNumber) {
       const metrics = { ...model.metrics, compare: () => undefined };
       const lean = { ...model, invariants: [], metrics };
-      const copy = trackUpTo(track, lean, step);
+      const copy = trackUpTo(track, lean, commandNumber);
       return handleOf(lean, copy, new FrameCache(copy, lean));
     },
     partitionNames,
@@ -320,14 +332,17 @@ function handleOf<State>(
   return whole;
 }
 
-/** The frames of a frame's step; in a live step, only those at the same cluster time. `to` is exclusive. */
+/** The frames of a frame's command; in a live command, only those at the same cluster time. `to` is exclusive. */
 function simultaneousWith<State>(
   track: Track<State>,
   frame: FrameIndex,
 ): { from: FrameIndex; to: FrameIndex } {
-  const step = stepOf(track, frame);
-  const [from, to] = [track.stepStarts[step] ?? 0, lastFrameOf(track, step) + 1];
-  if (!isLive(track.commands[step - 1])) return { from, to };
+  const commandNumber = commandNumberOf(track, frame);
+  const [from, to] = [
+    track.commandStarts[commandNumber] ?? 0,
+    lastFrameOf(track, commandNumber) + 1,
+  ];
+  if (!isLive(track.commands[commandNumber - 1])) return { from, to };
   const timeOf = (index: FrameIndex): number => track.rows.nowMs[index] ?? 0;
   return {
     from: firstIndex(from, frame, (index) => timeOf(index) >= timeOf(frame)),

@@ -3,33 +3,33 @@ import { describe, expect, it } from 'vitest';
 import { defined } from '#core/testing/defined';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { miniKafka } from '#models/minikafka/model';
 import type { MiniKafkaState } from '#models/minikafka/state';
 import { anyRun } from '#models/minikafka/testing/arbitrary';
 import { assertLogs, assertWellFormed } from '#models/minikafka/well-formed';
 import { scriptedModel, type ScriptedFrame } from './testing/scripted';
 import {
-  appendStep,
-  CHECKPOINT_STEPS,
+  appendCommand,
+  CHECKPOINT_COMMANDS,
   createTrack,
   frameAt,
   frameCount,
   framesBetween,
   lastFrameOf,
   statesAround,
-  stepOf,
+  commandNumberOf,
   trackUpTo,
   type Track,
 } from './track';
 import type { Frame } from './frame';
 
 /** Longer than two checkpoints, so that frames are replayed from one. */
-const LONG = 2 * CHECKPOINT_STEPS + 20;
+const LONG = 2 * CHECKPOINT_COMMANDS + 20;
 
 function play(config: ClusterConfig, commands: readonly Command[]): Track<MiniKafkaState> {
   const track = createTrack(miniKafka, config);
-  for (const command of commands) appendStep(track, miniKafka, command);
+  for (const command of commands) appendCommand(track, miniKafka, command);
   return track;
 }
 
@@ -37,7 +37,7 @@ function allFrames(track: Track<MiniKafkaState>): readonly Frame[] {
   return framesBetween(track, miniKafka, { from: 0, to: frameCount(track) });
 }
 
-/** The same run made step by step, without track, checkpoint or replay. */
+/** The same run made command by command, without track, checkpoint or replay. */
 function framesByHand(config: ClusterConfig, commands: readonly Command[]): readonly Frame[] {
   let state = miniKafka.create(config);
   let situation = {
@@ -45,8 +45,8 @@ function framesByHand(config: ClusterConfig, commands: readonly Command[]): read
     history: miniKafka.history.start(miniKafka.view(state)),
   };
   const frames: Frame[] = [];
-  for (const [step, command] of [null, ...commands].entries()) {
-    for (const made of takeStep(miniKafka, state, step, command)) {
+  for (const [commandNumber, command] of [null, ...commands].entries()) {
+    for (const made of executeCommand(miniKafka, state, commandNumber, command)) {
       state = made.state;
       const view = miniKafka.view(state);
       const history = miniKafka.history.observe(
@@ -56,7 +56,13 @@ function framesByHand(config: ClusterConfig, commands: readonly Command[]): read
         view,
       );
       const after = { view, history };
-      frames.push({ index: frames.length, step, event: made.event, before: situation, after });
+      frames.push({
+        index: frames.length,
+        commandNumber,
+        event: made.event,
+        before: situation,
+        after,
+      });
       situation = after;
     }
   }
@@ -64,12 +70,12 @@ function framesByHand(config: ClusterConfig, commands: readonly Command[]): read
 }
 
 describe('a track of any run', () => {
-  it('has a well-formed state and logs without gaps after every step', () => {
+  it('has a well-formed state and logs without gaps after every command', () => {
     fc.assert(
       fc.property(anyRun(80), ({ config, commands }) => {
         const track = createTrack(miniKafka, config);
         for (const command of commands) {
-          appendStep(track, miniKafka, command);
+          appendCommand(track, miniKafka, command);
           assertWellFormed(track.head.state);
           assertLogs(track.head.state);
         }
@@ -109,8 +115,8 @@ describe('a track of any run', () => {
         const original = play(config, commands.slice(0, at));
         const clone = structuredClone(original);
         for (const command of commands.slice(at)) {
-          appendStep(original, miniKafka, command);
-          appendStep(clone, miniKafka, command);
+          appendCommand(original, miniKafka, command);
+          appendCommand(clone, miniKafka, command);
         }
         expect(clone).toEqual(original);
         expect(allFrames(clone)).toEqual(allFrames(original));
@@ -119,26 +125,27 @@ describe('a track of any run', () => {
     );
   });
 
-  it('can be cut after any step and is then the run of the first commands', () => {
+  it('can be cut after any command and is then the run of the first commands', () => {
     fc.assert(
       fc.property(anyRun(LONG), fc.nat(), ({ config, commands }, cut) => {
-        const step = cut % (commands.length + 1);
-        const part = trackUpTo(play(config, commands), miniKafka, step);
-        expect(part).toEqual(play(config, commands.slice(0, step)));
+        const commandNumber = cut % (commands.length + 1);
+        const part = trackUpTo(play(config, commands), miniKafka, commandNumber);
+        expect(part).toEqual(play(config, commands.slice(0, commandNumber)));
       }),
       { numRuns: 15 },
     );
   });
 
-  it('assigns every frame to its step and knows the state after it', () => {
+  it('assigns every frame to its command and knows the state after it', () => {
     fc.assert(
       fc.property(anyRun(LONG), ({ config, commands }) => {
         const track = play(config, commands);
         const made = framesByHand(config, commands);
-        for (const { index, step } of made) expect(stepOf(track, index)).toBe(step);
-        for (let step = 0; step <= commands.length; step += 1) {
-          expect(made.findLast((frame) => frame.step === step)?.index).toBe(
-            lastFrameOf(track, step),
+        for (const { index, commandNumber } of made)
+          expect(commandNumberOf(track, index)).toBe(commandNumber);
+        for (let commandNumber = 0; commandNumber <= commands.length; commandNumber += 1) {
+          expect(made.findLast((frame) => frame.commandNumber === commandNumber)?.index).toBe(
+            lastFrameOf(track, commandNumber),
           );
         }
         const middle = made[made.length >> 1];
@@ -164,11 +171,11 @@ describe('a track', () => {
     startMs: 0,
   };
 
-  it('has the opening as step 0', () => {
+  it('has the opening as command 0', () => {
     const track = createTrack(miniKafka, config);
     expect(frameCount(track)).toBe(1);
     expect(frameAt(track, miniKafka, 0)).toMatchObject({
-      step: 0,
+      commandNumber: 0,
       event: { type: 'ClusterOpened' },
     });
   });
@@ -189,21 +196,21 @@ describe('a track', () => {
     const track = play(config, [{ type: 'refreshIsr' }]);
     const before = structuredClone(track);
     expect(() => {
-      appendStep(track, broken, { type: 'fetchFollowers' });
+      appendCommand(track, broken, { type: 'fetchFollowers' });
     }).toThrow('our bug');
     expect(track).toEqual(before);
   });
 });
 
 describe('the checkpoints of a track', () => {
-  it('stand before a step when 64 frames or 16 steps were made since the last', () => {
+  it('stand before a command when 64 frames or 16 commands were made since the last', () => {
     const picture = { logs: { 1: '' } };
-    const step = (frames: number) =>
+    const framesOf = (frames: number) =>
       Array.from({ length: frames }, (): ScriptedFrame => [
         { type: 'ClockAdvanced', fromMs: 0, toMs: 1 },
         picture,
       ]);
-    const script = [1, 62, 1, 500, 1, ...Array.from({ length: 30 }, () => 1)].map(step);
+    const script = [1, 62, 1, 500, 1, ...Array.from({ length: 30 }, () => 1)].map(framesOf);
     const model = scriptedModel(picture, script);
     const track = createTrack(model, {
       brokers: [1],
@@ -213,7 +220,8 @@ describe('the checkpoints of a track', () => {
       replicaFetchMaxBytes: 1,
       startMs: 0,
     });
-    for (let at = 1; at < script.length; at += 1) appendStep(track, model, { type: 'refreshIsr' });
-    expect(track.checkpoints.map((checkpoint) => checkpoint.step)).toEqual([0, 3, 4, 20]);
+    for (let at = 1; at < script.length; at += 1)
+      appendCommand(track, model, { type: 'refreshIsr' });
+    expect(track.checkpoints.map((checkpoint) => checkpoint.commandNumber)).toEqual([0, 3, 4, 20]);
   });
 });

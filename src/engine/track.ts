@@ -1,5 +1,5 @@
 import { isLive, type Command, isWait } from '#core/command';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import type { Frame } from './frame';
 import { lastUpTo } from './last-up-to';
@@ -26,50 +26,50 @@ import { finish } from './finish';
 /**
  * One model's run: configuration, commands and what is needed to show any frame of it. Frames are not kept but
  * replayed from the nearest checkpoint, so a long run stays small. Plain data (structuredClone changes nothing);
- * `appendingStep` and `replaceClockStep` are its only writers, and change only its end.
+ * `appendingCommand` and `replaceClockCommand` are its only writers, and change only its end.
  */
 export interface Track<State> extends Recorded {
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Command of step 1, 2, 3...; step 0 is the opening. */
+  /** Commands 1, 2, 3...; command 0 is the opening. */
   readonly commands: Command[];
-  /** First frame of each step, from step 0. */
-  readonly stepStarts: FrameIndex[];
-  /** What stood before some of the steps, the first included; see {@link CHECKPOINT_STEPS}. */
-  readonly checkpoints: StepCheckpoint<State>[];
+  /** First frame of each command, from command 0. */
+  readonly commandStarts: FrameIndex[];
+  /** What stood before some of the commands, the first included; see {@link CHECKPOINT_COMMANDS}. */
+  readonly checkpoints: CommandCheckpoint<State>[];
   head: Checkpoint<State>;
 }
 
-/** A checkpoint before a step, or inside a long one. Its view and history are those of the frame before it. */
-interface StepCheckpoint<State> extends Checkpoint<State> {
-  readonly step: StepNumber;
-  /** The state before that step; null if the checkpoint is before it too. */
+/** A checkpoint before a command, or inside a long one. Its view and history are those of the frame before it. */
+interface CommandCheckpoint<State> extends Checkpoint<State> {
+  readonly commandNumber: CommandNumber;
+  /** The state before that command; null if the checkpoint is before it too. */
   readonly start: State | null;
-  /** The position in that step, as a {@link Slice} counts it. */
+  /** The position in that command, as a {@link Slice} counts it. */
   readonly position: number;
-  /** The cluster time of that step that has passed. */
+  /** The cluster time of that command that has passed. */
   readonly passedMs: Ms;
   /** The first frame after it. */
   readonly frame: FrameIndex;
 }
 
 /**
- * A checkpoint is kept before a step when this many steps, or {@link CHECKPOINT_FRAMES} frames, were made since the last
+ * A checkpoint is kept before a command when this many commands, or {@link CHECKPOINT_FRAMES} frames, were made since the last
  * one. A frame therefore costs at most this many slices to replay. A checkpoint holds every partition, so with several
  * both numbers are that many times larger.
  */
-export const CHECKPOINT_STEPS = 16;
+export const CHECKPOINT_COMMANDS = 16;
 const CHECKPOINT_FRAMES = 64;
-/** A live step runs in slices of this much cluster time. A checkpoint can be between any two. */
+/** A live command runs in slices of this much cluster time. A checkpoint can be between any two. */
 const SLICE_MS = 100;
-/** Any other step runs in slices of this many messages and timers, with a checkpoint between any two. */
+/** Any other command runs in slices of this many messages and timers, with a checkpoint between any two. */
 const SLICE_WORK = 1_000;
 /** An idle cluster makes no frames, but its background traffic takes time to replay. */
 const CHECKPOINT_MS = 10_000;
 /** So does looking ahead to see whether it has settled. This many messages and timers are worth a checkpoint. */
 const CHECKPOINT_WORK = 1_000;
 
-/** A new track whose cluster was just opened (step 0). Throws InputError for a configuration the model refuses. */
+/** A new track whose cluster was just opened (command 0). Throws InputError for a configuration the model refuses. */
 export function createTrack<State>(
   model: TimelineModel<State>,
   config: ClusterConfig,
@@ -80,7 +80,7 @@ export function createTrack<State>(
     modelId: model.id,
     config,
     commands: [],
-    stepStarts: [],
+    commandStarts: [],
     checkpoints: [],
     rows: emptyRows(view),
     metricChanges: noChanges(model.metrics, view.brokers.length),
@@ -89,27 +89,27 @@ export function createTrack<State>(
     story: [],
     head,
   };
-  appendStep(track, model, null);
+  appendCommand(track, model, null);
   return track;
 }
 
 /** Runs one more command at the end of the track. Throws when the model breaks its own shape: our bug. */
-export function appendStep<State>(
+export function appendCommand<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
 ): void {
-  finish(appendingStep(track, model, command));
+  finish(appendingCommand(track, model, command));
 }
 
 type FrameListener<State> = (frame: ObservedFrame<State>) => void;
 
 /**
- * Like {@link appendStep}, but yields after each slice with the cluster time of the step that has passed. Until it is
- * done, only the size of the track may be read. Leaving it early removes the step again. `onFrame` gets each frame
+ * Like {@link appendCommand}, but yields after each slice with the cluster time of the command that has passed. Until it is
+ * done, only the size of the track may be read. Leaving it early removes the command again. `onFrame` gets each frame
  * when it has been recorded.
  */
-export function* appendingStep<State>(
+export function* appendingCommand<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
@@ -117,7 +117,10 @@ export function* appendingStep<State>(
 ): Generator<Ms, void> {
   const { checkpoints } = track;
   const { length } = checkpoints;
-  const base = checkpointAt(track, { step: track.stepStarts.length, ...BEFORE_STEP });
+  const base = checkpointAt(track, {
+    commandNumber: track.commandStarts.length,
+    ...BEFORE_COMMAND,
+  });
   checkpoints.push(base);
   let isDone = false;
   try {
@@ -129,10 +132,10 @@ export function* appendingStep<State>(
       checkpoints.length = length;
     }
   }
-  // A live or split step keeps its checkpoint, so that it can be shortened without replaying the steps before it.
+  // A live or split command keeps its checkpoint, so that it can be shortened without replaying the commands before it.
   const isWhole = !isLive(command) && checkpoints.length === length + 1;
   if (isWhole && !needsCheckpoint(checkpoints[length - 1], base)) checkpoints.pop();
-  track.stepStarts.push(base.frame);
+  track.commandStarts.push(base.frame);
   if (command !== null) track.commands.push(command);
 }
 
@@ -144,7 +147,7 @@ export interface SizeAhead {
 }
 
 /**
- * While {@link appendingStep} runs the first of these commands, yields the track's size after each further slice of all
+ * While {@link appendingCommand} runs the first of these commands, yields the track's size after each further slice of all
  * of them. It runs the rules alone, which is faster than recording the frames.
  */
 export function* sizesAhead<State>(
@@ -153,14 +156,14 @@ export function* sizesAhead<State>(
   commands: readonly Command[],
 ): Generator<SizeAhead, void> {
   const base = track.checkpoints.at(-1);
-  if (base?.step !== track.stepStarts.length) return;
+  if (base?.commandNumber !== track.commandStarts.length) return;
   let { state, frame: frameCount, work } = base;
   for (const [index, command] of commands.entries()) {
     const start = (index === 0 ? base.start : null) ?? state;
     for (let from: number | null = index === 0 ? base.position : 0; from !== null;) {
       const to = sliceEnd(command, from);
       const slice: Slice<State> = {
-        step: base.step + index,
+        commandNumber: base.commandNumber + index,
         command,
         start: from === 0 ? null : start,
         from,
@@ -171,58 +174,70 @@ export function* sizesAhead<State>(
       frameCount += result.frames.length;
       work += result.work;
       yield { index, frameCount, work };
-      from = result.endsStep ? null : to;
+      from = result.endsCommand ? null : to;
     }
   }
 }
 
-/** Where the slice that begins at a position of a step ends at the latest; null for the end of a live step. */
+/** Where the slice that begins at a position of a command ends at the latest; null for the end of a live command. */
 function sliceEnd(command: Command | null, from: number): number | null {
   if (!isLive(command)) return from + SLICE_WORK;
   return from + SLICE_MS < command.ms ? from + SLICE_MS : null;
 }
 
-const BEFORE_STEP = { start: null, position: 0, passedMs: 0 };
+const BEFORE_COMMAND = { start: null, position: 0, passedMs: 0 };
 
 function checkpointAt<State>(
   track: Track<State>,
-  place: Pick<StepCheckpoint<State>, 'step' | 'start' | 'position' | 'passedMs'>,
-): StepCheckpoint<State> {
+  place: Pick<CommandCheckpoint<State>, 'commandNumber' | 'start' | 'position' | 'passedMs'>,
+): CommandCheckpoint<State> {
   const { state, view, history, work, partitions } = track.head;
-  const { step, start, position, passedMs } = place;
+  const { commandNumber, start, position, passedMs } = place;
   const frame = frameCount(track);
-  return { state, view, history, work, partitions, step, start, position, passedMs, frame };
+  return {
+    state,
+    view,
+    history,
+    work,
+    partitions,
+    commandNumber,
+    start,
+    position,
+    passedMs,
+    frame,
+  };
 }
 
-/** Whether a step has checkpoints inside it. */
-export function isSplit<State>(track: Track<State>, step: StepNumber): boolean {
-  const last = track.checkpoints[blockOf(track, lastFrameOf(track, step))];
-  return last?.step === step && last.position > 0;
+/** Whether a command has checkpoints inside it. */
+export function isSplit<State>(track: Track<State>, commandNumber: CommandNumber): boolean {
+  const last = track.checkpoints[blockOf(track, lastFrameOf(track, commandNumber))];
+  return last?.commandNumber === commandNumber && last.position > 0;
 }
 
 /**
- * Replaces the last step by a run of the clock of another length: a live step by a live one, or a split step by an
+ * Replaces the last command by a run of the clock of another length: a live command by a live one, or a split command by an
  * ordinary one. Only what follows the last checkpoint that both have in common is run again. Throws like
- * {@link appendStep}, and then leaves the step as it was.
+ * {@link appendCommand}, and then leaves the command as it was.
  */
-export function replaceClockStep<State>(
+export function replaceClockCommand<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command,
 ): void {
-  const step = track.commands.length;
-  const old = track.commands[step - 1];
+  const commandNumber = track.commands.length;
+  const old = track.commands[commandNumber - 1];
   if (
     old === undefined ||
     command.type !== 'advanceClock' ||
     isLive(old) !== (command.live === true)
   ) {
-    throw new Error(`step ${step} cannot be replaced by ${JSON.stringify(command)}`);
+    throw new Error(`command ${commandNumber} cannot be replaced by ${JSON.stringify(command)}`);
   }
   const base = track.checkpoints.findLast(
     ({ position, passedMs }) => position === 0 || passedMs < command.ms,
   );
-  if (base?.step !== step) throw new Error(`step ${step} has no checkpoint`);
+  if (base?.commandNumber !== commandNumber)
+    throw new Error(`command ${commandNumber} has no checkpoint`);
   try {
     rewind(track, base);
     finish(runSlices(track, model, command, base));
@@ -231,11 +246,11 @@ export function replaceClockStep<State>(
     finish(runSlices(track, model, old, base));
     throw error;
   }
-  track.commands[step - 1] = command;
+  track.commands[commandNumber - 1] = command;
 }
 
 /** Drops all frames and checkpoints after a checkpoint. */
-function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
+function rewind<State>(track: Track<State>, base: CommandCheckpoint<State>): void {
   const { frame, state, view, history, work, partitions } = base;
   track.checkpoints.length = track.checkpoints.lastIndexOf(base) + 1;
   truncateRows(track.rows, frame);
@@ -247,28 +262,29 @@ function rewind<State>(track: Track<State>, base: StepCheckpoint<State>): void {
 }
 
 /**
- * The first part of a track, up to and including `step`, as a new track. Copies lists and replays at most
- * {@link CHECKPOINT_STEPS} steps, so a branch of a long run is cheap.
+ * The first part of a track, up to and including `commandNumber`, as a new track. Copies lists and replays at most
+ * {@link CHECKPOINT_COMMANDS} commands, so a branch of a long run is cheap.
  */
 export function trackUpTo<State>(
   track: Track<State>,
   model: TimelineModel<State>,
-  step: StepNumber,
+  commandNumber: CommandNumber,
 ): Track<State> {
-  const end = lastFrameOf(track, step);
+  const end = lastFrameOf(track, commandNumber);
   const block = blockOf(track, end);
   let { head } = track;
-  if (step < track.commands.length) {
+  if (commandNumber < track.commands.length) {
     head = track.checkpoints[block] ?? head;
     for (const slice of slicesOfBlock(track, block)) {
-      if (slice.step <= step) head = observeSlice(model, head, slice, { isRecording: true }).end;
+      if (slice.commandNumber <= commandNumber)
+        head = observeSlice(model, head, slice, { isRecording: true }).end;
     }
   }
   return {
     modelId: track.modelId,
     config: track.config,
-    commands: track.commands.slice(0, step),
-    stepStarts: track.stepStarts.slice(0, step + 1),
+    commands: track.commands.slice(0, commandNumber),
+    commandStarts: track.commandStarts.slice(0, commandNumber + 1),
     checkpoints: track.checkpoints.slice(0, block + 1),
     rows: rowsUpTo(track.rows, end + 1),
     metricChanges: changesUpTo(track.metricChanges, end + 1),
@@ -284,9 +300,9 @@ export function frameCount<State>(track: Track<State>): number {
   return track.rows.kinds.length;
 }
 
-/** Step that frame `index` belongs to. */
-export function stepOf<State>(track: Track<State>, index: FrameIndex): StepNumber {
-  return lastUpTo(track.stepStarts, index, (start) => start);
+/** Command that frame `index` belongs to. */
+export function commandNumberOf<State>(track: Track<State>, index: FrameIndex): CommandNumber {
+  return lastUpTo(track.commandStarts, index, (start) => start);
 }
 
 /** Index of the last checkpoint before a frame. A block is what lies between one checkpoint and the next. */
@@ -294,7 +310,7 @@ export function blockOf<State>(track: Track<State>, index: FrameIndex): number {
   return lastUpTo(track.checkpoints, index, ({ frame }) => frame);
 }
 
-/** Frames of a block: `from` inclusive, `to` exclusive. A block inside a step can have none. */
+/** Frames of a block: `from` inclusive, `to` exclusive. A block inside a command can have none. */
 export function framesOfBlock<State>(
   { checkpoints, rows }: Track<State>,
   block: number,
@@ -310,49 +326,49 @@ export function slicesOfBlock<State>(
   { checkpoints, commands }: Track<State>,
   block: number,
 ): readonly Slice<State>[] {
-  const { step: first = 0, position = 0, start = null } = checkpoints[block] ?? {};
-  const end = checkpoints[block + 1] ?? { step: commands.length + 1, position: 0 };
-  const last = end.position > 0 ? end.step : end.step - 1;
+  const { commandNumber: first = 0, position = 0, start = null } = checkpoints[block] ?? {};
+  const end = checkpoints[block + 1] ?? { commandNumber: commands.length + 1, position: 0 };
+  const last = end.position > 0 ? end.commandNumber : end.commandNumber - 1;
   const slices: Slice<State>[] = [];
-  for (let step = first; step <= last; step += 1) {
+  for (let commandNumber = first; commandNumber <= last; commandNumber += 1) {
     slices.push({
-      step,
-      command: commands[step - 1] ?? null,
-      start: step === first ? start : null,
-      from: step === first ? position : 0,
-      to: step === end.step ? end.position : null,
+      commandNumber,
+      command: commands[commandNumber - 1] ?? null,
+      start: commandNumber === first ? start : null,
+      from: commandNumber === first ? position : 0,
+      to: commandNumber === end.commandNumber ? end.position : null,
     });
   }
   return slices;
 }
 
-/** Last frame of a step. */
-export function lastFrameOf<State>(track: Track<State>, step: StepNumber): FrameIndex {
-  return (track.stepStarts[step + 1] ?? frameCount(track)) - 1;
+/** Last frame of a command. */
+export function lastFrameOf<State>(track: Track<State>, commandNumber: CommandNumber): FrameIndex {
+  return (track.commandStarts[commandNumber + 1] ?? frameCount(track)) - 1;
 }
 
-/** Runs a step from one of its checkpoints to its end, and records its frames. Yields like {@link appendingStep}. */
+/** Runs a command from one of its checkpoints to its end, and records its frames. Yields like {@link appendingCommand}. */
 function* runSlices<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   command: Command | null,
-  base: StepCheckpoint<State>,
+  base: CommandCheckpoint<State>,
   onFrame?: FrameListener<State>,
 ): Generator<Ms, void> {
-  const { step } = base;
+  const { commandNumber } = base;
   const start = base.start ?? base.state;
   const live = isLive(command) ? command : null;
   let startMs: Ms | undefined;
   for (let from = base.position; ;) {
     const position = sliceEnd(command, from);
-    const slice = { step, command, start: from === 0 ? null : start, from, to: position };
+    const slice = { commandNumber, command, start: from === 0 ? null : start, from, to: position };
     if (record(track, model, slice, onFrame) || position === null) break;
     from = position;
     const passedMs =
       live === null
         ? model.view(track.head.state).nowMs - (startMs ??= model.view(start).nowMs)
         : position;
-    const here = checkpointAt(track, { step, start, position, passedMs });
+    const here = checkpointAt(track, { commandNumber, start, position, passedMs });
     if (live === null || needsCheckpoint(track.checkpoints.at(-1), here)) {
       track.checkpoints.push(here);
     }
@@ -361,20 +377,20 @@ function* runSlices<State>(
   yield track.head.view.nowMs - (startMs ?? base.view.nowMs);
 }
 
-/** Runs a slice and records its frames. Returns whether it ended its step. */
+/** Runs a slice and records its frames. Returns whether it ended its command. */
 function record<State>(
   track: Track<State>,
   model: TimelineModel<State>,
   slice: Slice<State>,
   onFrame?: FrameListener<State>,
 ): boolean {
-  const { step, command } = slice;
+  const { commandNumber, command } = slice;
   const recorded = {
-    firstFrame: track.stepStarts[step] ?? firstFrameOfNewStep(track, step),
+    firstFrame: track.commandStarts[commandNumber] ?? firstFrameOfNewCommand(track, commandNumber),
     runsClock: isWait(command),
     isLive: isLive(command),
   };
-  const { end, endsStep } = observeSlice(model, track.head, slice, {
+  const { end, endsCommand } = observeSlice(model, track.head, slice, {
     isRecording: onFrame === undefined,
     onFrame(frame) {
       recordFrame(track, model, frame);
@@ -384,22 +400,28 @@ function record<State>(
   });
   model.assertWellFormed(end.state, slice.command === null ? undefined : track.head.state);
   track.head = end;
-  return endsStep;
+  return endsCommand;
 }
 
-/** A step that is being appended has a checkpoint at its start, and no entry in `stepStarts` yet. */
-function firstFrameOfNewStep<State>({ checkpoints }: Track<State>, step: StepNumber): FrameIndex {
-  return checkpoints[lastUpTo(checkpoints, step - 1, (each) => each.step) + 1]?.frame ?? 0;
+/** A command that is being appended has a checkpoint at its start, and no entry in `commandStarts` yet. */
+function firstFrameOfNewCommand<State>(
+  { checkpoints }: Track<State>,
+  commandNumber: CommandNumber,
+): FrameIndex {
+  return (
+    checkpoints[lastUpTo(checkpoints, commandNumber - 1, (each) => each.commandNumber) + 1]
+      ?.frame ?? 0
+  );
 }
 
 function needsCheckpoint<State>(
-  last: StepCheckpoint<State> | undefined,
-  here: StepCheckpoint<State>,
+  last: CommandCheckpoint<State> | undefined,
+  here: CommandCheckpoint<State>,
 ): boolean {
   const size = here.partitions?.situations.length ?? 1;
   return (
     last === undefined ||
-    here.step - last.step >= CHECKPOINT_STEPS * size ||
+    here.commandNumber - last.commandNumber >= CHECKPOINT_COMMANDS * size ||
     here.frame - last.frame >= CHECKPOINT_FRAMES * size ||
     here.passedMs - last.passedMs >= CHECKPOINT_MS ||
     here.work - last.work >= CHECKPOINT_WORK
@@ -408,7 +430,7 @@ function needsCheckpoint<State>(
 
 /**
  * Frame `index`, replayed from the nearest checkpoint. Throws RangeError outside the track. Costs at most
- * {@link CHECKPOINT_STEPS} steps, whatever the length of the track.
+ * {@link CHECKPOINT_COMMANDS} commands, whatever the length of the track.
  */
 export function frameAt<State>(
   track: Track<State>,
@@ -438,7 +460,8 @@ export function framesBetween<State>(
     for (const slice of slicesOfBlock(track, block)) {
       if (index >= to) break;
       const onFrame = (frame: ObservedFrame<State>): void => {
-        if (index >= from && index < to) frames.push(frameOf(model, frame, index, slice.step));
+        if (index >= from && index < to)
+          frames.push(frameOf(model, frame, index, slice.commandNumber));
         index += 1;
       };
       at = observeSlice(model, at, slice, { onFrame }).end;
@@ -451,12 +474,12 @@ export function frameOf<State>(
   model: TimelineModel<State>,
   { event, before, after, partitions }: ObservedFrame<State>,
   index: FrameIndex,
-  step: StepNumber,
+  commandNumber: CommandNumber,
 ): Frame {
-  if (partitions === undefined) return { index, step, event, before, after };
+  if (partitions === undefined) return { index, commandNumber, event, before, after };
   return {
     index,
-    step,
+    commandNumber,
     event,
     // Playback goes on from the frame before, which may have been another partition's.
     before: currentSituation(model, partitions.before, event.partition ?? 0),

@@ -12,7 +12,7 @@ export interface Traffic {
   readonly effects: ReadonlyMap<number, boolean>;
 }
 
-/** The traffic of block `block`: its steps are made once more. */
+/** The traffic of block `block`: its commands are made once more. */
 export function trafficOfBlock<State>(
   track: Track<State>,
   model: TimelineModel<State>,
@@ -37,7 +37,7 @@ export function trafficOfBlock<State>(
     for (const [travel, made] of transitions) {
       const { change, nowMs } = travel;
       const message = withAllParts(travel.message, later.get(travel.message.id));
-      // What is written after the last event of a step is seen with it.
+      // What is written after the last event of a command is seen with it.
       const frame = start + (slice.to === null ? Math.min(made, frames.length - 1) : made);
       travels.push({ message, change, nowMs, frame });
       if (change === 'arrived') madeAtArrival = made;

@@ -1,5 +1,5 @@
 import { storedValuesOf, type ProduceRequests } from '#core/produce-requests';
-import { isClientRequest, type Offset, type StepNumber } from '#core/ids';
+import { isClientRequest, type Offset, type CommandNumber } from '#core/ids';
 import {
   batchIndexAbove,
   newestEpoch,
@@ -104,7 +104,7 @@ export interface ProduceWindow extends Pick<ProduceRequests, 'counts' | 'score'>
   readonly promises: readonly TrackedProduce[];
   readonly total: number;
   /** Requests among `promises` that were acknowledged and are not in the registered leader's log. */
-  readonly astray: readonly StepNumber[];
+  readonly astray: readonly CommandNumber[];
 }
 
 /**

@@ -24,7 +24,7 @@ import { titleOf } from './title';
 export function readLesson(fields: Fields, fileName: string | null): Scenario {
   const given = fieldOf(fields, 'steps');
   if (Array.isArray(given)) {
-    const commands = given.map((step) => fieldOf(step, 'command'));
+    const commands = given.map((entry) => fieldOf(entry, 'command'));
     checkCommandTypes(
       commands,
       fieldOf(fields, 'modelId') ?? 'kafka',
@@ -81,8 +81,8 @@ export function writeLesson(lesson: Scenario): string {
   return `{\n${fields.join(',\n')}\n}\n`;
 }
 
-function withCompleteCommand(step: unknown): unknown {
-  return isObject(step) ? { ...step, command: completeCommand(step['command']) } : step;
+function withCompleteCommand(entry: unknown): unknown {
+  return isObject(entry) ? { ...entry, command: completeCommand(entry['command']) } : entry;
 }
 
 /** URLs and playlists name a step by its label, and only one choice can be the right one. */

@@ -9,14 +9,14 @@ type Annotated = Pick<Scenario['steps'][number], 'question'>;
  * Turns an answer such as `"1"` into a number. The schema cannot, because an answer may be either: only the question
  * tells whether it is a record's value, which stays as it is written.
  */
-export function withNumericAnswers<Step extends Annotated>(step: Step): Step {
-  const { question } = step;
-  if (question === undefined || ['values', 'readValues'].includes(question.about.of)) return step;
+export function withNumericAnswers<Entry extends Annotated>(entry: Entry): Entry {
+  const { question } = entry;
+  if (question === undefined || ['values', 'readValues'].includes(question.about.of)) return entry;
   const choices = question.choices.map((choice) => ({ ...choice, answer: numeric(choice.answer) }));
   // A lesson that offers both 1 and "1" would get the same choice twice.
   const isDistinct =
     new Set(choices.map(({ answer }) => JSON.stringify(answer))).size === choices.length;
-  return isDistinct ? { ...step, question: { ...question, choices } } : step;
+  return isDistinct ? { ...entry, question: { ...question, choices } } : entry;
 }
 
 function numeric(answer: ProbeValue): ProbeValue {

@@ -12,8 +12,8 @@ export interface AwaitedRecord {
 }
 
 /**
- * The write that has no response when a step begins, or else the first that the step sends; null if there is none.
- * `before` is the frame before the step.
+ * The write that has no response when a command begins, or else the first that the command sends; null if there is none.
+ * `before` is the frame before the command.
  */
 export function awaitedRecord(
   before: LessonFrame,

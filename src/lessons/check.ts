@@ -1,6 +1,6 @@
 import { factsOf } from './facts';
 import type { LessonFrame } from './lesson-frame';
-import type { StepOfLabel } from './probe';
+import type { CommandNumberOfLabel } from './probe';
 import type { LessonStep, Expectation, Scenario } from './scenario';
 
 /** A check that does not hold: which beat, which field, and both values as text. */
@@ -19,39 +19,44 @@ export function failedChecks(
   scenario: Scenario,
   frames: readonly LessonFrame[],
 ): readonly CheckFailure[] {
-  const stepOf = stepOfLabel(scenario);
+  const commandNumberOf = commandNumberOfLabel(scenario);
   return scenario.checks.flatMap(({ after, expect }) => {
-    const step = stepOf(after);
-    const ofStep = frames.filter((frame) => frame.step === step);
-    if (step === undefined || ofStep.length === 0) {
+    const commandNumber = commandNumberOf(after);
+    const ofCommand = frames.filter((frame) => frame.commandNumber === commandNumber);
+    if (commandNumber === undefined || ofCommand.length === 0) {
       return [{ after, field: 'after', expected: 'a beat', got: 'no such beat' }];
     }
-    return compare(expect, ofStep, stepOf).map((difference) => ({ after, ...difference }));
+    return compare(expect, ofCommand, commandNumberOf).map((difference) => ({
+      after,
+      ...difference,
+    }));
   });
 }
 
 /** The beats of a scenario with their steps; the opening is step 0. */
 export function lessonStepsOf(
   scenario: Scenario,
-): readonly { readonly step: number; readonly beat: LessonStep }[] {
+): readonly { readonly commandNumber: number; readonly beat: LessonStep }[] {
   const later = scenario.steps.flatMap(({ beat }, index) =>
-    beat === undefined ? [] : [{ step: index + 1, beat }],
+    beat === undefined ? [] : [{ commandNumber: index + 1, beat }],
   );
-  return [{ step: 0, beat: scenario.start }, ...later];
+  return [{ commandNumber: 0, beat: scenario.start }, ...later];
 }
 
 /** The step of each beat of a scenario. */
-export function stepOfLabel(scenario: Scenario): StepOfLabel {
-  const steps = new Map(lessonStepsOf(scenario).map(({ step, beat }) => [beat.label, step]));
-  return (label) => steps.get(label);
+export function commandNumberOfLabel(scenario: Scenario): CommandNumberOfLabel {
+  const numbers = new Map(
+    lessonStepsOf(scenario).map(({ commandNumber, beat }) => [beat.label, commandNumber]),
+  );
+  return (label) => numbers.get(label);
 }
 
 function compare(
   expect: Expectation,
   frames: readonly LessonFrame[],
-  stepOf: StepOfLabel,
+  commandNumberOf: CommandNumberOfLabel,
 ): readonly Omit<CheckFailure, 'after'>[] {
-  return factsOf(expect, frames, stepOf)
+  return factsOf(expect, frames, commandNumberOf)
     .map(({ field, expected, got }) => ({
       field,
       expected: JSON.stringify(expected),

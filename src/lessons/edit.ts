@@ -1,37 +1,37 @@
 import { isLive, type Command } from '#core/command';
-import type { Ms, StepNumber } from '#core/ids';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import type { Ms, CommandNumber } from '#core/ids';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import type { NamedSubject } from '#core/subject';
 import type { LessonStep, Question, Scenario } from './scenario';
 import type { TryIt } from './try-it/try-it';
 
-/** Changes to a lesson. Each returns a new lesson. Step 0 is the opening, and step N is the Nth command. */
+/** Changes to a lesson. Each returns a new lesson. Command 0 is the opening, so `steps[0]` has command 1. */
 
-type Step = Scenario['steps'][number];
+type LessonCommand = Scenario['steps'][number];
 
-/** A moment of the run: the end of a step, or a point inside a step that advances the clock. */
+/** A moment of the run: the end of a command, or a point inside a command that advances the clock. */
 export interface Cut {
-  readonly step: StepNumber;
-  /** The time into the step, and how many messages and timers of the last ms come before the point. */
+  readonly commandNumber: CommandNumber;
+  /** The time into the command, and how many messages and timers of the last ms come before the point. */
   readonly inside: { readonly ms: Ms; readonly stopAfter?: number } | null;
 }
 
-export function beatAt(lesson: Scenario, step: StepNumber): LessonStep | undefined {
-  return step === 0 ? lesson.start : lesson.steps[step - 1]?.beat;
+export function beatAt(lesson: Scenario, commandNumber: CommandNumber): LessonStep | undefined {
+  return commandNumber === 0 ? lesson.start : lesson.steps[commandNumber - 1]?.beat;
 }
 
 /**
- * Makes step `cut.step` end at the cut, by splitting its command in two if necessary. The same things happen at the same
+ * Makes command `cut.commandNumber` end at the cut, by splitting it in two if necessary. The same things happen at the same
  * times afterwards. The caption and the question stay with the second part, which ends where the command did.
  */
-export function splitAt(lesson: Scenario, { step, inside }: Cut): Scenario {
-  const whole = lesson.steps[step - 1];
+export function splitAt(lesson: Scenario, { commandNumber, inside }: Cut): Scenario {
+  const whole = lesson.steps[commandNumber - 1];
   if (inside === null || whole === undefined) return lesson;
-  // In MiniKafka, only a live step writes and reads by itself.
+  // In MiniKafka, only a live command writes and reads by itself.
   const live = isLive(whole.command) ? ({ live: true } as const) : {};
-  const first: Step = { command: { type: 'advanceClock', ...inside, ...live } };
-  const rest: Step = { ...whole, command: restOf(whole.command, inside) };
-  return { ...lesson, steps: lesson.steps.toSpliced(step - 1, 1, first, rest) };
+  const first: LessonCommand = { command: { type: 'advanceClock', ...inside, ...live } };
+  const rest: LessonCommand = { ...whole, command: restOf(whole.command, inside) };
+  return { ...lesson, steps: lesson.steps.toSpliced(commandNumber - 1, 1, first, rest) };
 }
 
 function restOf(command: Command, { ms, stopAfter = 0 }: NonNullable<Cut['inside']>): Command {
@@ -53,25 +53,29 @@ export function freeLabel(lesson: Scenario): string {
   return `step-${Math.max(0, ...used.map(([, number]) => Number(number))) + 1}`;
 }
 
-export function withBeat(lesson: Scenario, step: StepNumber, beat: LessonStep): Scenario {
-  return step === 0
+export function withBeat(
+  lesson: Scenario,
+  commandNumber: CommandNumber,
+  beat: LessonStep,
+): Scenario {
+  return commandNumber === 0
     ? { ...lesson, start: beat }
-    : change(lesson, step, (old) => ({ ...old, beat }));
+    : change(lesson, commandNumber, (old) => ({ ...old, beat }));
 }
 
 /** An empty list makes that part of the subject automatic. */
 export function withSubject(
   lesson: Scenario,
-  step: StepNumber,
+  commandNumber: CommandNumber,
   { topics = [], brokers = [], metrics = [] }: NamedSubject,
 ): Scenario {
-  const beat = beatAt(lesson, step);
+  const beat = beatAt(lesson, commandNumber);
   if (beat === undefined) return lesson;
   const named = Object.entries({ topics, brokers, metrics }).filter(([, list]) => list.length > 0);
   const subject: NamedSubject = Object.fromEntries(named);
   return withBeat(
     lesson,
-    step,
+    commandNumber,
     named.length === 0 ? without(beat, 'subject') : { ...beat, subject },
   );
 }
@@ -79,43 +83,47 @@ export function withSubject(
 /** Null removes the question. */
 export function withQuestion(
   lesson: Scenario,
-  step: StepNumber,
+  commandNumber: CommandNumber,
   question: Question | null,
 ): Scenario {
-  return change(lesson, step, (old) =>
+  return change(lesson, commandNumber, (old) =>
     question === null ? without(old, 'question') : { ...old, question },
   );
 }
 
 /** Removes a step's caption and question. Its command stays. */
-export function unmark(lesson: Scenario, step: StepNumber): Scenario {
-  return change(lesson, step, ({ command }) => ({ command }));
+export function unmark(lesson: Scenario, commandNumber: CommandNumber): Scenario {
+  return change(lesson, commandNumber, ({ command }) => ({ command }));
 }
 
-export function withCommand(lesson: Scenario, step: StepNumber, command: Command): Scenario {
-  return change(lesson, step, (old) => ({ ...old, command }));
+export function withCommand(
+  lesson: Scenario,
+  commandNumber: CommandNumber,
+  command: Command,
+): Scenario {
+  return change(lesson, commandNumber, (old) => ({ ...old, command }));
 }
 
-/** The command becomes step `cut.step + 1`. */
+/** The command becomes command `cut.commandNumber + 1`. */
 export function insertCommand(lesson: Scenario, cut: Cut, command: Command): Scenario {
   const split = splitAt(lesson, cut);
-  return { ...split, steps: split.steps.toSpliced(cut.step, 0, { command }) };
+  return { ...split, steps: split.steps.toSpliced(cut.commandNumber, 0, { command }) };
 }
 
 /** Removes a command. Its caption and its question are kept in `unplaced`. */
-export function removeCommand(lesson: Scenario, step: StepNumber): Scenario {
-  const removed = lesson.steps[step - 1];
+export function removeCommand(lesson: Scenario, commandNumber: CommandNumber): Scenario {
+  const removed = lesson.steps[commandNumber - 1];
   if (removed === undefined) return lesson;
-  const shorter = { ...lesson, steps: lesson.steps.toSpliced(step - 1, 1) };
+  const shorter = { ...lesson, steps: lesson.steps.toSpliced(commandNumber - 1, 1) };
   if (removed.beat === undefined && removed.question === undefined) return shorter;
   return { ...shorter, unplaced: [...(lesson.unplaced ?? []), without(removed, 'command')] };
 }
 
-/** Gives an unplaced caption and question to a step that has neither. */
-export function place(lesson: Scenario, index: number, step: StepNumber): Scenario {
+/** Gives an unplaced caption and question to a command that has neither. */
+export function place(lesson: Scenario, index: number, commandNumber: CommandNumber): Scenario {
   const narration = lesson.unplaced?.[index];
   return discardUnplaced(
-    change(lesson, step, (old) => ({ ...old, ...narration })),
+    change(lesson, commandNumber, (old) => ({ ...old, ...narration })),
     index,
   );
 }
@@ -125,37 +133,44 @@ export function discardUnplaced(lesson: Scenario, index: number): Scenario {
   return unplaced.length === 0 ? without(lesson, 'unplaced') : { ...lesson, unplaced };
 }
 
-/** Makes step `from`, with its caption and question, step `to`. */
-export function moveCommand(lesson: Scenario, from: StepNumber, to: StepNumber): Scenario {
+/** Makes command `from`, with its caption and question, command `to`. */
+export function moveCommand(lesson: Scenario, from: CommandNumber, to: CommandNumber): Scenario {
   const moved = lesson.steps[from - 1];
   if (moved === undefined || to < 1 || to > lesson.steps.length) return lesson;
   return { ...lesson, steps: lesson.steps.toSpliced(from - 1, 1).toSpliced(to - 1, 0, moved) };
 }
 
 /**
- * Moves a command to another time, and leaves the other commands at theirs. `endsMs` has the time at which each step
+ * Moves a command to another time, and leaves the other commands at theirs. `endsMs` has the time at which each command
  * ends, starting with the opening. A time after the end of the run extends the run, by at most one clock command.
  */
 export function moveToTime(
   lesson: Scenario,
-  from: StepNumber,
+  from: CommandNumber,
   { atMs, endsMs }: { atMs: Ms; endsMs: readonly Ms[] },
-): { readonly lesson: Scenario; readonly step: StepNumber } {
+): { readonly lesson: Scenario; readonly commandNumber: CommandNumber } {
   // After everything else that happens at that time.
   const previous = Math.max(
     0,
     endsMs.findLastIndex((endMs) => endMs <= atMs),
   );
-  const ms = Math.min(atMs - (endsMs[previous] ?? 0), CLUSTER_STEP_MS_MAX);
+  const ms = Math.min(atMs - (endsMs[previous] ?? 0), CLUSTER_COMMAND_MS_MAX);
   let split = lesson;
   if (ms > 0 && previous < lesson.steps.length) {
-    split = splitAt(lesson, { step: previous + 1, inside: { ms } });
+    split = splitAt(lesson, { commandNumber: previous + 1, inside: { ms } });
   } else if (ms > 0) {
-    split = insertCommand(lesson, { step: previous, inside: null }, { type: 'advanceClock', ms });
+    split = insertCommand(
+      lesson,
+      { commandNumber: previous, inside: null },
+      { type: 'advanceClock', ms },
+    );
   }
   const added = split === lesson ? 0 : 1;
-  const step = previous + added + (from > previous ? 1 : 0);
-  return { lesson: moveCommand(split, from > previous ? from + added : from, step), step };
+  const commandNumber = previous + added + (from > previous ? 1 : 0);
+  return {
+    lesson: moveCommand(split, from > previous ? from + added : from, commandNumber),
+    commandNumber,
+  };
 }
 
 /** A lesson without a Try it stays as it is. */
@@ -174,9 +189,13 @@ export function without<Value extends object, Key extends keyof Value>(
   >;
 }
 
-function change(lesson: Scenario, step: StepNumber, changed: (old: Step) => Step): Scenario {
+function change(
+  lesson: Scenario,
+  commandNumber: CommandNumber,
+  changed: (old: LessonCommand) => LessonCommand,
+): Scenario {
   return {
     ...lesson,
-    steps: lesson.steps.map((old, index) => (index + 1 === step ? changed(old) : old)),
+    steps: lesson.steps.map((old, index) => (index + 1 === commandNumber ? changed(old) : old)),
   };
 }

@@ -1,22 +1,22 @@
 /** Changes to how a lesson ends. Each returns a new lesson. */
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { without } from './edit';
 import type { Challenge, Scenario } from './scenario';
 
-function lastStepOf({ steps }: Scenario): StepNumber {
+function lastNarratedCommand({ steps }: Scenario): CommandNumber {
   return steps.findLastIndex(({ beat, question }) => (beat ?? question) !== undefined) + 1;
 }
 
 /** Whether commands are played after the last step. A lesson without steps has no last one. */
 export function playsPastLastStep(lesson: Scenario): boolean {
-  const last = lastStepOf(lesson);
+  const last = lastNarratedCommand(lesson);
   return last > 0 && last < lesson.steps.length;
 }
 
 /** Moves the commands that follow the last step to `afterEnd`. */
 export function endAtLastStep(lesson: Scenario): Scenario {
   if (!playsPastLastStep(lesson)) return lesson;
-  const last = lastStepOf(lesson);
+  const last = lastNarratedCommand(lesson);
   const { steps, afterEnd = [] } = lesson;
   const rest = steps.slice(last).map(({ command }) => command);
   return { ...lesson, steps: steps.slice(0, last), afterEnd: [...rest, ...afterEnd] };

@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import type { ClusterConfig } from '#core/model';
 
@@ -23,10 +23,10 @@ export interface Exercise {
   solvedBy(frame: SolutionFrame): boolean;
 }
 
-/** A frame of a run that may solve an exercise. `commands[0]` is the command of step 1. */
+/** A frame of a run that may solve an exercise. `commands[0]` is command 1. */
 interface SolutionFrame {
   readonly index: FrameIndex;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   readonly before: Situation;
   readonly after: Situation;

@@ -11,7 +11,7 @@ import {
   readValuesOf,
   requestStatusOf,
   valuesOf,
-  type StepOfLabel,
+  type CommandNumberOfLabel,
 } from './probe';
 import type { Belief, Expectation, PartitionCount } from './scenario';
 
@@ -22,22 +22,22 @@ export interface Fact {
   readonly got: unknown;
 }
 
-/** The facts that an expectation names, as they are after the last of a step's frames; none without frames. */
+/** The facts that an expectation names, as they are after the last of a command's frames; none without frames. */
 export function factsOf(
   expect: Expectation,
   frames: readonly LessonFrame[],
-  stepOf: StepOfLabel,
+  commandNumberOf: CommandNumberOfLabel,
 ): readonly Fact[] {
   const last = frames.at(-1);
   if (last === undefined) return [];
   const { partitions = {}, counts, leaderCounts, ...ofFirst } = expect;
   return [
-    ...factsInPartition(ofFirst, framesIn(frames), stepOf),
+    ...factsInPartition(ofFirst, framesIn(frames), commandNumberOf),
     ...Object.entries(partitions).flatMap(([name, expected]): readonly Fact[] => {
       const field = `partitions.${name}`;
       const own = framesIn(frames, name);
       if (own.length === 0) return [{ field, expected, got: null }];
-      return factsInPartition(expected, own, stepOf).map((fact) => ({
+      return factsInPartition(expected, own, commandNumberOf).map((fact) => ({
         ...fact,
         field: `${field}.${fact.field}`,
       }));
@@ -50,7 +50,7 @@ export function factsOf(
 function factsInPartition(
   expect: Expectation,
   frames: readonly LessonFrame[],
-  stepOf: StepOfLabel,
+  commandNumberOf: CommandNumberOfLabel,
 ): readonly Fact[] {
   const last = frames.at(-1);
   if (last === undefined) return [];
@@ -66,13 +66,15 @@ function factsInPartition(
       expect.promises,
       (status) => history.produceRequests.counts[status as ProduceStatus],
     ),
-    ...each('requests', expect.requests, (label) => requestStatusOf(last.after, stepOf(label))),
+    ...each('requests', expect.requests, (label) =>
+      requestStatusOf(last.after, commandNumberOf(label)),
+    ),
     ...each(
       'offsets',
       expect.offsets,
-      (label) => produceRequestOf(last.after, stepOf(label))?.baseOffset,
+      (label) => produceRequestOf(last.after, commandNumberOf(label))?.baseOffset,
     ),
-    ...each('answers', expect.answers, (label) => answerOf(frames, stepOf(label))),
+    ...each('answers', expect.answers, (label) => answerOf(frames, commandNumberOf(label))),
     ...(expect.inFlight ?? []).map((kind) => ({
       field: `inFlight.${kind}`,
       expected: true,

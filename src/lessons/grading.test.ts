@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { miniKafka } from '#models/minikafka/model';
-import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
 import { gradeQuestions } from './grading';
 import template from '#content/testing/template.md';
 import type { Question } from './scenario';
 
 const track = createTrack(miniKafka, template.config);
-for (const { command } of template.steps) appendStep(track, miniKafka, command);
+for (const { command } of template.steps) appendCommand(track, miniKafka, command);
 const frames = framesBetween(track, miniKafka, { from: 0, to: frameCount(track) });
 
 const question: Question = {

@@ -1,9 +1,9 @@
-import { stepOfLabel } from './check';
+import { commandNumberOfLabel } from './check';
 import { grading as t } from './messages/grading';
 import type { MisconceptionId } from './misconception-ids';
 import { framesIn, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';
-import { probeStep, sameValue } from './probe';
+import { probeCommand, sameValue } from './probe';
 import type { Probe, ProbeValue, Question, Scenario } from './scenario';
 
 /** A question with what the model says of it. */
@@ -27,7 +27,7 @@ interface JudgedChoice {
 /** {@link grading}, as it is handed on: it comes with the content, not with the program. */
 export type Grader = typeof gradeQuestions;
 
-/** Judges a question of `scenario` by the frames of its step. Throws when no choice is right: our bug. */
+/** Judges a question of `scenario` by the frames of its command. Throws when no choice is right: our bug. */
 export function gradeQuestions(
   scenario: Scenario,
   question: Question,
@@ -37,7 +37,7 @@ export function gradeQuestions(
   const choices = question.choices.toSorted((one, other) =>
     sortKey(one.answer) < sortKey(other.answer) ? -1 : 1,
   );
-  const value = probeStep(about, frames, stepOfLabel(scenario));
+  const value = probeCommand(about, frames, commandNumberOfLabel(scenario));
   const right = choices.findIndex(({ answer }) => sameValue(answer, value));
   if (right === -1) throw new Error(`no choice of “${ask}” is ${JSON.stringify(value)}`);
   return {
@@ -58,10 +58,10 @@ export function rightChoiceOf(
   { about, choices }: Question,
   frames: readonly LessonFrame[],
 ): number {
-  const stepOf = stepOfLabel(lesson);
-  if ('sentAt' in about && stepOf(about.sentAt) === undefined) return -1;
+  const commandNumberOf = commandNumberOfLabel(lesson);
+  if ('sentAt' in about && commandNumberOf(about.sentAt) === undefined) return -1;
   if (framesIn(frames, partitionNamedBy(about)).length === 0) return -1;
-  const value = probeStep(about, frames, stepOf);
+  const value = probeCommand(about, frames, commandNumberOf);
   return choices.findIndex(({ answer }) => sameValue(answer, value));
 }
 

@@ -1,11 +1,11 @@
 import type { SimulationEvent } from '#core/event';
-import type { PartitionIndex, StepNumber } from '#core/ids';
+import type { PartitionIndex, CommandNumber } from '#core/ids';
 import type { Situation } from '#core/invariant';
 
 /** What content needs of a frame; the timeline's frames are such frames. */
 export interface LessonFrame {
   readonly index: number;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   readonly after: Situation;
   /** The name of the run's partition, if it has just one. */

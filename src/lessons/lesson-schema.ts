@@ -41,7 +41,7 @@ const source = v.variant('of', [
   v.strictObject({ of: v.literal('proposal'), id: name }),
 ]);
 
-const step = v.strictObject({
+const lessonCommand = v.strictObject({
   /** A command of the model. */
   command: anyCommand,
   /** A caption at the end of the command. */
@@ -50,7 +50,10 @@ const step = v.strictObject({
   question: optional(question),
 });
 
-const narration = v.strictObject({ beat: step.entries.beat, question: step.entries.question });
+const narration = v.strictObject({
+  beat: lessonCommand.entries.beat,
+  question: lessonCommand.entries.question,
+});
 
 /** The parts that the JSON Schema defines once and refers to. */
 export const LESSON_PARTS = {
@@ -94,7 +97,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     /** The caption of the first frame. */
     start: beat,
     /** The commands, each with its caption and its question. */
-    steps: list(step, LESSON_COMMANDS_MAX),
+    steps: list(lessonCommand, LESSON_COMMANDS_MAX),
     /** Captions and questions whose command was removed in the editor. They are kept, but not played. */
     unplaced: optional(many(narration)),
     /** The commands of the author's run that followed the last step. They are kept for the editor, but not played. */

@@ -1,6 +1,6 @@
 import type { ProducedRecordView } from '#core/clients-view';
 import type { EventType } from '#core/event';
-import type { BrokerId, StepNumber } from '#core/ids';
+import type { BrokerId, CommandNumber } from '#core/ids';
 import type { Situation } from '#core/invariant';
 import { ERROR_CODES } from '#core/error-codes';
 import { recordsBetween, type RecordValue } from '#core/log';
@@ -16,20 +16,20 @@ import {
 } from './partitions';
 import type { Probe, ProbeValue, RequestStatus } from './scenario';
 
-/** Step of a beat by its label; undefined for a label that no beat has. */
-export type StepOfLabel = (label: string) => StepNumber | undefined;
+/** Command of a beat by its label; undefined for a label that no beat has. */
+export type CommandNumberOfLabel = (label: string) => CommandNumber | undefined;
 
 /**
- * Reads a value off the frames of one step: state as it is after the step's last frame, outcome and read values
+ * Reads a value off the frames of one command: state as it is after the command's last frame, outcome and read values
  * from its events. `none` for a partition that the run does not have. Throws RangeError without frames.
  */
-export function probeStep(
+export function probeCommand(
   probe: Probe,
-  ofStep: readonly LessonFrame[],
-  stepOf: StepOfLabel,
+  ofCommand: readonly LessonFrame[],
+  commandNumberOf: CommandNumberOfLabel,
 ): ProbeValue {
-  if (ofStep.length === 0) throw new RangeError('a step has at least one frame');
-  const frames = framesIn(ofStep, partitionNamedBy(probe));
+  if (ofCommand.length === 0) throw new RangeError('a command has at least one frame');
+  const frames = framesIn(ofCommand, partitionNamedBy(probe));
   const last = frames.at(-1);
   if (last === undefined) return 'none';
   const { view } = last.after;
@@ -55,9 +55,9 @@ export function probeStep(
     case 'outcome':
       return outcomeOf(frames);
     case 'request':
-      return requestStatusOf(last.after, stepOf(probe.sentAt)) ?? 'none';
+      return requestStatusOf(last.after, commandNumberOf(probe.sentAt)) ?? 'none';
     case 'answer':
-      return answerOf(frames, stepOf(probe.sentAt));
+      return answerOf(frames, commandNumberOf(probe.sentAt));
     case 'produceResponse': {
       const { promises } = last.after.history.produceRequests;
       return answerOf(frames, at(promises, promises.size - 1)?.request);
@@ -67,7 +67,7 @@ export function probeStep(
     case 'reply':
       return replyOnItsWay(view);
     case 'offset':
-      return produceRequestOf(last.after, stepOf(probe.sentAt))?.baseOffset ?? 'none';
+      return produceRequestOf(last.after, commandNumberOf(probe.sentAt))?.baseOffset ?? 'none';
     case 'callback':
       return callbackIn(frames, probe.value);
     case 'callbackOffset':
@@ -149,20 +149,20 @@ export function logStartOffsetOf(view: ClusterView, broker: BrokerId): number {
   return found === undefined ? -1 : (found.logStartOffset ?? 0);
 }
 
-/** How the produce request of a step stands: its error, else its promise's status; null where there is none. */
+/** How the produce request of a command stands: its error, else its promise's status; null where there is none. */
 export function requestStatusOf(
   situation: Situation,
-  request: StepNumber | undefined,
+  request: CommandNumber | undefined,
 ): RequestStatus | null {
   const promise = produceRequestOf(situation, request);
   if (promise === null) return null;
   return ERROR_CODES.find((error) => error === promise.error) ?? promise.status;
 }
 
-/** What is noted of the produce request of a step; null where it sent none. */
+/** What is noted of the produce request of a command; null where it sent none. */
 export function produceRequestOf(
   { history }: Situation,
-  request: StepNumber | undefined,
+  request: CommandNumber | undefined,
 ): TrackedProduce | null {
   if (request === undefined) return null;
   const { promises } = history.produceRequests;
@@ -180,7 +180,7 @@ export function produceRequestOf(
  */
 export function answerOf(
   frames: readonly LessonFrame[],
-  request: StepNumber | undefined,
+  request: CommandNumber | undefined,
 ): ProbeValue {
   for (const { event } of frames) {
     if (!('request' in event) || event.request !== request) continue;
@@ -220,11 +220,11 @@ const BETWEEN_NODES: ReadonlySet<EventType> = new Set([
   'RegistrationRefused',
 ] as const);
 
-/** How a step's own command ended; what it did to earlier requests or among brokers does not count. */
+/** How a command itself ended; what it did to earlier requests or among brokers does not count. */
 export function outcomeOf(frames: readonly LessonFrame[]): string {
   let outcome = 'done';
-  for (const { event, step } of frames) {
-    if ('request' in event && event.request !== step) continue;
+  for (const { event, commandNumber } of frames) {
+    if ('request' in event && event.request !== commandNumber) continue;
     if (BETWEEN_NODES.has(event.type)) continue;
     if ('error' in event) outcome = event.error ?? outcome;
     else if (event.type === 'ProduceWaiting') outcome = 'waiting';

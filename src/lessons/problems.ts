@@ -1,19 +1,22 @@
-import type { StepNumber } from '#core/ids';
-import { failedChecks, lessonStepsOf, stepOfLabel } from './check';
+import type { CommandNumber } from '#core/ids';
+import { failedChecks, lessonStepsOf, commandNumberOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
 import { lessonProblems as t } from './messages/lesson-problems';
 import { knownNamesOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';
-import { probeStep } from './probe';
+import { probeCommand } from './probe';
 import type { Scenario } from './scenario';
 
 /** What the model did with a lesson's commands. */
 export interface Replay {
-  framesOf(step: StepNumber): readonly LessonFrame[];
+  framesOf(commandNumber: CommandNumber): readonly LessonFrame[];
   /** Whether the lesson's challenge has a solution that fails, or that its goal does not need. */
   hasWrongSolution(lesson: Scenario): boolean;
-  /** The step at which each violated invariant was first violated. */
-  readonly violations: readonly { readonly invariant: string; readonly step: StepNumber }[];
+  /** The command at which each violated invariant was first violated. */
+  readonly violations: readonly {
+    readonly invariant: string;
+    readonly commandNumber: CommandNumber;
+  }[];
 }
 
 /** Something in a lesson that disagrees with its run. The lesson still plays, without the part concerned. */
@@ -40,14 +43,14 @@ export function problemsOf(lesson: Scenario, replay: Replay): readonly LessonPro
 /** The run's violations as a lesson declares them: each at the next labelled step, or else at the last one. */
 export function breaksOf(lesson: Scenario, { violations }: Replay): Scenario['breaks'] {
   const labelled = lessonStepsOf(lesson);
-  return violations.map(({ invariant, step }) => {
-    const next = labelled.find((each) => each.step >= step) ?? labelled.at(-1);
+  return violations.map(({ invariant, commandNumber }) => {
+    const next = labelled.find((each) => each.commandNumber >= commandNumber) ?? labelled.at(-1);
     return { invariant, at: (next?.beat ?? lesson.start).label };
   });
 }
 
 function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
-  const stepOf = stepOfLabel(lesson);
+  const commandNumberOf = commandNumberOfLabel(lesson);
   return lesson.steps.flatMap(({ question }, index): LessonProblem[] => {
     if (question === undefined) return [];
     const frames = replay.framesOf(index + 1);
@@ -55,11 +58,11 @@ function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProb
     const { about, ask } = question;
     const partition = partitionNamedBy(about);
     const sentence =
-      'sentAt' in about && stepOf(about.sentAt) === undefined
+      'sentAt' in about && commandNumberOf(about.sentAt) === undefined
         ? t().questionAboutMissingStep(ask, about.sentAt)
         : partition !== undefined && !knownNamesOf(frames[0]).includes(partition)
           ? t().questionAboutMissingPartition(ask, partition)
-          : t().noRightChoice(ask, labelOf(about, probeStep(about, frames, stepOf)));
+          : t().noRightChoice(ask, labelOf(about, probeCommand(about, frames, commandNumberOf)));
     return [{ kind: 'question', index, field: `steps[${index}].question`, sentence }];
   });
 }
@@ -76,7 +79,7 @@ function checkProblems(lesson: Scenario, replay: Replay): readonly LessonProblem
     if (missing !== undefined || after === undefined) {
       return [{ ...problem, sentence: t().checkOfMissingStep(missing ?? check.after) }];
     }
-    return failedChecks({ ...lesson, checks: [check] }, replay.framesOf(after.step)).map(
+    return failedChecks({ ...lesson, checks: [check] }, replay.framesOf(after.commandNumber)).map(
       ({ field, expected, got }) => ({
         ...problem,
         sentence: t().checkFails(after.beat.name ?? check.after, field, got, expected),
@@ -86,19 +89,19 @@ function checkProblems(lesson: Scenario, replay: Replay): readonly LessonProblem
 }
 
 function referenceProblems(lesson: Scenario): readonly LessonProblem[] {
-  const stepOf = stepOfLabel(lesson);
+  const commandNumberOf = commandNumberOfLabel(lesson);
   const problems = (lesson.unplaced ?? []).map(({ beat, question }, index): LessonProblem => ({
     kind: 'unplaced',
     index,
     field: `unplaced[${index}]`,
     sentence: t().unplacedStep(beat?.name ?? beat?.label ?? question?.ask ?? ''),
   }));
-  if (stepOf(lesson.opensAt) === undefined) {
+  if (commandNumberOf(lesson.opensAt) === undefined) {
     const sentence = t().opensAtMissingStep(lesson.opensAt);
     problems.push({ kind: 'opensAt', index: 0, field: 'opensAt', sentence });
   }
   const from = lesson.conclusion?.challenge?.from;
-  if (from !== undefined && stepOf(from) === undefined) {
+  if (from !== undefined && commandNumberOf(from) === undefined) {
     const sentence = t().challengeAtMissingStep(from);
     problems.push({ kind: 'challenge', index: 0, field: 'conclusion.challenge.from', sentence });
   }

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Command } from '#core/command';
-import { RUN_STEPS_MAX } from '#core/limits';
+import { RUN_COMMANDS_MAX } from '#core/limits';
 import type { Schema } from '#input/validate';
 import { ALL_COMMANDS } from './index';
 
@@ -18,5 +18,5 @@ export const anyCommand = v.lazy((input) => {
 
 export const commandList: Schema<Command[]> = v.pipe(
   v.array(anyCommand),
-  v.maxLength(RUN_STEPS_MAX),
+  v.maxLength(RUN_COMMANDS_MAX),
 );

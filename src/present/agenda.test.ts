@@ -36,7 +36,7 @@ test('a step with long narration gets more time than a step with none', () => {
 
 test('the spoken text of a step is its narration and the question that it answers', () => {
   const beat = {
-    step: 0,
+    commandNumber: 0,
     firstFrame: 0,
     frame: 0,
     nowMs: 0,
@@ -45,14 +45,14 @@ test('the spoken text of a step is its narration and the question that it answer
     text: 'four',
   };
   const question = {
-    ...{ step: 1, askedAt: 0, answeredAt: 3, ask: 'Which?', choices: [], right: 0 },
+    ...{ commandNumber: 1, askedAt: 0, answeredAt: 3, ask: 'Which?', choices: [], right: 0 },
     about: { of: 'isr' as const },
     leadUp: null,
     corrects: null,
   };
   const beats = [
     beat,
-    { ...beat, step: 1, firstFrame: 1, frame: 3, label: 'next', name: 'Next', text: null },
+    { ...beat, commandNumber: 1, firstFrame: 1, frame: 3, label: 'next', name: 'Next', text: null },
   ];
   expect(agendaOfStops(stopsOf({ beats, questions: [question] }))).toMatchObject([
     { name: 'Start', letters: 4, isAsked: false },

@@ -468,7 +468,7 @@ export class PresentationNavigator {
     });
   }
 
-  private keyOf({ step }: QuestionInfo): string {
-    return `${this.context.session.run?.runId ?? ''} ${step}`;
+  private keyOf({ commandNumber }: QuestionInfo): string {
+    return `${this.context.session.run?.runId ?? ''} ${commandNumber}`;
   }
 }

@@ -5,7 +5,7 @@ import { letterOf, positionOf, stopFrom, stopsOf, stopsTo } from './stops';
 const beat = (label: string, firstFrame: number, frame: number): StepInfo => ({
   label,
   name: label,
-  step: frame,
+  commandNumber: frame,
   firstFrame,
   frame,
   nowMs: 0,
@@ -13,7 +13,7 @@ const beat = (label: string, firstFrame: number, frame: number): StepInfo => ({
 });
 
 const question = (askedAt: number, answeredAt: number): QuestionInfo => ({
-  step: answeredAt,
+  commandNumber: answeredAt,
   askedAt,
   answeredAt,
   ask: 'What then?',

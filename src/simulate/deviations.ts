@@ -1,6 +1,6 @@
 /** The commands that did not do what they say. */
 import type { SimulationEvent } from '#core/event';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { boundaryAt } from '#core/log';
 import { brokerOf } from '#core/view';
 import type { Frame } from '#engine/frame';
@@ -37,26 +37,28 @@ const TRAFFIC_FRAMES = 1_000;
 
 /** At most one for each command, in the order of the commands. */
 export function deviationsOf(track: TrackHandle): readonly Deviation[] {
-  const found = new Map<StepNumber, Omit<Deviation, 'position'>>();
-  const succeeded = new Set<StepNumber>();
-  const needless = new Map<StepNumber, string>();
+  const found = new Map<CommandNumber, Omit<Deviation, 'position'>>();
+  const succeeded = new Set<CommandNumber>();
+  const needless = new Map<CommandNumber, string>();
   const requests = new Map<number, FrameIndex>();
   for (const [index, kind] of track.rows.kinds.entries()) {
     if (!TELLING.has(kind)) continue;
     const frame = track.frame(index);
-    const { event, step } = frame;
+    const { event, commandNumber } = frame;
     const said = (): string => track.sentenceOf(event, frame.before.view, frame.after.view);
-    const note = (at: StepNumber, how: Deviation['kind'], sentence: string): void => {
+    const note = (at: CommandNumber, how: Deviation['kind'], sentence: string): void => {
       if (!found.has(at)) found.set(at, { kind: how, sentence });
     };
     if (event.type === 'CommandNotApplicable')
-      note(step, 'skipped', `was skipped: ${textOf(event.reason)}.`);
-    else if (REJECTIONS.includes(kind)) note(step, 'rejected', `was rejected. ${said()}`);
-    else if (event.type === 'RunEnded' && !event.met) note(step, 'changed', `gave up. ${said()}`);
+      note(commandNumber, 'skipped', `was skipped: ${textOf(event.reason)}.`);
+    else if (REJECTIONS.includes(kind)) note(commandNumber, 'rejected', `was rejected. ${said()}`);
+    else if (event.type === 'RunEnded' && !event.met)
+      note(commandNumber, 'changed', `gave up. ${said()}`);
     else if (event.type === 'MessageChanged' && event.change === 'sent')
       requests.set(event.message, index);
     else if (event.type === 'MessageChanged' && event.change === 'dropped') {
-      if (track.commands[step - 1]?.type !== 'dropMessage') note(step, 'undelivered', LOST);
+      if (track.commands[commandNumber - 1]?.type !== 'dropMessage')
+        note(commandNumber, 'undelivered', LOST);
     } else if (isResponse(event)) {
       if (event.error === null) succeeded.add(event.request);
       else if (event.error === 'ELECTION_NOT_NEEDED') needless.set(event.request, said());
@@ -65,31 +67,31 @@ export function deviationsOf(track: TrackHandle): readonly Deviation[] {
       const start = batchStartOf(track, frame);
       if (start !== null)
         note(
-          step,
+          commandNumber,
           'changed',
           `lost more than “keep” says, from offset ${start} on, because a batch is lost whole.`,
         );
     }
   }
   // An election for every partition has done its work if any of them needed it.
-  for (const [step, sentence] of needless) {
-    if (!succeeded.has(step) && !found.has(step))
-      found.set(step, { kind: 'rejected', sentence: `had no effect. ${sentence}` });
+  for (const [commandNumber, sentence] of needless) {
+    if (!succeeded.has(commandNumber) && !found.has(commandNumber))
+      found.set(commandNumber, { kind: 'rejected', sentence: `had no effect. ${sentence}` });
   }
   for (const [frame, sentence] of undelivered(track, requests))
-    found.set(track.stepOf(frame), { kind: 'undelivered', sentence });
+    found.set(track.commandNumberOf(frame), { kind: 'undelivered', sentence });
   return [...found]
     .sort(([one], [other]) => one - other)
-    .map(([step, { kind, sentence }]) => ({
-      position: step - 1,
+    .map(([commandNumber, { kind, sentence }]) => ({
+      position: commandNumber - 1,
       kind,
-      sentence: `Command ${step} (${track.commands[step - 1]?.type}) ${sentence}`,
+      sentence: `Command ${commandNumber} (${track.commands[commandNumber - 1]?.type}) ${sentence}`,
     }));
 }
 
 function isResponse(
   event: SimulationEvent,
-): event is Extract<SimulationEvent, { request: StepNumber; error: unknown }> {
+): event is Extract<SimulationEvent, { request: CommandNumber; error: unknown }> {
   return RESPONSES.includes(event.type);
 }
 

@@ -11,11 +11,11 @@ const NO_LEADER = -1;
 
 export function frameJson(
   track: TrackHandle,
-  { index, step, event, before, after }: Frame,
+  { index, commandNumber, event, before, after }: Frame,
 ): string {
   return JSON.stringify({
     frame: index,
-    step,
+    step: commandNumber,
     timeMs: after.view.nowMs,
     type: event.type,
     partition: track.partitionNames[event.partition ?? -1],

@@ -88,7 +88,9 @@ export class Reader {
     for (const step of run.beats) {
       const before = steps.at(-1);
       const questions = run.questions.filter(
-        (question) => question.step > (before?.step ?? 0) && question.step <= step.step,
+        (question) =>
+          question.commandNumber > (before?.commandNumber ?? 0) &&
+          question.commandNumber <= step.commandNumber,
       );
       const askedAt = questions[0]?.askedAt;
       // A lesson opens on its symptom. Most other scenarios would show empty brokers.

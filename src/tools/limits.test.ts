@@ -93,7 +93,7 @@ describe('a run opens at a limit, and past it the message names the limit', () =
     ],
     [
       'wait',
-      core.CLUSTER_STEP_MS_MAX,
+      core.CLUSTER_COMMAND_MS_MAX,
       (n: number) => commanded({ type: 'runUntil', until: { kind: 'settled' }, limitMs: n }),
     ],
   ])('%s', async (_, limit, fileOf) => {
@@ -125,7 +125,7 @@ test('a command that adds a client past the limit has no effect, and its run ope
 
 describe('a lesson or a playlist is read at a limit, but not past it', () => {
   const start = { label: 'start', text: 'Go.' };
-  const step = { command: { type: 'advanceClock', ms: 1 } };
+  const entry = { command: { type: 'advanceClock', ms: 1 } };
   const item = { modelId: 'kafka', scenarioId: 'slow-follower', beat: 'start' };
   const read = (kind: Kind, fields: object) =>
     readAs(kind, { text: JSON.stringify(fields), name: 'mine' });
@@ -135,19 +135,19 @@ describe('a lesson or a playlist is read at a limit, but not past it', () => {
       'lesson',
       'commands',
       lesson.LESSON_COMMANDS_MAX,
-      (n: number) => ({ start, steps: times(n, () => step) }),
+      (n: number) => ({ start, steps: times(n, () => entry) }),
     ],
     [
       'lesson',
       'text',
       lesson.LESSON_TEXT_MAX,
-      (n: number) => ({ start, steps: [step], summary: word(n) }),
+      (n: number) => ({ start, steps: [entry], summary: word(n) }),
     ],
     [
       'lesson',
       'list',
       lesson.LESSON_LIST_MAX,
-      (n: number) => ({ start, steps: [step], keywords: times(n, String) }),
+      (n: number) => ({ start, steps: [entry], keywords: times(n, String) }),
     ],
     [
       'playlist',
@@ -167,7 +167,7 @@ describe('a lesson or a playlist is read at a limit, but not past it', () => {
   });
 
   test.each([
-    ['lesson', lesson.LESSON_BYTES_MAX, { start, steps: [step] }],
+    ['lesson', lesson.LESSON_BYTES_MAX, { start, steps: [entry] }],
     ['playlist', core.PLAYLIST_BYTES_MAX, { items: [item] }],
   ] as const)('%s: characters, not bytes', (kind, limit, fields) => {
     const room = limit - JSON.stringify({ ...fields, $schema: '' }).length;

@@ -40,11 +40,11 @@ export async function scriptOfComparison(
   const durations: number[] = [];
   for (let index = 0; index < info.instants; index += 1) {
     const { sides, sentences, elapsedMs } = await moments.at(index);
-    const { step, event, view, startMs } = sides[1].frame;
+    const { commandNumber, event, view, startMs } = sides[1].frame;
     const sentence = paragraph([...new Set(sentences)]);
     frames.push({
       index,
-      step,
+      commandNumber,
       nowMs: elapsedMs ?? view.nowMs - startMs,
       kind: event.type,
       // Every step of a comparison has its own text, so no instant is chosen over another.
@@ -83,7 +83,7 @@ function stepsOf(info: ComparisonInfo, frames: readonly FrameSentence[]): readon
       return {
         label: String(frame),
         name: lead || text,
-        step,
+        commandNumber: step,
         firstFrame: (all[step - 1] ?? -1) + 1,
         frame,
         nowMs: frames[frame]?.nowMs ?? 0,

@@ -77,7 +77,7 @@ function sentenceOf({ charted, moment: { frame } }: SweepStill, index: number): 
   const { value, slider, result } = charted.tryIt;
   return {
     index,
-    step: frame.step,
+    commandNumber: frame.commandNumber,
     nowMs: frame.view.nowMs - frame.startMs,
     kind: frame.event.type,
     importance: IMPORTANCE.idle,

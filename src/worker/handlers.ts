@@ -28,7 +28,7 @@ import { lastVisit } from './library/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive, trimUnstored } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
-import { sharedSteps } from './scenarios/lesson';
+import { sharedCommands } from './scenarios/lesson';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
 
@@ -239,7 +239,7 @@ function scriptedQuery<Params, Response>(
     const shown = partitionNamed(track, params.partition);
     const script =
       context.runs.get(params.runId).open.narration?.scriptFor(shown) ??
-      scriptOf(scenario, shown, sharedSteps(scenario, track));
+      scriptOf(scenario, shown, sharedCommands(scenario, track));
     return read(shown, params, script);
   });
 }

@@ -19,7 +19,11 @@ describe('opening', () => {
 
   test('openLast opens the first scenario where it says on the first visit', async () => {
     const { run, frame } = await openTab().ask({ type: 'openLast' });
-    expect(run).toMatchObject({ title: 'Shrink and recover', scenarioNumber: '6.1', steps: 4 });
+    expect(run).toMatchObject({
+      title: 'Shrink and recover',
+      scenarioNumber: '6.1',
+      commandCount: 4,
+    });
     expect(run.frames).toBe(8);
     expect(frame).toBe(5);
     expect(run.role).toBe('writer');
@@ -58,7 +62,12 @@ describe('what a run tells about itself', () => {
   test('beats, and questions whose right answer the model gives', async () => {
     const { run } = await openTab().ask({ type: 'openLast' });
     expect(
-      run.beats.map(({ label, step, firstFrame, frame }) => [label, step, firstFrame, frame]),
+      run.beats.map(({ label, commandNumber, firstFrame, frame }) => [
+        label,
+        commandNumber,
+        firstFrame,
+        frame,
+      ]),
     ).toEqual([
       ['start', 0, 0, 0],
       ['append', 1, 1, 2],
@@ -66,8 +75,8 @@ describe('what a run tells about itself', () => {
       ['recover', 4, 6, 7],
     ]);
     expect(run.questions).toMatchObject([
-      { step: 2, askedAt: 2, answeredAt: 4, right: 0 },
-      { step: 3, askedAt: 4, answeredAt: 5, right: 0 },
+      { commandNumber: 2, askedAt: 2, answeredAt: 4, right: 0 },
+      { commandNumber: 3, askedAt: 4, answeredAt: 5, right: 0 },
     ]);
     expect(run.questions[0]?.choices).toEqual([
       { answer: [1], label: '{1}', ifOnly: null, feedback: null },
@@ -115,7 +124,7 @@ describe('questions about frames', () => {
     await tab.ask({ type: 'openLast' });
     const { frames } = await tab.ask({ type: 'frames', from: -3, to: 99, columns: 2 });
     expect(frames.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
-    expect(frames[7]).toMatchObject({ windowFrom: 0, readableEnd: 1, step: 4 });
+    expect(frames[7]).toMatchObject({ windowFrom: 0, readableEnd: 1, commandNumber: 4 });
     expect(frames[7]?.view.brokers.map(({ log }) => log.endOffset)).toEqual([1, 1]);
     expect(frames[5]?.event.type).toBe('ProduceRejected');
     expect(frames[5]?.answer).toMatchObject({ cause: { frame: 3 }, why: { rule: 'MK-2.5' } });
@@ -131,8 +140,14 @@ describe('questions about frames', () => {
     await tab.ask({ type: 'openLast' });
     const { sentences } = await tab.ask({ type: 'sentences', from: 4, to: 6 });
     expect(sentences).toMatchObject([
-      { index: 4, step: 2, nowMs: 0, kind: 'HighWatermarkAdvanced', error: null },
-      { index: 5, step: 3, nowMs: 0, kind: 'ProduceRejected', error: 'NOT_ENOUGH_REPLICAS' },
+      { index: 4, commandNumber: 2, nowMs: 0, kind: 'HighWatermarkAdvanced', error: null },
+      {
+        index: 5,
+        commandNumber: 3,
+        nowMs: 0,
+        kind: 'ProduceRejected',
+        error: 'NOT_ENOUGH_REPLICAS',
+      },
     ]);
   });
 

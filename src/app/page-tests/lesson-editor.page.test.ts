@@ -106,12 +106,12 @@ test('a step gets a subject, which can be undone and is exported', async () => {
 
 test('the assumption of a wrong choice becomes its feedback only when the author types', async () => {
   const wrong = { answer: 2, ifOnly: 'the leader changes' };
-  const step = {
+  const entry = {
     command: { type: 'produce', acks: '1', values: ['a'] },
     beat: { label: 'write', text: 'Broker 1 still leads.' },
     question: { ask: 'Who leads?', about: { of: 'leader' }, choices: [{ answer: 1 }, wrong] },
   };
-  const lesson = { modelId: 'minikafka', start: { label: 'start', text: '' }, steps: [step] };
+  const lesson = { modelId: 'minikafka', start: { label: 'start', text: '' }, steps: [entry] };
   const feedback = () => field('Feedback for a learner who guesses “2” (optional)', 'editor');
   const saved = async () => savedFile(button('Download as JSON', 'editor'));
   await open('#/library');

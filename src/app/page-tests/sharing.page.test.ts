@@ -82,10 +82,12 @@ test('the menu links to the article at the current step, in Chinese if there is 
 });
 
 test('a run that is too large for a link is offered as a file', async () => {
-  const commands = Array.from({ length: 60 }, (_, step) => ({
+  const commands = Array.from({ length: 60 }, (_, commandNumber) => ({
     type: 'produce',
     acks: '1',
-    values: Array.from({ length: 100 }, (_value, at) => Math.sin(step * 100 + at).toString(36)),
+    values: Array.from({ length: 100 }, (_value, at) =>
+      Math.sin(commandNumber * 100 + at).toString(36),
+    ),
   }));
   await open('#/library');
   await upload(

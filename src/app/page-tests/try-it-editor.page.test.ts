@@ -119,8 +119,12 @@ test('Undo during the check of a range undoes that range, and Remove throws noth
 });
 
 test('a lesson whose run cannot be varied says why it gets none @full', async () => {
-  const steps = [{ command: { type: 'advanceClock', ms: 600_000 } }];
-  const lesson = { format: 'isrscope-lesson/1', start: { label: 'start', text: 'Idle.' }, steps };
+  const entries = [{ command: { type: 'advanceClock', ms: 600_000 } }];
+  const lesson = {
+    format: 'isrscope-lesson/1',
+    start: { label: 'start', text: 'Idle.' },
+    steps: entries,
+  };
   await open('#/library');
   await upload(field('Open a file'), 'long.lesson.json', JSON.stringify(lesson));
   await expectText('caption', 'Idle.');

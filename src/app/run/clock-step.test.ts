@@ -8,7 +8,7 @@ test('the three weightiest decisions of a step are listed in their order', () =>
     index,
     kind: 'Routine' as const,
     importance,
-    step: 1,
+    commandNumber: 1,
     nowMs: 0,
     sentence: '',
     error: null,

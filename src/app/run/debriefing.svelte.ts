@@ -13,7 +13,7 @@ interface FoundDebrief {
 export interface ShownDebrief extends FoundDebrief {
   readonly runId: string;
   /** The number of the run's commands. Another command or an undo outdates the debrief. */
-  readonly steps: number;
+  readonly commandCount: number;
   /** Where Keep playing continues. */
   readonly resumesAt: number;
 }
@@ -110,7 +110,7 @@ export class Debriefing {
     const { shown, awaited, experiment, session, player } = this;
     const { run, index } = session;
     const isCurrent = (one: ShownDebrief): boolean =>
-      one.runId === run?.runId && one.steps === run.steps;
+      one.runId === run?.runId && one.commandCount === run.commandCount;
     if (shown !== null && (player.playing || !isCurrent(shown)))
       untrack(() => {
         this.close();
@@ -138,8 +138,8 @@ export class Debriefing {
   }
 
   private shownOf(found: FoundDebrief, resumesAt: number): ShownDebrief {
-    const { runId = '', steps = 0 } = this.session.run ?? {};
-    return { ...found, runId, steps, resumesAt };
+    const { runId = '', commandCount = 0 } = this.session.run ?? {};
+    return { ...found, runId, commandCount, resumesAt };
   }
 
   /** Goes to the moment, with the affected record in view and ringed. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
 import { ANSWERS_KEY } from '../ui/saved-work/keys';
@@ -18,17 +18,17 @@ export type FirstAnswer = v.InferOutput<typeof firstAnswer>;
 
 /** The first answer to each prediction. */
 export class FirstAnswers {
-  of(scenarioId: string, step: StepNumber): FirstAnswer | null {
-    return answerIn(savedWork.readSettled(ANSWERS_KEY), keyOf(scenarioId, step));
+  of(scenarioId: string, commandNumber: CommandNumber): FirstAnswer | null {
+    return answerIn(savedWork.readSettled(ANSWERS_KEY), keyOf(scenarioId, commandNumber));
   }
 
   /** Does nothing if the question was answered before, because a second answer is no prediction. */
   remember(
     scenarioId: string,
-    { step, choices, right, askedAt }: QuestionInfo,
+    { commandNumber, choices, right, askedAt }: QuestionInfo,
     answer: ProbeValue,
   ): void {
-    const key = keyOf(scenarioId, step);
+    const key = keyOf(scenarioId, commandNumber);
     const first = {
       given: JSON.stringify(answer),
       right: JSON.stringify(choices[right]?.answer),
@@ -40,8 +40,8 @@ export class FirstAnswers {
   }
 }
 
-function keyOf(scenarioId: string, step: StepNumber): string {
-  return `${scenarioId} ${step}`;
+function keyOf(scenarioId: string, commandNumber: CommandNumber): string {
+  return `${scenarioId} ${commandNumber}`;
 }
 
 /** A damaged entry is left out, and the others are kept. */

@@ -64,7 +64,7 @@ test.each([
   }
   expect(times).toEqual(times.toSorted((one, other) => one - other));
   expect(shownMs()).toBeGreaterThan(5_000);
-  expect([player.isLive, session.run?.steps, session.failure]).toEqual([true, 1, null]);
+  expect([player.isLive, session.run?.commandCount, session.failure]).toEqual([true, 1, null]);
 });
 
 test.each(sampled([false, true], 2))(
@@ -83,7 +83,7 @@ test.each(sampled([false, true], 2))(
     await pass(40_000);
     const crash = session.run?.commands.at(-1);
     expect((crash?.nowMs ?? 0) - (session.overview?.startMs ?? 0)).toBe(atMs);
-    expect(session.run).toMatchObject({ runId, steps: 3 });
+    expect(session.run).toMatchObject({ runId, commandCount: 3 });
     expect(session.moment?.frame.view.partition.leader).toBe(2);
     expect([player.isLive, session.failure]).toEqual([true, null]);
   },
@@ -297,14 +297,22 @@ test('a pause ends the run at the moment shown, and an action there starts the c
     player.toggle();
     await pass(500);
     expect(Math.abs(shownMs() - pausedMs)).toBeLessThan(1);
-    expect([player.playing, commands.continues, session.run?.steps]).toEqual([false, true, 1]);
+    expect([player.playing, commands.continues, session.run?.commandCount]).toEqual([
+      false,
+      true,
+      1,
+    ]);
     player.toggle();
   }
   await pass(200);
   player.toggle();
   commands.perform({ type: 'pause', node: 2 });
   await pass(1_000);
-  expect([player.isLive, session.run?.steps, session.run?.forkedFrom]).toEqual([true, 3, null]);
+  expect([player.isLive, session.run?.commandCount, session.run?.forkedFrom]).toEqual([
+    true,
+    3,
+    null,
+  ]);
 });
 
 test('scrubbing leaves live play, Go live returns to it, and an action in the past starts a branch', async () => {

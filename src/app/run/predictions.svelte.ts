@@ -99,5 +99,5 @@ export class Predictions {
 }
 
 function keyOf(run: RunInfo, question: QuestionInfo): string {
-  return `${run.runId} ${question.step}`;
+  return `${run.runId} ${question.commandNumber}`;
 }

@@ -24,9 +24,9 @@ export class Prompts {
     const { question, played } = this.predictions;
     if (this.hasProblems && this.opening.isShown) return 'problem';
     if (!this.hasQuestions) return null;
-    if (played?.question.step === this.unread)
+    if (played?.question.commandNumber === this.unread)
       return this.session.restsAt === played.question.answeredAt ? 'verdict' : 'guess';
-    return question !== null && (this.posed === question.step || !this.isNarrated)
+    return question !== null && (this.posed === question.commandNumber || !this.isNarrated)
       ? 'question'
       : null;
   });
@@ -72,7 +72,7 @@ export class Prompts {
     const { question } = this.predictions;
     if (question === null) return;
     this.predictions.guess(answer);
-    this.unread = question.step;
+    this.unread = question.commandNumber;
     this.player().playToFrame(question.answeredAt);
   };
 
@@ -81,7 +81,7 @@ export class Prompts {
     const { question } = this.predictions;
     if (!this.hasQuestions || question === null || this.current === 'question') return false;
     this.unread = null;
-    this.posed = question.step;
+    this.posed = question.commandNumber;
     return true;
   };
 
@@ -95,8 +95,8 @@ export class Prompts {
   /** Call this when the playhead has moved, so that a frame begins with its step again. */
   onFrameChanged(): void {
     const { question, played } = this.predictions;
-    if (question?.step !== this.posed) this.posed = null;
-    if (played?.question.step !== this.unread) this.unread = null;
+    if (question?.commandNumber !== this.posed) this.posed = null;
+    if (played?.question.commandNumber !== this.unread) this.unread = null;
   }
 
   private forward(): boolean {
@@ -119,8 +119,8 @@ export class Prompts {
     return true;
   }
 
-  private askAgain({ step, askedAt }: QuestionInfo): void {
-    this.posed = step;
+  private askAgain({ commandNumber, askedAt }: QuestionInfo): void {
+    this.posed = commandNumber;
     this.player().seek(askedAt);
   }
 }

@@ -30,7 +30,7 @@ test('two commands in quick succession continue one run', async () => {
   const both = [session.perform({ type: 'refreshIsr' }), session.perform({ type: 'refreshIsr' })];
   expect(await Promise.all(both)).toEqual([true, true]);
   expect(session.catalogue?.runs).toHaveLength(1);
-  expect(session.run?.steps).toBe(2);
+  expect(session.run?.commandCount).toBe(2);
 });
 
 test('the last of two openings is shown, whole', async () => {

@@ -65,13 +65,13 @@ describe('two sessions with runs of different models', () => {
       await session.seek(2);
       await session.select({ kind: 'broker', broker: 1 });
       const { run, moment, overview, selectedAnswer, failure } = session;
-      const { modelId, steps, redo } = run ?? {};
-      return { modelId, steps, redo, moment, overview, selectedAnswer, failure };
+      const { modelId, commandCount, redo } = run ?? {};
+      return { modelId, commandCount, redo, moment, overview, selectedAnswer, failure };
     }
     const { left, right } = setUp();
     const together = await Promise.all([play(left, MINIKAFKA), play(right, KAFKA)]);
     expect(together).toMatchObject([
-      { modelId: 'minikafka', steps: lesson.steps.length + 1, failure: null },
+      { modelId: 'minikafka', commandCount: lesson.steps.length + 1, failure: null },
       { modelId: 'kafka', failure: null },
     ]);
     expect(together).toEqual([
@@ -158,14 +158,14 @@ describe('two sessions with the same run', () => {
     const { left, right, runId } = await sharing();
     const { generation } = left;
     await left.perform(PRODUCE);
-    await expect.poll(() => right.run?.steps).toBe(2);
+    await expect.poll(() => right.run?.commandCount).toBe(2);
     expect(right.run).toMatchObject({ runId, role: 'writer' });
     expect(right.index).toBe(0);
     await settled(left);
     // Showing the run a second time would stop the replay of the command.
     expect(left.generation).toBe(generation + 1);
     await right.open({ type: 'undo' });
-    await expect.poll(() => left.run?.steps).toBe(1);
+    await expect.poll(() => left.run?.commandCount).toBe(1);
     expect(left.index).toBe(left.lastFrame);
   });
 
@@ -175,7 +175,7 @@ describe('two sessions with the same run', () => {
     await settled(left);
     expect(right.run?.forkedFrom?.runId).toBe(runId);
     expect(await left.perform(PRODUCE)).toBe(true);
-    expect(left.run).toMatchObject({ runId, steps: 2 });
+    expect(left.run).toMatchObject({ runId, commandCount: 2 });
   });
 
   test('the run stays open and locked until both have closed it', async () => {

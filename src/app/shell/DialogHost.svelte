@@ -118,7 +118,7 @@
 {:else if deleting !== null}
   <Dialog title={t().deleteTitle} onclose={dialogs.close}>
     <p>
-      {t().deleteWarning(deleting.title, deleting.steps)}
+      {t().deleteWarning(deleting.title, deleting.commandCount)}
       {#if deleting.runId === session.run?.runId}
         {t().deleteOpenRun}
       {/if}

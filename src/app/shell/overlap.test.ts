@@ -150,7 +150,7 @@ function findings(
 function problemsIn(frames: readonly FrameData[], own?: readonly Internal[]): readonly string[] {
   return findings(
     frames,
-    frames.filter(({ index, step }) => frames[index + 1]?.step !== step),
+    frames.filter(({ index, commandNumber }) => frames[index + 1]?.commandNumber !== commandNumber),
     own,
   );
 }
@@ -159,9 +159,11 @@ function problemsIn(frames: readonly FrameData[], own?: readonly Internal[]): re
 async function findingsAtSteps({ id, steps, internals }: (typeof course)[number], judge: Judge) {
   const frames = await framesOf(id);
   const stills = frames.filter(
-    ({ index, step }) =>
-      frames[index + 1]?.step !== step &&
-      (step === 0 || steps[step - 1]?.beat !== undefined || steps[step]?.question !== undefined),
+    ({ index, commandNumber }) =>
+      frames[index + 1]?.commandNumber !== commandNumber &&
+      (commandNumber === 0 ||
+        steps[commandNumber - 1]?.beat !== undefined ||
+        steps[commandNumber]?.question !== undefined),
   );
   return findings(frames, stills, internals, judge);
 }

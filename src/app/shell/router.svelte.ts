@@ -144,7 +144,7 @@ export class Router {
       route.at === null &&
       session.failure === null &&
       this.content === null &&
-      session.run?.steps === 0 &&
+      session.run?.commandCount === 0 &&
       isLiveSandbox(session.run)
     )
       await openSandbox(this.run);

@@ -22,7 +22,7 @@ test('quick presses add time at the end; stopped inside the clock, a command wou
   app.run.commands.perform({ type: 'produce', acks: 'all', values: ['a'] });
   app.run.commands.runClock(3);
   app.run.commands.runClock(1_000);
-  await expect.poll(() => session.run?.steps === 3 && player.playing).toBe(true);
+  await expect.poll(() => session.run?.commandCount === 3 && player.playing).toBe(true);
   player.stop();
   expect(session.run?.title).toBe('Mine');
   expect(app.run.commands.continues).toBe(false);
@@ -129,7 +129,7 @@ test('a press that still waits does not follow into another run', async () => {
   });
   app.run.commands.perform({ type: 'crash', node: 1 });
   await expect.poll(() => session.run?.undo).toBe('crash');
-  expect(session.run).toMatchObject({ title: 'Other', steps: 1 });
+  expect(session.run).toMatchObject({ title: 'Other', commandCount: 1 });
   app.run.player.stop();
 });
 
@@ -212,7 +212,10 @@ test.each<[string, (app: AppState) => void, boolean]>([
   );
   app.run.commands.perform(crash);
   await waitUntil(() => session.run?.undo === 'crash');
-  expect(session.run).toMatchObject({ title: continues ? 'Mine' : 'Branch 1 of Mine', steps: 3 });
+  expect(session.run).toMatchObject({
+    title: continues ? 'Mine' : 'Branch 1 of Mine',
+    commandCount: 3,
+  });
 });
 
 test.each([1, 40])('the replay of %i writes is over within 5 s', async (writes) => {
@@ -268,10 +271,10 @@ test('a selected message that is gone is let go with the next command', async ()
   const message = session.moment?.frame.view.messages.at(-1)?.id ?? -1;
   app.run.selector.select({ kind: 'message', message });
   app.run.commands.perform({ type: 'dropMessage', message });
-  await expect.poll(() => session.run?.steps).toBe(2);
+  await expect.poll(() => session.run?.commandCount).toBe(2);
   expect(session.selection.kind).toBe('message');
   app.run.commands.runClock(1);
-  await expect.poll(() => session.run?.steps).toBe(3);
+  await expect.poll(() => session.run?.commandCount).toBe(3);
   expect(session.selection.kind).toBe('frame');
   player.stop();
 });

@@ -24,9 +24,9 @@ function run(comparison: Comparison, side: Pick<Side, 'behaviour'>) {
 
 /** What is expected of a side and is not so after the last command. */
 function wrong({ expect: expected }: Side, frames: readonly Frame[]) {
-  const last = frames.at(-1)?.step;
-  const ofStep = frames.filter(({ step }) => step === last);
-  return factsOf(expected, ofStep, Number).filter(
+  const last = frames.at(-1)?.commandNumber;
+  const ofCommand = frames.filter(({ commandNumber }) => commandNumber === last);
+  return factsOf(expected, ofCommand, Number).filter(
     (fact) => JSON.stringify(fact.expected) !== JSON.stringify(fact.got),
   );
 }

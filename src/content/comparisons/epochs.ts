@@ -99,7 +99,7 @@ export const epochRules: readonly Comparison[] = [
         'The leader rejects the stale fetches. The high watermark waits for a fetch in the current epoch.',
       expect: { leader: 2, leaderEpoch: 3, highWatermark: 0 },
     },
-    steps: 14,
+    commandCount: 14,
   }),
   ruleOf(behindTheEpochStart, {
     id: 'reach-the-epoch-start',

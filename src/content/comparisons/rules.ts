@@ -18,7 +18,7 @@ interface RuleWords {
   readonly before: Pick<Side, 'outcome' | 'expect'> & Partial<Pick<Side, 'name'>>;
   readonly after: Pick<Side, 'outcome' | 'expect'>;
   /** How many of the scenario's commands to run; all by default. */
-  readonly steps?: number;
+  readonly commandCount?: number;
 }
 
 /** Runs a scenario's commands on Kafka 4.4 twice: without one change and with it. */
@@ -26,7 +26,7 @@ export function ruleOf(
   scenario: Pick<Scenario, 'config' | 'steps'> & { readonly id: string | null },
   words: RuleWords,
 ): Comparison {
-  const { id, changes, since, version, title, summary, rule, before, after, steps } = words;
+  const { id, changes, since, version, title, summary, rule, before, after, commandCount } = words;
   return {
     id,
     changes,
@@ -37,7 +37,7 @@ export function ruleOf(
     recordings: [],
     scenarioId: scenario.id,
     config: scenario.config,
-    commands: scenario.steps.slice(0, steps).map(({ command }) => command),
+    commands: scenario.steps.slice(0, commandCount).map(({ command }) => command),
     before: {
       name: `before ${version}`,
       behaviour: { ...KAFKA_4_4, [rule]: !KAFKA_4_4[rule] },

@@ -9,7 +9,7 @@ import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
 import { openTrack } from '#models/load';
 import { conclusionOf } from '#worker/scenarios/conclusion';
 import { scenarios } from '../catalogue';
-import { lessonStepsOf, stepOfLabel } from '#lessons/check';
+import { lessonStepsOf, commandNumberOfLabel } from '#lessons/check';
 import { COURSE, PART_TWO } from './order';
 import { loadLanguageAndLessons } from '../load-language';
 
@@ -19,7 +19,7 @@ const lessonOf = (id: string) => defined(scenarios.find((scenario) => scenario.i
 async function play(id: string, label?: string) {
   const lesson = lessonOf(id);
   const track = await openTrack(lesson.modelId, lesson.config);
-  const steps = label === undefined ? undefined : stepOfLabel(lesson)(label);
+  const steps = label === undefined ? undefined : commandNumberOfLabel(lesson)(label);
   for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);
   return track;
 }
@@ -70,7 +70,9 @@ test.each(PART_TWO.filter((id) => settingsOf(lessonOf(id).config).topics !== und
   'every step of %s ends with the last frame of a group',
   async (id) => {
     const track = await play(id);
-    const ends = lessonStepsOf(lessonOf(id)).map(({ step }) => track.lastFrameOf(step));
+    const ends = lessonStepsOf(lessonOf(id)).map(({ commandNumber }) =>
+      track.lastFrameOf(commandNumber),
+    );
     expect(track.partitionNames.length).toBeGreaterThan(1);
     expect(ends.map((frame) => groupAround(track, frame).last)).toEqual(ends);
   },

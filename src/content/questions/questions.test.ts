@@ -46,7 +46,8 @@ describe('the questions', () => {
     if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
     const linked = lessonStepsOf(scenario).find(({ beat }) => beat.label === place.beat);
     const track = await openTrack(scenario.modelId, scenario.config);
-    for (const { command } of scenario.steps.slice(0, linked?.step)) track.perform(command);
+    for (const { command } of scenario.steps.slice(0, linked?.commandNumber))
+      track.perform(command);
     expect(linked?.beat.text).toContain('FENCED_LEADER_EPOCH');
     expect(
       track.end.view.messages.map(({ from, summary }) => ({ from, ...summary })),

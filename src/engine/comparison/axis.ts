@@ -1,4 +1,4 @@
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import { transitionTo } from '../playback/transition-to';
 import type { TrackHandle } from '../track-handle';
 
@@ -16,9 +16,9 @@ export function mapPair<From, To>(
 /** One position of the shared playhead. Each run is at most one frame further than at the instant before. */
 export interface Instant {
   readonly frames: Pair<FrameIndex>;
-  /** The time since the start of the runs; null if they are aligned by steps and so have separate clocks. */
+  /** The time since the start of the runs; null if they are aligned by commands and so have separate clocks. */
   readonly elapsedMs: Ms | null;
-  /** Whether both runs have finished what they do at this time or in this step, so that they can be compared. */
+  /** Whether both runs have finished what they do at this time or in this command, so that they can be compared. */
   readonly isSettled: boolean;
 }
 
@@ -42,13 +42,13 @@ export function alignByTime(tracks: Pair<TrackHandle>): readonly Instant[] {
   return instants;
 }
 
-/** Aligns two runs at the ends of the given pairs of steps, which must ascend. */
-export function alignBySteps(
+/** Aligns two runs at the ends of the given pairs of commands, which must ascend. */
+export function alignByCommands(
   tracks: Pair<TrackHandle>,
-  steps: readonly Pair<StepNumber>[],
+  commandNumbers: readonly Pair<CommandNumber>[],
 ): readonly Instant[] {
   const instants: Instant[] = [];
-  for (const pair of steps) {
+  for (const pair of commandNumbers) {
     const frames = mapPair(tracks, (track, side) => track.lastFrameOf(pair[side]));
     advanceTo(instants, { frames, elapsedMs: null, isSettled: true });
   }
@@ -78,17 +78,17 @@ export function positionAt(
   return playedMs === 0 ? frame : frame + playedMs / durationMs;
 }
 
-/** The frames of one step at one time. */
+/** The frames of one command at one time. */
 interface FrameGroup {
   readonly elapsedMs: Ms;
-  /** How many steps have begun at this time, including the group's own. */
+  /** How many commands have begun at this time, including the group's own. */
   readonly rank: number;
   lastFrame: FrameIndex;
 }
 
-function groupsOf({ rows: { nowMs }, stepStarts }: TrackHandle): readonly FrameGroup[] {
+function groupsOf({ rows: { nowMs }, commandStarts }: TrackHandle): readonly FrameGroup[] {
   const groups: FrameGroup[] = [];
-  const starts = new Set(stepStarts);
+  const starts = new Set(commandStarts);
   nowMs.forEach((ms, frame) => {
     const elapsedMs = ms - (nowMs[0] ?? 0);
     const last = groups.at(-1);

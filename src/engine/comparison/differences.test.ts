@@ -110,7 +110,7 @@ describe('differences', () => {
     ]);
   });
 
-  test('match the writes of two branches by their records, whatever their step numbers', () => {
+  test('match the writes of two branches by their records, whatever their command numbers', () => {
     const write: Command = { type: 'produce', acks: 'all', values: ['a'] };
     const one = run({}, [wait(100), write, wait(100)]);
     expect(compare(one, run({}, [wait(40), wait(60), write, wait(100)])).stops).toEqual([]);

@@ -136,9 +136,9 @@ class DifferenceFinder {
     const agreed = this.agreed.get(key);
     const stretch = known ?? { from: at, agreed, unreported: null, reported: [] };
     this.stretches.set(key, stretch);
-    const isByStep = this.instants[at]?.elapsedMs === null;
+    const isByCommand = this.instants[at]?.elapsedMs === null;
     // The cluster's state is reported when it starts to differ, but a client's outcome whenever it changes.
-    if (known === undefined || isOfClient || (isByStep && stretch.unreported !== null)) {
+    if (known === undefined || isOfClient || (isByCommand && stretch.unreported !== null)) {
       stretch.unreported = { at, facts };
       this.unsettled.add(stretch);
     }

@@ -65,7 +65,7 @@ export class FactReader {
   private index = -1;
   private changed: string[] = [];
   private responses = 0;
-  /** The key of each produce request. Requests are matched by their values, because step numbers differ between runs. */
+  /** The key of each produce request. Requests are matched by their values, because command numbers differ between runs. */
   private readonly requestKeys: string[] = [];
   private readonly sendCounts = new Map<string, number>();
   private readonly pending = new Set<number>();

@@ -26,7 +26,7 @@ export class OnePartition {
   frame(whole: Frame): Frame {
     const known = this.frames.get(whole);
     if (known !== undefined) return known;
-    const { index, step, partitions } = whole;
+    const { index, commandNumber, partitions } = whole;
     if (partitions === undefined) return whole;
     const before = this.situation(partitions.before(this.partition));
     const after = this.situation(partitions.after(this.partition));
@@ -36,7 +36,7 @@ export class OnePartition {
       event = { type: 'ClockAdvanced', fromMs: before.view.nowMs, toMs: after.view.nowMs, why };
       this.replaced.set(event, whole);
     }
-    const frame = { index, step, event, before, after };
+    const frame = { index, commandNumber, event, before, after };
     this.frames.set(whole, frame);
     return frame;
   }

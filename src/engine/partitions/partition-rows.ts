@@ -144,14 +144,14 @@ export function causeIn(
   partition: PartitionRows,
   run: Rows,
   causeOf: EventReader['causeOf'],
-  { index, event, stepStart, startOfStep }: Effect,
+  { index, event, commandStart, startOfCommand }: Effect,
 ): FrameIndex | null {
   const row = causeOf(modelRowsOf(partition, run), {
     index: rowsBefore(partition, index),
     event,
-    stepStart: rowsBefore(partition, stepStart),
-    startOfStep: (step) => {
-      const start = startOfStep?.(step);
+    commandStart: rowsBefore(partition, commandStart),
+    startOfCommand: (commandNumber) => {
+      const start = startOfCommand?.(commandNumber);
       return start === undefined ? undefined : rowsBefore(partition, start);
     },
   });

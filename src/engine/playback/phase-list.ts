@@ -43,21 +43,22 @@ export class PhaseList {
     private readonly plan: PlaybackPlan,
     private readonly start: readonly Flight[],
   ) {
-    const { index, step, before } = frame;
+    const { index, commandNumber, before } = frame;
     this.flights = new Map(start.map((flight) => [flight.key, flight]));
     this.nowMs = before.view.nowMs;
     this.step = plan.stepAt(index);
     this.drawn = plan.drawnAt?.(index) ?? ((flights) => flights);
     this.share = shareFor(
       this.step?.topics ?? [],
-      (isLive(track.commands[step - 1]) && this.step === undefined) || showsWholeCluster(track),
+      (isLive(track.commands[commandNumber - 1]) && this.step === undefined) ||
+        showsWholeCluster(track),
     );
     if (index === 1 && plan.hasLeadIn) {
       for (const flight of start) this.set({ ...flight, state: 'waiting', progress: 1 });
       this.end('lead-in', PAUSE_MS.leadIn);
       this.end('lead-in', PAUSE_MS.afterLeadIn);
     }
-    if (index === (this.step?.firstFrame ?? track.stepStarts[step]))
+    if (index === (this.step?.firstFrame ?? track.commandStarts[commandNumber]))
       this.remove(({ state }) => state === 'failed');
     if (index === this.step?.firstFrame) this.end('pause', PAUSE_MS.afterCaption);
   }
@@ -146,8 +147,8 @@ export class PhaseList {
   advanceTo(toMs: Ms, move: (nowMs: Ms) => void = () => undefined): void {
     const fromMs = this.nowMs;
     if (toMs <= fromMs) return;
-    const { before, after, step } = this.frame;
-    const isLivePlay = isLive(this.track.commands[step - 1]);
+    const { before, after, commandNumber } = this.frame;
+    const isLivePlay = isLive(this.track.commands[commandNumber - 1]);
     const countdown = countdownOf({ before: before.view, after: after.view, fromMs, toMs });
     const totalMs = waitMs(toMs - fromMs, {
       isLivePlay,
@@ -172,9 +173,10 @@ export class PhaseList {
   /** Adds the phase that changes the state, and that ends with the frame's own flights. */
   finish(resting: readonly Flight[]): Transition {
     const flights = this.drawn(resting);
-    const { index, step, event, before, after } = this.frame;
+    const { index, commandNumber, event, before, after } = this.frame;
     const { nowMs } = after.view;
-    const isSeen = event.type !== 'ClockAdvanced' || this.track.lastFrameOf(step) === index;
+    const isSeen =
+      event.type !== 'ClockAdvanced' || this.track.lastFrameOf(commandNumber) === index;
     const durationMs = Math.max(
       changeMs(before.view, after.view, this.step, this.share),
       this.movementMs(flights),

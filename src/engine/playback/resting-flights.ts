@@ -150,7 +150,7 @@ export function planned(flight: Flight, place: Place): Flight {
 function stayingErrors(place: Place): readonly Flight[] {
   const { track, index, view, plan } = place;
   const step = plan.stepAt(index);
-  const first = step?.firstFrame ?? track.stepStarts[track.stepOf(index)] ?? 0;
+  const first = step?.firstFrame ?? track.commandStarts[track.commandNumberOf(index)] ?? 0;
   const from = step === undefined ? index : Math.max(first, index - FRAMES_BACK_MAX);
   const { travels } = track.traffic({ from, to: index + 1 });
   const [start, end] = [firstAt(travels, first), firstAt(travels, index + 1)];

@@ -25,9 +25,9 @@ export interface Caption {
  * way. It states only what the picture has reached.
  */
 export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
-  const command = track.stepOf(frame);
+  const command = track.commandNumberOf(frame);
   const isClock = isWait(track.commands[command - 1]);
-  const from = track.stepStarts[command] ?? 0;
+  const from = track.commandStarts[command] ?? 0;
   for (const step of stepsBack(track.story, frame)) {
     const isRecent = timeOf(track, frame) - timeOf(track, step.shownAt) <= NEWS_MS;
     const isNews = step.to === frame || (isClock ? isRecent : step.to >= from);

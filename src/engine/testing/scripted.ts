@@ -22,18 +22,18 @@ const CONFIG: ClusterConfig = {
 };
 
 interface Position {
-  readonly step: number;
+  readonly commandNumber: number;
   readonly picture: ClusterPicture;
 }
 
-/** A model of processes that does what a script says, a list of frames for each step. */
+/** A model of processes that does what a script says, a list of frames for each command. */
 export function scriptedModel(
   start: ClusterPicture,
   script: readonly (readonly ScriptedFrame[])[],
 ): TimelineModel<Position> {
   const play: TimelineModel<Position>['open'] = (turn) => {
-    for (const [fact, picture] of script[turn.step] ?? []) {
-      turn.write({ step: turn.step, picture });
+    for (const [fact, picture] of script[turn.commandNumber] ?? []) {
+      turn.write({ commandNumber: turn.commandNumber, picture });
       turn.emit({ ...fact, why: { rule: 'scripted', compared: [] } });
     }
   };
@@ -45,7 +45,7 @@ export function scriptedModel(
     invariants: [],
     whyNotOf: () => null,
     metrics: metricIndex(KAFKA_METRICS),
-    create: () => ({ step: -1, picture: start }),
+    create: () => ({ commandNumber: -1, picture: start }),
     open: play,
     decide: play,
     view: ({ picture }) => clusterView(picture),
@@ -54,12 +54,13 @@ export function scriptedModel(
   };
 }
 
-/** The track of a script; step 0 opens the cluster. */
+/** The track of a script; command 0 opens the cluster. */
 export function scriptedTrack(
   start: ClusterPicture,
   script: readonly (readonly ScriptedFrame[])[],
 ): TrackHandle {
   const track = openTrackOf(scriptedModel(start, script), CONFIG);
-  for (let step = 1; step < script.length; step += 1) track.perform({ type: 'refreshIsr' });
+  for (let commandNumber = 1; commandNumber < script.length; commandNumber += 1)
+    track.perform({ type: 'refreshIsr' });
   return track;
 }

@@ -26,7 +26,7 @@ function isCommand({ text }: Line): boolean {
 
 /** The fields of a lesson file that the sections give. Throws FileError. */
 export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
-  const steps: Fields[] = [];
+  const entries: Fields[] = [];
   const checks: Fields[] = [];
   const breaks: Fields[] = [];
   let start: Fields = {};
@@ -71,20 +71,20 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
     // A step without commands shows the same picture with another caption.
     if (commands.length === 0 && isStep) commands.push({ text: 'wait 0', line });
     for (const { text, line: own } of commands) {
-      if (steps.length === LESSON_COMMANDS_MAX)
+      if (entries.length === LESSON_COMMANDS_MAX)
         throw errorAt(own, t().tooManyCommands(LESSON_COMMANDS_MAX));
-      lines.add(`steps[${steps.length}]`, own);
-      steps.push({
+      lines.add(`steps[${entries.length}]`, own);
+      entries.push({
         command: readingLine(own, () => readCommand(text, modelId, [...EXAMPLES.keys()])),
       });
     }
     if (predict === undefined) return;
     if (!run.some(isCommand)) throw errorAt(predict.line, t().predictionWithoutCommand);
-    change({ question: readPrediction(predict, `steps[${steps.length - 1}].question`, lines) });
+    change({ question: readPrediction(predict, `steps[${entries.length - 1}].question`, lines) });
   }
 
   function change(fields: Fields): void {
-    steps.push({ ...steps.pop(), ...fields });
+    entries.push({ ...entries.pop(), ...fields });
   }
 
   for (const [at, { section, label }] of labelled(outline).entries()) {
@@ -97,9 +97,9 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
     addCommands(section, at > 0 && label !== null);
     if (at === 0) start = beatOf(section, label ?? 'start', 'start');
     else if (label !== null)
-      change({ beat: beatOf(section, label, `steps[${steps.length - 1}].beat`) });
+      change({ beat: beatOf(section, label, `steps[${entries.length - 1}].beat`) });
   }
-  return { start, steps, checks, breaks };
+  return { start, steps: entries, checks, breaks };
 }
 
 /** The sections with their labels, from the opening one on. That is the first heading's if nothing comes before it and it has no commands. */

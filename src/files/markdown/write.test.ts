@@ -72,7 +72,7 @@ describe('a random lesson reads back the same', () => {
   }));
 
   test('with any steps, captions and questions', () => {
-    const step = fc.record(
+    const entry = fc.record(
       {
         command: arbitraryOf(LESSON_PARTS.command),
         beat,
@@ -82,7 +82,7 @@ describe('a random lesson reads back the same', () => {
     );
     expectSameAfterReading(
       fc
-        .record({ start: beat, steps: fc.array(step, { maxLength: 3 }) })
+        .record({ start: beat, steps: fc.array(entry, { maxLength: 3 }) })
         .map((own) => ({ ...plain, ...own })),
     );
   });

@@ -21,7 +21,7 @@ import { nodeValueOf, writeYaml } from './write-yaml';
 
 const { entries } = lessonSchema;
 
-type Step = Scenario['steps'][number];
+type LessonCommand = Scenario['steps'][number];
 
 /** The checks and the expected violations that are written as lines of their steps. */
 type InSteps = Pick<Scenario, 'checks' | 'breaks'>;
@@ -81,14 +81,14 @@ function sectionsOf({ start, steps }: Scenario, inSteps: InSteps): readonly stri
 }
 
 function sectionOf(
-  steps: readonly Step[],
+  entries: readonly LessonCommand[],
   beat: LessonStep | undefined,
   { checks, breaks }: InSteps,
 ): readonly string[] {
-  const question = steps.at(-1)?.question;
+  const question = entries.at(-1)?.question;
   const prediction = question && writePrediction(question);
   const lines = [
-    ...steps.map(({ command }) => writeCommand(command)),
+    ...entries.map(({ command }) => writeCommand(command)),
     ...checks
       .filter(({ after }) => after === beat?.label)
       .map(({ expect }) => `expect ${lineOf(LESSON_PARTS.expectation, expect)}`),

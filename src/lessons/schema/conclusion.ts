@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import { brokerId, list, whole } from '#input/schemas';
 import { anyCommand } from '#models/command-schema';
 import { SOLUTION_MOVES_MAX } from '../lesson-limits';
@@ -53,7 +53,7 @@ const challenge = v.strictObject({
   /** The step that the learner starts from. Absent: the last one. */
   from: optional(label),
   /** When the learner runs the clock, it runs until the cluster has settled, but at most this long unless only time is missing. */
-  waitMs: whole(0, CLUSTER_STEP_MS_MAX),
+  waitMs: whole(0, CLUSTER_COMMAND_MS_MAX),
   /** What must happen, in this order. */
   goal: many(milestone),
   /**

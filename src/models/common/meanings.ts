@@ -1,6 +1,6 @@
 import type { SharedEvent } from '#core/event';
 import { IMPORTANCE } from '#engine/importance';
-import { type Meanings, previousInStep } from '#engine/meaning';
+import { type Meanings, previousInCommand } from '#engine/meaning';
 import {
   elapsedSentence,
   openedSentence,
@@ -15,7 +15,7 @@ export const SHARED = {
     importance: ({ first }) => (first ? IMPORTANCE.metadata : IMPORTANCE.fault),
     mark: 'open',
     subject: [],
-    cause: previousInStep,
+    cause: previousInCommand,
     sentence: openedSentence,
   },
   RecordsAppended: {
@@ -28,7 +28,7 @@ export const SHARED = {
     importance: IMPORTANCE.wait,
     mark: 'waiting',
     subject: ['producer', 'highWatermark', 'isr'],
-    cause: previousInStep,
+    cause: previousInCommand,
   },
   ProduceAcknowledged: {
     importance: ({ acks }) => (acks === '0' ? IMPORTANCE.request : IMPORTANCE.acknowledgement),

@@ -5,7 +5,7 @@
 import type { KafkaConfig, KafkaSettings } from './config-schema';
 import type { BrokerId } from '#core/ids';
 import { emptyLog } from '#core/log';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import { passTime } from './rules/clock';
 import { checkInitialClients, configureConsumer, configureProducer } from './clients/configure';
@@ -174,11 +174,11 @@ export function settle(sim: Sim): void {
   runClients(sim);
 }
 
-/** Step 0: the topics are created, and everybody learns of them; the first frame shows the cluster at rest. */
-export function open(turn: StepContext<KafkaState>): void {
-  const quiet: StepContext<KafkaState> = {
+/** Command 0: the topics are created, and everybody learns of them; the first frame shows the cluster at rest. */
+export function open(turn: CommandContext<KafkaState>): void {
+  const quiet: CommandContext<KafkaState> = {
     state: turn.state,
-    step: turn.step,
+    commandNumber: turn.commandNumber,
     write: () => undefined,
     emit: () => undefined,
   };

@@ -146,7 +146,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   electLeader(sim, command) {
     const content = {
       kind: 'ElectLeaders',
-      request: sim.step,
+      request: sim.commandNumber,
       election: command.election,
     } as const;
     sendToController(sim, content, targetPartitions(sim, command));
@@ -154,7 +154,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   reassign(sim, { replicas, throttle }) {
     sendToController(sim, {
       kind: 'AlterPartitionReassignments',
-      request: sim.step,
+      request: sim.commandNumber,
       replicas,
       ...(throttle !== undefined && { throttle }),
     });
@@ -163,7 +163,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
   cancelReassignment(sim) {
     sendToController(sim, {
       kind: 'AlterPartitionReassignments',
-      request: sim.step,
+      request: sim.commandNumber,
       replicas: null,
     });
   },

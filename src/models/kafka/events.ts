@@ -4,7 +4,7 @@ import type { RunCondition } from './commands/time';
 import type { ReplicaEvent } from './replica-events';
 import type { ZoneEvent } from './zones/events';
 import type { ControllerEvent } from './controller-events';
-import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, EndPoint, LeaderEpoch, Ms, NodeId, Offset, CommandNumber } from '#core/ids';
 import type { ErrorCode } from '#core/error-codes';
 import type { RecordValue } from '#core/log';
 import type { DiskEvent } from './disks/events';
@@ -56,7 +56,7 @@ export interface NodeChanged {
 /** A producer's request is on its way to a broker. */
 export interface ProduceSent {
   readonly type: 'ProduceSent';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly acks: string;
   readonly values: readonly RecordValue[];
@@ -143,7 +143,7 @@ export interface ConfigChanged {
 /** An operator's election command was answered. */
 export interface ElectionAnswered {
   readonly type: 'ElectionAnswered';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly election: 'preferred' | 'unclean';
   readonly error: ErrorCode | null;
 }
@@ -191,7 +191,7 @@ export interface MessageChanged {
 /** A client's Fetch, ListOffsets or OffsetForLeaderEpoch was answered (FF-15); null where a field is absent. */
 export interface ClientAnswered {
   readonly type: 'ClientAnswered';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly api: 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch';
   readonly broker: BrokerId;
   readonly error: ErrorCode | null;

@@ -8,7 +8,7 @@ import type {
   Ms,
   Offset,
   PartitionIndex,
-  StepNumber,
+  CommandNumber,
 } from '#core/ids';
 import type { ErrorCode } from '#core/error-codes';
 import type { Batch, Log, LogRecord, ProducerStamp, RecordValue } from '#core/log';
@@ -87,12 +87,12 @@ export type Content =
   | { readonly kind: 'AlterConfig'; readonly command: CommandOf<'alterConfig'> }
   | {
       readonly kind: 'ElectLeaders';
-      readonly request: StepNumber;
+      readonly request: CommandNumber;
       readonly election: 'preferred' | 'unclean';
     }
   | {
       readonly kind: 'ElectLeadersReply';
-      readonly request: StepNumber;
+      readonly request: CommandNumber;
       readonly election: 'preferred' | 'unclean';
       readonly error: ErrorCode | null;
       readonly why: Why;
@@ -115,7 +115,7 @@ export type Content =
 /** An operator's new replica list (RA-1), or null to cancel the reassignment in progress (RA-7). */
 export interface ReassignmentContent {
   readonly kind: 'AlterPartitionReassignments';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly replicas: readonly BrokerId[] | null;
   /** In bytes per second. Kafka's tool sets the throttle in a request of its own, just before this one (TH-2). */
   readonly throttle?: number;
@@ -132,7 +132,7 @@ export interface LogDirAssignmentContent {
 /** A request to delete the records below `before`; -1 is the high watermark (LS-2). */
 export interface DeleteRecordsContent {
   readonly kind: 'DeleteRecords';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly before: Offset;
 }
 
@@ -177,7 +177,7 @@ export interface FetchRead {
 /** A producer's request (PR-1): it carries no leader epoch. */
 export interface ProduceContent {
   readonly kind: 'Produce';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly acks: Acks | null;
   readonly acksWord: string;
   readonly values: readonly RecordValue[];
@@ -192,7 +192,7 @@ export interface ProduceContent {
 /** The broker's answer to a producer (FF-15). */
 export interface ProduceResponseContent {
   readonly kind: 'ProduceReply';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly acks: string;
   readonly values: readonly RecordValue[];
@@ -290,7 +290,7 @@ export interface RegistrationResponseContent {
 /** A consumer's or a tool's question to one broker. */
 export interface ClientRequestContent {
   readonly kind: 'ClientRequest';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly api: 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch';
   readonly offset: Offset;
   readonly max: number;

@@ -1,5 +1,5 @@
 import type { ErrorCode } from '#core/error-codes';
-import type { BrokerId, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, Offset, CommandNumber } from '#core/ids';
 
 /** The events of reassignments and of the log start offset. */
 export type ReplicaEvent =
@@ -11,7 +11,7 @@ export type ReplicaEvent =
 /** The controller's response to a reassignment has reached the operator. */
 export interface ReassignmentAnswered {
   readonly type: 'ReassignmentAnswered';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   /** The requested replicas; null for a cancellation. */
   readonly replicas: readonly BrokerId[] | null;
   readonly error: ErrorCode | null;
@@ -38,7 +38,7 @@ export interface LogStartAdvanced {
 /** A broker's response to DeleteRecords has reached the operator. */
 export interface DeleteRecordsAnswered {
   readonly type: 'DeleteRecordsAnswered';
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly broker: BrokerId;
   readonly before: Offset;
   readonly error: ErrorCode | null;

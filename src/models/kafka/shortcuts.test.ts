@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defined } from '#core/testing/defined';
-import { appendStep, createTrack } from '#engine/track';
+import { appendCommand, createTrack } from '#engine/track';
 import { IS_FULL } from '#testing/sweep';
 import { runClientsToRest } from './clients/run';
 import { kafkaDefinition } from './definition';
@@ -31,7 +31,7 @@ describe.each(walks.map((each, index) => ({ ...each, index })))('walk $index', (
     for (const command of commandsOf()) {
       player.take(command);
       const nowhere = () => undefined;
-      const sim = new Sim({ state: player.state, step: 0, write: nowhere, emit: nowhere });
+      const sim = new Sim({ state: player.state, commandNumber: 0, write: nowhere, emit: nowhere });
       for (let step = 0; step < STEPS && happenNext(sim, sim.nowMs + 60_000); step += 1) {
         const { state } = sim;
         const first = timersOf(state)
@@ -52,7 +52,7 @@ describe.each(walks.map((each, index) => ({ ...each, index })))('walk $index', (
     const commands = commandsOf();
     const [outlined, whole] = [kafka, { ...kafka, outline: view }].map((model) => {
       const track = createTrack(model, config);
-      for (const command of commands) appendStep(track, model, command);
+      for (const command of commands) appendCommand(track, model, command);
       const { rows, metricChanges, partitions, breaks, checkpoints, head } = track;
       const views = [...checkpoints, head].map(({ view }) => view);
       return JSON.stringify([rows, metricChanges, partitions, breaks, views, head.history]);

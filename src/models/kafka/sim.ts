@@ -1,9 +1,9 @@
 import type { KafkaEvent } from './events';
 import type { Draft } from '#core/draft';
 import type { EventData } from '#core/event';
-import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, StepNumber } from '#core/ids';
+import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, CommandNumber } from '#core/ids';
 import { losesMessages } from '#core/link';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import type { BrokerMeters } from '#core/view';
 import { because, type Why } from '#core/why';
 import { gapsAfterLoss, orderedConnectionOf, streamOf } from './clients/network/order';
@@ -68,7 +68,7 @@ export class Sim {
   #afterParts: { readonly partition: PartitionIndex; readonly act: () => void }[] | null = null;
   #listener: Listener | null = null;
 
-  constructor(private readonly turn: StepContext<KafkaState>) {
+  constructor(private readonly turn: CommandContext<KafkaState>) {
     this.#state = turn.state;
   }
 
@@ -91,7 +91,7 @@ export class Sim {
     return this.turn.part?.start ?? null;
   }
 
-  /** Whether the clock must return now, without its closing event. See `StepPart`. */
+  /** Whether the clock must return now, without its closing event. See `CommandPart`. */
   suspend(): boolean {
     return this.turn.part?.suspend() === true;
   }
@@ -101,8 +101,8 @@ export class Sim {
     this.turn.part?.count('real');
   }
 
-  get step(): StepNumber {
-    return this.turn.step;
+  get commandNumber(): CommandNumber {
+    return this.turn.commandNumber;
   }
 
   get behaviour(): KafkaState['settings']['behaviour'] {
@@ -387,7 +387,13 @@ export class Sim {
   scratch(): Sim {
     const nowhere = (): void => undefined;
     const part = { start: null, suspend: () => false, count: () => this.turn.part?.count('trial') };
-    return new Sim({ state: this.#state, step: this.step, write: nowhere, emit: nowhere, part });
+    return new Sim({
+      state: this.#state,
+      commandNumber: this.commandNumber,
+      write: nowhere,
+      emit: nowhere,
+      part,
+    });
   }
 
   /** Gives the state back, with what changed since the last event. */

@@ -1,5 +1,5 @@
 import type { KafkaConfig, KafkaSettings } from './config-schema';
-import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, StepNumber } from '#core/ids';
+import type { BrokerId, LeaderEpoch, Ms, Offset, PartitionIndex, CommandNumber } from '#core/ids';
 import type { Batch, Log, ProducerStamp, RecordValue } from '#core/log';
 import type { ControllerMeters, MetadataRecord } from '#core/controller-view';
 import type { BrokerMeters, LinkView } from '#core/view';
@@ -176,7 +176,7 @@ export interface Leading {
 
 /** A DeleteRecords request that waits for the followers (LS-3). */
 export interface Deletion {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   /** The records below it are deleted. */
   readonly requiredOffset: Offset;
   readonly deadlineMs: Ms;
@@ -207,7 +207,7 @@ export interface Remote {
 
 /** An acks=all produce in the purgatory (DP). */
 export interface Waiter {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly values: readonly RecordValue[];
   readonly baseOffset: Offset;
   readonly requiredOffset: Offset;

@@ -1,4 +1,4 @@
-import type { Ms, Offset, StepNumber } from '#core/ids';
+import type { Ms, Offset, CommandNumber } from '#core/ids';
 import {
   EMPTY_LIST,
   itemsWhere,
@@ -10,7 +10,7 @@ import {
 
 /** A request in a leader's purgatory. */
 interface Waiting {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   /** The offset that it waits for. */
   readonly requiredOffset: Offset;
   readonly deadlineMs: Ms;
@@ -20,8 +20,8 @@ interface Waiting {
 interface Bounds {
   readonly requiredOffset: Offset;
   readonly deadlineMs: Ms;
-  readonly lowestRequest: StepNumber;
-  readonly highestRequest: StepNumber;
+  readonly lowestRequest: CommandNumber;
+  readonly highestRequest: CommandNumber;
 }
 
 /** Waiting requests, oldest first. */
@@ -44,7 +44,7 @@ const BOUNDS: Measure<Waiting, Bounds> = {
 
 export function findWaiting<Request extends Waiting>(
   requests: WaitingRequests<Request> | undefined,
-  request: StepNumber,
+  request: CommandNumber,
 ): Request | undefined {
   const contains = ({ lowestRequest, highestRequest }: Bounds): boolean =>
     lowestRequest <= request && request <= highestRequest;

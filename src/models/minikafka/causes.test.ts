@@ -25,26 +25,26 @@ function run(commands: readonly Command[], config = CONFIG): TrackHandle {
   return track;
 }
 
-/** `step:kind` of the frame that caused the last frame of a kind. */
+/** `commandNumber:kind` of the frame that caused the last frame of a kind. */
 function causeOfLast(track: TrackHandle, kind: string): string | null {
   const index = track.rows.kinds.findLastIndex((candidate) => candidate === kind);
-  const { step, event } = track.frame(index);
-  const stepStart = track.stepStarts[step] ?? 0;
-  return named(track, miniKafka.causeOf(track.rows, { index, stepStart, event }));
+  const { commandNumber, event } = track.frame(index);
+  const commandStart = track.commandStarts[commandNumber] ?? 0;
+  return named(track, miniKafka.causeOf(track.rows, { index, commandStart, event }));
 }
 
 function causeOfSelected(
   track: TrackHandle,
   selection: Exclude<Selection, { kind: 'frame' }>,
 ): string | null {
-  const { rows, stepStarts, frameCount } = track;
-  return named(track, causeOfSelection(rows, selection, { at: frameCount - 1, stepStarts }));
+  const { rows, commandStarts, frameCount } = track;
+  return named(track, causeOfSelection(rows, selection, { at: frameCount - 1, commandStarts }));
 }
 
 function named(track: TrackHandle, frame: number | null): string | null {
   if (frame === null) return null;
-  const { step, event } = track.frame(frame);
-  return `${step}:${event.type}`;
+  const { commandNumber, event } = track.frame(frame);
+  return `${commandNumber}:${event.type}`;
 }
 
 describe('the cause of a frame', () => {
@@ -90,7 +90,7 @@ describe('the cause of a frame', () => {
     const lastFetch = kinds.lastIndexOf('FollowerFetched');
     for (const index of [first, kinds.lastIndexOf('ProduceAcknowledged')]) {
       const { event } = track.frame(index);
-      const effect = { index, stepStart: track.stepStarts[3] ?? 0, event };
+      const effect = { index, commandStart: track.commandStarts[3] ?? 0, event };
       expect(miniKafka.causeOf(track.rows, effect)).toBe(lastFetch);
     }
   });
@@ -102,7 +102,7 @@ describe('the cause of a frame', () => {
     const { event } = track.frame(moved);
     const cause = miniKafka.causeOf(track.rows, {
       index: moved,
-      stepStart: track.stepStarts[3] ?? 0,
+      commandStart: track.commandStarts[3] ?? 0,
       event,
     });
     expect(track.frame(cause ?? -1).event).toMatchObject({ type: 'FollowerFetched', broker: 2 });
@@ -174,7 +174,7 @@ describe('the cause of a frame', () => {
     expect(causeOfLast(run([round]), 'FollowerFetched')).toBe(null);
   });
 
-  test('a failed request with its record in the log comes from the ISR, also of an earlier step', () => {
+  test('a failed request with its record in the log comes from the ISR, also of an earlier command', () => {
     const pair = { ...CONFIG, brokers: [1, 2] };
     const removed = run([all('a'), { type: 'removeFromIsr', broker: 2 }], pair);
     expect(causeOfLast(removed, 'ProduceFailed')).toBe('2:IsrChanged');

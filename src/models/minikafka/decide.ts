@@ -1,6 +1,6 @@
 import { dispatch, type Command, type CommandHandlers } from '#core/command';
 import type { Ms } from '#core/ids';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import type { MiniKafkaCommand } from './commands';
 import { RULES } from './rule-catalogue';
@@ -16,7 +16,7 @@ import { advanceClock, notApplicable, truncateReplica } from './rules/small-comm
 import type { MiniKafkaState } from './state';
 import { CALL_INTERVAL_MS, nextCall, requestIdOf, workloadCommand } from './workload';
 
-const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> = {
+const HANDLERS: CommandHandlers<CommandContext<MiniKafkaState>, MiniKafkaCommand> = {
   produce,
   fetchFollowers,
   refreshIsr: (context) => {
@@ -36,7 +36,7 @@ const HANDLERS: CommandHandlers<StepContext<MiniKafkaState>, MiniKafkaCommand> =
   truncateReplica,
 };
 
-export function decide(context: StepContext<MiniKafkaState>, command: Command): void {
+export function decide(context: CommandContext<MiniKafkaState>, command: Command): void {
   if (namesTarget(command)) notApplicable(context, command, 'noTarget');
   else if (!dispatch(HANDLERS, context, command)) notApplicable(context, command);
 }
@@ -47,17 +47,17 @@ function namesTarget(command: Command): boolean {
 }
 
 /** Advances the clock, and makes the workload's calls that are due on the way. */
-function playLive(context: StepContext<MiniKafkaState>, ms: Ms): void {
+function playLive(context: CommandContext<MiniKafkaState>, ms: Ms): void {
   const { nowMs: fromMs, config } = context.state;
   const toMs = fromMs + ms;
   const end = nextCall(context.state, toMs);
   for (let call = nextCall(context.state, fromMs); call < end; call += 1) {
     context.write({ ...context.state, nowMs: config.startMs + call * CALL_INTERVAL_MS });
-    const ofCall: StepContext<MiniKafkaState> = {
+    const ofCall: CommandContext<MiniKafkaState> = {
       get state() {
         return context.state;
       },
-      step: requestIdOf(context.step, call),
+      commandNumber: requestIdOf(context.commandNumber, call),
       write: context.write.bind(context),
       emit: context.emit.bind(context),
     };

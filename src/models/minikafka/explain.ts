@@ -1,5 +1,5 @@
 import { miniKafkaWhy as t } from './messages/minikafka-why';
-import type { BrokerId, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, Offset, CommandNumber } from '#core/ids';
 import { recordsBetween } from '#core/log';
 import type { Explanation, Selection } from '#core/model';
 import { brokersEach, failedComparison, recordValue } from '../common/comparison-text';
@@ -175,7 +175,7 @@ function explainRecord(
 }
 
 /** What a pending request still waits for. Null when it is not pending: the frame of its outcome explains it then. */
-function explainRequest(state: MiniKafkaState, request: StepNumber): Explanation | null {
+function explainRequest(state: MiniKafkaState, request: CommandNumber): Explanation | null {
   const waiter = findWaiter(state.waiters, request);
   if (waiter === undefined) return null;
   const reached = captureComparisons(state, waiter);

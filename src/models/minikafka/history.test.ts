@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { sampleSize } from '#testing/sweep';
 import { miniKafka } from './model';
 import { anyRun } from './testing/arbitrary';
-import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
 import type { Frame } from '#engine/frame';
 import type { Command } from '#core/command';
 import { divergenceOf, readableEnd } from '#core/history';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { firstDifference, recordsBetween, type LogRecord } from '#core/log';
 import type { ClusterConfig } from '#core/model';
 import { at, slice } from '#core/vector';
@@ -16,7 +16,7 @@ import type { MiniKafkaHistory } from './history';
 
 function play(config: ClusterConfig, commands: readonly Command[]) {
   const track = createTrack(miniKafka, config);
-  for (const command of commands) appendStep(track, miniKafka, command);
+  for (const command of commands) appendCommand(track, miniKafka, command);
   return { track, frames: framesBetween(track, miniKafka, { from: 0, to: frameCount(track) }) };
 }
 
@@ -30,9 +30,9 @@ function isSame(one: LogRecord, other: LogRecord | undefined): boolean {
 }
 
 /** Requests that were acknowledged and are not in the leader's log, frame by frame. */
-function lostByHand(frames: readonly Frame[]): readonly (readonly StepNumber[])[] {
-  const acknowledged = new Map<StepNumber, readonly LogRecord[]>();
-  const lost = new Set<StepNumber>();
+function lostByHand(frames: readonly Frame[]): readonly (readonly CommandNumber[])[] {
+  const acknowledged = new Map<CommandNumber, readonly LogRecord[]>();
+  const lost = new Set<CommandNumber>();
   return frames.map(({ event, after: { view } }) => {
     if (event.type === 'ProduceAcknowledged' && event.baseOffset !== null) {
       const { request, baseOffset, nextOffset } = event;

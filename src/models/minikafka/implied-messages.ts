@@ -16,21 +16,21 @@ type Content = Pick<
 };
 
 /**
- * The requests and responses that MiniKafka's method calls stand for, for the frames of one step. The followers of a
+ * The requests and responses that MiniKafka's method calls stand for, for the frames of one command. The followers of a
  * round fetch one after the other, but in no time, so their messages travel together. So do the responses to producers.
  */
 export function impliedMessages(
-  step: readonly Frame[],
+  frames: readonly Frame[],
   command: Command | undefined,
 ): readonly ImpliedMessage[] {
   const implied: ImpliedMessage[] = [];
   let group = { name: '', first: 0 };
-  for (const [place, { index, event, before }] of step.entries()) {
+  for (const [place, { index, event, before }] of frames.entries()) {
     const { nowMs, partition, waiters } = before.view;
     const stamp = stampOf(event, before.view, command);
     const contents = contentsOf(event, {
       leaderEpoch: partition.leaderEpoch,
-      startsStep: place === 0,
+      startsCommand: place === 0,
       waiters,
       stamp,
     });
@@ -63,7 +63,7 @@ function stampOf(
 
 interface EventContext {
   readonly leaderEpoch: LeaderEpoch;
-  readonly startsStep: boolean;
+  readonly startsCommand: boolean;
   readonly waiters: ClusterView['waiters'];
   readonly stamp: ProducerStamp | null;
 }
@@ -71,11 +71,11 @@ interface EventContext {
 /** A request, a response, or a request and its response. */
 function contentsOf(
   event: SimulationEvent,
-  { leaderEpoch, startsStep, stamp, waiters }: EventContext,
+  { leaderEpoch, startsCommand, stamp, waiters }: EventContext,
 ): readonly Content[] {
   if (event.type === 'RecordsAppended') {
     const request = produce(event, event.batch.values, stamp, event.requestLeaderEpoch);
-    // The response can come in a later step, so the request itself tells that its epoch was accepted.
+    // The response can come in a later command, so the request itself tells that its epoch was accepted.
     return [
       event.requestLeaderEpoch === null ? request : { ...request, handling: { why: event.why } },
     ];
@@ -85,7 +85,7 @@ function contentsOf(
     const records = unstored(event.values, stamp);
     return [
       // A duplicate is acknowledged without an append.
-      ...(startsStep && event.duplicate ? [produce(event, event.values, stamp, null)] : []),
+      ...(startsCommand && event.duplicate ? [produce(event, event.values, stamp, null)] : []),
       ...(event.acks === '0' ? [] : [{ ...toClient('ProduceReply', event, summary), records }]),
     ];
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/model';
 import { textOf } from '#i18n/phrases';
-import { appendStep, createTrack, frameAt } from '#engine/track';
+import { appendCommand, createTrack, frameAt } from '#engine/track';
 import { INVARIANTS } from './invariants';
 import { miniKafka } from './model';
 import { FETCH, fetchOnly, produce, promote, REFRESH, remove, RESTART } from './testing/play';
@@ -17,13 +17,13 @@ const CONFIG: ClusterConfig = {
 };
 const THREE = { ...CONFIG, brokers: [1, 2, 3] };
 
-/** Every invariant that breaks, with step and kind of the frame at which it first does, in that order. */
+/** Every invariant that breaks, with command and kind of the frame at which it first does, in that order. */
 function broken(commands: readonly Command[], config: ClusterConfig = CONFIG): readonly string[] {
   const track = createTrack(miniKafka, config);
-  for (const command of commands) appendStep(track, miniKafka, command);
+  for (const command of commands) appendCommand(track, miniKafka, command);
   return track.breaks.map(({ invariant, frame }) => {
-    const { step, event } = frameAt(track, miniKafka, frame);
-    return `${step} ${event.type}: ${invariant}`;
+    const { commandNumber, event } = frameAt(track, miniKafka, frame);
+    return `${commandNumber} ${event.type}: ${invariant}`;
   });
 }
 
@@ -104,7 +104,7 @@ describe('the invariants of MiniKafka', () => {
   it('say with which values they broke', () => {
     const track = createTrack(miniKafka, CONFIG);
     for (const command of [produce('1', 'm0'), promote(2), produce('all', 'm1'), FETCH, promote(1)])
-      appendStep(track, miniKafka, command);
+      appendCommand(track, miniKafka, command);
     expect(track.breaks.map(({ finding }) => textOf(finding))).toEqual([
       'Brokers 1 and 2 have different records at offset 0, below the high watermark (1).',
       'Broker 1 is in the ISR but diverges from broker 2 at offset 0, below the high watermark (1).',

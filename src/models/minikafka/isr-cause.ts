@@ -8,7 +8,7 @@ import { lastAbout, lastHighWatermark, lastKind } from '#engine/search-back';
 /** An ISR change and its place. */
 interface Place {
   readonly index: FrameIndex;
-  readonly stepStart: FrameIndex;
+  readonly commandStart: FrameIndex;
   readonly event: SimulationEvent;
 }
 
@@ -23,7 +23,7 @@ export function isrCause(rows: ModelRows, place: Place, event: IsrChanged): Fram
     case 'promotion':
       return lastKind(rows, before, 'LeaderElected');
     case 'rejoin':
-      return place.index > place.stepStart ? before : null;
+      return place.index > place.commandStart ? before : null;
     case 'removal':
       return null;
     case 'refresh':

@@ -2,7 +2,7 @@ import type { SimulationEvent, EventOf, SharedEvent } from '#core/event';
 import type { Offset, FrameIndex } from '#core/ids';
 import { readableEnd } from '#core/history';
 import { IMPORTANCE } from '#engine/importance';
-import { type Meanings, previousInStep } from '#engine/meaning';
+import { type Meanings, previousInCommand } from '#engine/meaning';
 import type { ModelRows } from '#engine/rows';
 import {
   lastKind,
@@ -98,7 +98,7 @@ export const MEANINGS: Meanings<(SharedEvent | MiniKafkaEvent)['type']> = {
     importance: IMPORTANCE.request,
     mark: 'producer',
     subject: ['producer', 'sequenceNumbers'],
-    cause: previousInStep,
+    cause: previousInCommand,
     sentence: ({ producerId, producerEpoch }) => t().epochAnnounced(producerId, producerEpoch),
   },
   // Rows do not know producers, and no cause is better than a wrong one.
@@ -128,7 +128,7 @@ export const MEANINGS: Meanings<(SharedEvent | MiniKafkaEvent)['type']> = {
     ...SHARED.HighWatermarkAdvanced,
     cause: (rows, event, before, effect) =>
       highWatermarkCause(rows, event.from, effect.index) ??
-      previousInStep(rows, event, before, effect),
+      previousInCommand(rows, event, before, effect),
     sentence: ({ to }, _, after) => highWatermarkSentence(to, after),
   },
 
@@ -151,7 +151,7 @@ export const MEANINGS: Meanings<(SharedEvent | MiniKafkaEvent)['type']> = {
     importance: IMPORTANCE.fault,
     mark: 'rejoined',
     subject: ['isr'],
-    cause: previousInStep,
+    cause: previousInCommand,
     sentence: ({ broker }, _, after) => t().rejoins(broker, after.partition.leaderEpoch),
   },
   LeaderElected: {

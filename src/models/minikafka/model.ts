@@ -1,7 +1,7 @@
 import type { SimulationEvent } from '#core/event';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { metricIndex } from '#core/metric';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import type { TimelineModel } from '#engine/timeline-model';
 import { readerOf } from '#engine/meaning';
 import type { MiniKafkaConfig } from './config-schema';
@@ -22,15 +22,15 @@ import { phrasesOf } from '#i18n/phrases';
 import { sentence } from './messages/sentence';
 
 /** The same context, on which each event is written into the state by `evolve` before it becomes a frame. */
-class EvolvingContext implements StepContext<MiniKafkaState> {
-  constructor(private readonly context: StepContext<MiniKafkaState>) {}
+class EvolvingContext implements CommandContext<MiniKafkaState> {
+  constructor(private readonly context: CommandContext<MiniKafkaState>) {}
 
   get state(): MiniKafkaState {
     return this.context.state;
   }
 
-  get step(): StepNumber {
-    return this.context.step;
+  get commandNumber(): CommandNumber {
+    return this.context.commandNumber;
   }
 
   write(state: MiniKafkaState): void {

@@ -1,4 +1,4 @@
-import type { BrokerId, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, Offset, CommandNumber } from '#core/ids';
 import {
   itemsWhere,
   replaceWhere,
@@ -10,7 +10,7 @@ import type { RecordValue } from '#core/log';
 
 /** A pending acks=all request. */
 export interface AckWaiter {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly baseOffset: Offset;
   /** Log end, exclusive, that every captured broker must reach. */
   readonly target: Offset;
@@ -21,8 +21,8 @@ export interface AckWaiter {
 
 /** The ranges of some waiters' ids and targets, and the brokers that all of them captured. */
 interface Bounds {
-  readonly lowestRequest: StepNumber;
-  readonly highestRequest: StepNumber;
+  readonly lowestRequest: CommandNumber;
+  readonly highestRequest: CommandNumber;
   readonly lowestTarget: Offset;
   readonly highestTarget: Offset;
   readonly captured: readonly BrokerId[];
@@ -52,7 +52,7 @@ const BOUNDS: Measure<AckWaiter, Bounds> = {
 };
 
 const containing =
-  (request: StepNumber) =>
+  (request: CommandNumber) =>
   ({ lowestRequest, highestRequest }: Bounds): boolean =>
     lowestRequest <= request && request <= highestRequest;
 
@@ -60,11 +60,11 @@ export function withWaiter(waiters: WaiterList, waiter: AckWaiter): WaiterList {
   return withItem(waiters, waiter, BOUNDS);
 }
 
-export function withoutWaiter(waiters: WaiterList, request: StepNumber): WaiterList {
+export function withoutWaiter(waiters: WaiterList, request: CommandNumber): WaiterList {
   return replaceWhere(waiters, containing(request), BOUNDS);
 }
 
-export function findWaiter(waiters: WaiterList, request: StepNumber): AckWaiter | undefined {
+export function findWaiter(waiters: WaiterList, request: CommandNumber): AckWaiter | undefined {
   return itemsWhere(waiters, containing(request), BOUNDS)[0];
 }
 

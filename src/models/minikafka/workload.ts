@@ -1,5 +1,5 @@
 import type { Command } from '#core/command';
-import type { Ms, StepNumber } from '#core/ids';
+import type { Ms, CommandNumber } from '#core/ids';
 import type { MiniKafkaState } from './state';
 
 /** In live play, MiniKafka makes one call at every multiple of this interval since the run's start. */
@@ -24,7 +24,7 @@ export function workloadCommand({ highWatermark }: MiniKafkaState, call: number)
   return { type, acks: 'all', values: [String(Math.ceil(call / CYCLE.length))] };
 }
 
-/** Requests are identified by their step, in ascending order. A live step has many, which lie between it and the next. */
-export function requestIdOf(step: StepNumber, call: number): StepNumber {
-  return step + (call % CALLS_MAX) / CALLS_MAX;
+/** Requests are identified by their command, in ascending order. A live command has many, which lie between it and the next. */
+export function requestIdOf(commandNumber: CommandNumber, call: number): CommandNumber {
+  return commandNumber + (call % CALLS_MAX) / CALLS_MAX;
 }

@@ -17,7 +17,7 @@
           type="button"
           class="large"
           aria-pressed="false"
-          data-choice="{question.step}-{index}"
+          data-choice="{question.commandNumber}-{index}"
         >
           <BreakableName text={label} />
         </button><span class="badge"><BreakableName text={label} /></span>

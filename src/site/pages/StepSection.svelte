@@ -29,12 +29,12 @@
 <section {id} data-unanswered={asks ? '' : undefined}>
   {#if asks || problem !== ''}
     {#if problem !== ''}<p class="problem">{problem}</p>{/if}
-    {#each step.questions as question (question.step)}<ArticleQuestion {question} />{/each}
+    {#each step.questions as question (question.commandNumber)}<ArticleQuestion {question} />{/each}
     <StepFigure {run} {step} {href} />
     <div class="verdicts" role="status">
-      {#each step.questions as question (question.step)}
+      {#each step.questions as question (question.commandNumber)}
         {#each question.choices as { answer }, choice (choice)}
-          <div hidden data-verdict="{question.step}-{choice}">
+          <div hidden data-verdict="{question.commandNumber}-{choice}">
             <GuessVerdict {run} {question} {answer} isBeforeStep />
           </div>
         {/each}

@@ -54,7 +54,7 @@ export function openedState(config: KafkaConfig): KafkaState {
     get state() {
       return state;
     },
-    step: 0,
+    commandNumber: 0,
     write: (written) => (state = written),
     emit: ignore,
   });
@@ -72,7 +72,7 @@ export class Cluster {
   steps = 0;
 
   constructor(state: KafkaState, emit: (event: SimulationEvent) => void = ignore) {
-    this.#sim = new Sim({ state, step: 1, write: ignore, emit });
+    this.#sim = new Sim({ state, commandNumber: 1, write: ignore, emit });
   }
 
   get state(): KafkaState {

@@ -1,9 +1,9 @@
 import type { Command } from '#core/command';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { ClusterConfig } from '#core/model';
 import {
-  alignBySteps,
+  alignByCommands,
   alignByTime,
   mapPair,
   type Instant,
@@ -95,17 +95,17 @@ async function twoModels(id: string): Promise<ComparedRuns> {
     await openTrack('minikafka', pair.miniKafka),
     await openTrack('kafka', pair.kafka),
   ] as const;
-  const ends: { label: StepLabel | 'start'; steps: Pair<StepNumber> }[] = [
-    { label: 'start', steps: [0, 0] },
+  const ends: { label: StepLabel | 'start'; commandNumbers: Pair<CommandNumber> }[] = [
+    { label: 'start', commandNumbers: [0, 0] },
   ];
   for (const { label, miniKafka, kafka } of pair.steps) {
     for (const command of miniKafka) tracks[0].perform(command);
     for (const command of kafka) tracks[1].perform(command);
-    ends.push({ label, steps: mapPair(tracks, ({ commands }) => commands.length) });
+    ends.push({ label, commandNumbers: mapPair(tracks, ({ commands }) => commands.length) });
   }
-  const instants = alignBySteps(
+  const instants = alignByCommands(
     tracks,
-    ends.map(({ steps }) => steps),
+    ends.map(({ commandNumbers }) => commandNumbers),
   );
   const settled = instants.flatMap(({ isSettled }, at) => (isSettled ? [at] : []));
   const texts = (): ComparedTexts => {
@@ -167,7 +167,7 @@ async function twoConfigurations(
 function messagesHit(track: TrackHandle): string {
   const hits = track.commands.flatMap((command, index) => {
     if (!namesMessage(command)) return [];
-    const { event } = track.frame(track.stepStarts[index + 1] ?? 0);
+    const { event } = track.frame(track.commandStarts[index + 1] ?? 0);
     return [event.type === 'MessageChanged' ? [event.kind, event.from, event.to] : null];
   });
   return JSON.stringify(hits);

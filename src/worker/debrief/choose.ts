@@ -38,7 +38,7 @@ export function choose(
   { of, upTo, beforeMs = Infinity, partition }: DebriefQuery,
 ): Chosen {
   const fork = forkAt(track, checkFrame(track, upTo, 'upTo'));
-  const run = fork.track.upTo(fork.step);
+  const run = fork.track.upTo(fork.commandNumber);
   const only = run.partitionNames.indexOf(partition ?? '');
   const sinceMs = 'from' in of ? timeOf(track, checkFrame(track, of.from, 'from')) : -Infinity;
   const counted = outcomesOf(run).filter(

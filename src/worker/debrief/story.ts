@@ -149,8 +149,8 @@ function withoutBystanders(
   const nowMs = timeOf(run, stretch.frame);
   const active = bystanders.filter(({ fromMs, toMs }) => fromMs <= nowMs && nowMs < toMs);
   if (active.length === 0) return stretch;
-  const { track, step } = forkAt(run, stretch.frame);
-  const copy = track.upTo(step);
+  const { track, commandNumber } = forkAt(run, stretch.frame);
+  const copy = track.upTo(commandNumber);
   for (const { command } of active.flatMap(({ repair }) => spreadFrom(nowMs, repair)))
     copy.perform(command);
   const whyNot = ask(copy, copy.frameCount - 1);
@@ -165,7 +165,7 @@ function commandText(
   position: number,
   isRequest: boolean,
 ): Pick<Step, 'frame' | 'text'> {
-  const frame = run.stepStarts[position + 1] ?? 0;
+  const frame = run.commandStarts[position + 1] ?? 0;
   const command = run.commands[position];
   const text =
     isRequest && command !== undefined

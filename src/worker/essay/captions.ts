@@ -45,7 +45,10 @@ export function captionsOf(frames: readonly FrameData[], setting: Setting): Stor
   frames.forEach((frame, at) => {
     const before = frames[at - 1];
     if (before === undefined) return;
-    const command = frame.step === before.step ? undefined : track.commands[frame.step - 1];
+    const command =
+      frame.commandNumber === before.commandNumber
+        ? undefined
+        : track.commands[frame.commandNumber - 1];
     const content =
       ofCommand(command) ??
       ofClients(before, frame) ??
@@ -57,7 +60,8 @@ export function captionsOf(frames: readonly FrameData[], setting: Setting): Stor
     if (content === null) {
       // A fault can take several frames, as when a crash loses records.
       const isSameFault =
-        track.commands[frame.step - 1]?.type !== 'advanceClock' && frame.step === before.step;
+        track.commands[frame.commandNumber - 1]?.type !== 'advanceClock' &&
+        frame.commandNumber === before.commandNumber;
       if (isSameFault && latest?.last === at - 1) latest.last = at;
       return;
     }

@@ -66,14 +66,14 @@ async function lessonOf(
   for (const [at, { frame, name, text, deletes }] of [...steps.entries()].reverse()) {
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
-    const later = beatAt(lesson, cut.step);
+    const later = beatAt(lesson, cut.commandNumber);
     // The halo goes to the first topic, so those of the step's own event come first.
     const own = track.subjectOf(track.frame(frame).event).topics;
     const topics = (staging.subject?.topics ?? []).toSorted(
       (one, other) => Number(own.includes(other)) - Number(own.includes(one)),
     );
     if (deletes) topics.unshift('truncation');
-    lesson = withBeat(lesson, cut.step, {
+    lesson = withBeat(lesson, cut.commandNumber, {
       label: `step-${at + 1}`,
       name,
       ...staging,

@@ -25,7 +25,7 @@ export function rankedMoments(track: TrackHandle, needed: readonly FrameIndex[])
     const repeats = seen.get(marks[main]) ?? 0;
     seen.set(marks[main], repeats + 1);
     const isCause =
-      importance >= IMPORTANCE.fault && !isWait(track.commands[track.stepOf(main) - 1]);
+      importance >= IMPORTANCE.fault && !isWait(track.commands[track.commandNumberOf(main) - 1]);
     const stays =
       moment === moments.at(-1) || needed.some((at) => at >= moment.from && at < moment.to);
     return { moment, importance, rank: stays ? -1 : isCause ? 0 : repeats };
@@ -36,8 +36,8 @@ export function rankedMoments(track: TrackHandle, needed: readonly FrameIndex[])
 }
 
 /** After each action: the faults, all that matters more and the first failure, or else the action's own event. */
-function candidatesIn({ rows, commands, stepStarts }: TrackHandle): readonly FrameIndex[] {
-  const starts = stepStarts.filter((_, at) => at > MORNING.length && !isWait(commands[at - 1]));
+function candidatesIn({ rows, commands, commandStarts }: TrackHandle): readonly FrameIndex[] {
+  const starts = commandStarts.filter((_, at) => at > MORNING.length && !isWait(commands[at - 1]));
   return starts.flatMap((from, index) => {
     const own = rows.importances.slice(from, starts[index + 1]);
     const failure = own.indexOf(IMPORTANCE.failure);
@@ -53,7 +53,7 @@ function joined(track: TrackHandle, frames: readonly FrameIndex[]): readonly Str
   const { nowMs, marks } = track.rows;
   const moments: { from: FrameIndex; to: FrameIndex }[] = [];
   const continues = ({ from, to }: Stretch, frame: FrameIndex): boolean =>
-    track.stepOf(from) === track.stepOf(frame) &&
+    track.commandNumberOf(from) === track.commandNumberOf(frame) &&
     (nowMs[frame] === nowMs[to - 1] ||
       (marks[frame] === marks[from] && (nowMs[frame] ?? 0) - (nowMs[from] ?? 0) <= SUCCESSION_MS));
   for (const frame of frames) {

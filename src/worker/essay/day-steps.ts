@@ -44,7 +44,7 @@ function captionsIn(track: TrackHandle, { captions, frames }: Story) {
   return captions.map(({ first, last, text }) => {
     const from = start + first;
     const importance = track.rows.importances[from] ?? IMPORTANCE.idle;
-    const command = track.commands[track.stepOf(from) - 1];
+    const command = track.commands[track.commandNumberOf(from) - 1];
     const isRepair = command?.type === 'setLink' && command.state === 'open';
     return {
       from,

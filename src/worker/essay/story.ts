@@ -32,7 +32,9 @@ export async function storyOf(trial: Trial, shown: Shown): Promise<Story> {
   const reading = consumers.map(({ records }) =>
     records.some(({ value }) => value === ORDER) ? t().wasRead : t().neverRead,
   );
-  const ordered = frames.find(({ step }) => track.commands[step - 1]?.type === 'send');
+  const ordered = frames.find(
+    ({ commandNumber }) => track.commands[commandNumber - 1]?.type === 'send',
+  );
   return {
     shown,
     frames: paced(atOnce(frames, captions), captions),

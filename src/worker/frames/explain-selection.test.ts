@@ -32,7 +32,7 @@ async function asked(id: string, frame: number, selection: Selection) {
 
 test('a record that a later leader has is lost no more, and what broke stays broken', async () => {
   const { track, explainer, frames } = await played('two-rounds');
-  const span = produceSpans(frames, track.stepStarts).find(({ values }) => values[0] === 'c');
+  const span = produceSpans(frames, track.commandStarts).find(({ values }) => values[0] === 'c');
   const [lost = 0, back = 0] = span?.turnFrames ?? [];
   const selection = { kind: 'request', request: span?.request ?? 0 } as const;
   const then = explainSelection(explainer, back - 1, selection);

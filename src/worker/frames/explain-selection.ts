@@ -1,5 +1,5 @@
 import { firstIndex } from '#core/first-index';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Explanation, Fact, Selection } from '#core/model';
 import { lackingComparison, sameOnLeader } from '#models/common/record-comparison';
 import { localizeWhy } from '#models/common/operand-name';
@@ -63,11 +63,11 @@ function answerOf(
       ? null
       : { ...answer, facts: requestFacts(track, index, selection.request) };
   }
-  const { rows, stepStarts } = track;
+  const { rows, commandStarts } = track;
   const cause =
     selection.kind === 'message'
       ? causeUnderWay(explainer, index, selection.message)
-      : causeOfSelection(rows, selection, { at: index, stepStarts });
+      : causeOfSelection(rows, selection, { at: index, commandStarts });
   const earlier =
     selection.kind === 'record' ? committedBefore(track.frame(index).after, selection) : null;
   return {
@@ -113,8 +113,12 @@ function consumerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | 
 }
 
 /** A request that waits no more: the frame that gave it its outcome, caused by its append. */
-function requestAnswer(track: TrackHandle, index: FrameIndex, request: StepNumber): Answer | null {
-  const first = track.stepStarts[request];
+function requestAnswer(
+  track: TrackHandle,
+  index: FrameIndex,
+  request: CommandNumber,
+): Answer | null {
+  const first = track.commandStarts[request];
   const promise = promiseAt(track, index, request);
   if (first === undefined || promise === null) return null;
   const reportedAt = firstIndex(first, index, (at) => {
@@ -153,7 +157,7 @@ function turnAnswer(
 function promiseAt(
   track: TrackHandle,
   index: FrameIndex,
-  request: StepNumber,
+  request: CommandNumber,
 ): TrackedProduce | null {
   const { promises } = track.frame(index).after.history.produceRequests;
   const found = at(
@@ -164,9 +168,13 @@ function promiseAt(
 }
 
 /** A request that is over, field by field. */
-function requestFacts(track: TrackHandle, index: FrameIndex, request: StepNumber): readonly Fact[] {
+function requestFacts(
+  track: TrackHandle,
+  index: FrameIndex,
+  request: CommandNumber,
+): readonly Fact[] {
   const promise = promiseAt(track, index, request);
-  const first = track.stepStarts[request];
+  const first = track.commandStarts[request];
   if (promise === null || first === undefined) return [];
   const { values, acks, broker, status, error, baseOffset, nextOffset } = promise;
   const sentMs = track.frame(first).after.view.nowMs - startMsOf(track);

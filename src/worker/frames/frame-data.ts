@@ -77,7 +77,7 @@ export function frameData(
   const metricTotals = metricTotalsAt(track, modelOf(track.modelId).metrics, last);
   return {
     index: frame.index,
-    step: frame.step,
+    commandNumber: frame.commandNumber,
     event: lightEvent(frame.event),
     sentence: own.sentence,
     summary,
@@ -116,7 +116,7 @@ export function summaryAt(track: TrackHandle, frame: FrameIndex, script: Script)
   if (frame >= script.captionedFrom) return captionAt(track, frame);
   const from = script.stepEndingAt(frame)?.firstFrame;
   if (from !== undefined) return captionOfEvents(track, { from, to: frame + 1 });
-  const endsCommand = track.lastFrameOf(track.stepOf(frame)) === frame;
+  const endsCommand = track.lastFrameOf(track.commandNumberOf(frame)) === frame;
   return endsCommand ? captionOfEvents(track, stretchTo(track, frame)) : null;
 }
 
@@ -148,7 +148,7 @@ export function frameSentence(track: TrackHandle, frame: Frame, script = NO_SCRI
   const headline = summaryAt(track, frame.index, script)?.text;
   return {
     index: frame.index,
-    step: frame.step,
+    commandNumber: frame.commandNumber,
     nowMs: frame.after.view.nowMs - startMsOf(track),
     kind: frame.event.type,
     sentence: sentenceOfFrame(track, frame),

@@ -75,9 +75,9 @@ test('the commands of a run can be given again with routine shown, at the same s
   const kafka = { ...settingsOf(config), showRoutine: true };
   const copy = { type: 'createRun', title: 'Loud', modelId: 'kafka', scenarioId: null } as const;
   const { run, frame } = await tab.ask({ ...copy, config: { ...config, kafka }, copyAt: at });
-  expect(run).toMatchObject({ steps: 2, title: 'Loud' });
+  expect(run).toMatchObject({ commandCount: 2, title: 'Loud' });
   expect(run.frames).toBeGreaterThan(at + 30);
-  expect(frame).toBe(run.commands.find(({ step }) => step === 2)?.frame);
+  expect(frame).toBe(run.commands.find(({ commandNumber }) => commandNumber === 2)?.frame);
   const { sentences } = await tab.ask({ type: 'sentences', from: 0, to: run.frames });
   expect(sentences.filter(({ kind }) => kind === 'Routine').length).toBeGreaterThan(30);
 });

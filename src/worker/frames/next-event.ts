@@ -16,11 +16,11 @@ export function nextEventResponse(
   run: TrackHandle,
   { after }: { after: FrameIndex },
 ): { readonly type: 'nextEvent'; readonly ms: Ms | null } {
-  const { track, step } = forkAt(run, checkFrame(run, after, 'after'));
+  const { track, commandNumber } = forkAt(run, checkFrame(run, after, 'after'));
   for (const ms of NEXT_EVENT_MS) {
     const command: Command = { type: 'advanceClock', ms };
     checkGrowth(track, command, 'command');
-    const events = track.preview(step, command);
+    const events = track.preview(commandNumber, command);
     const next = events.find(({ event }) => event.type !== 'ClockAdvanced');
     const fromMs = events[0]?.before.nowMs ?? 0;
     if (next !== undefined) return { type: 'nextEvent', ms: next.after.nowMs - fromMs };

@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { PreviewedEvent } from '#engine/preview';
 import { quoted } from '#i18n/words';
 import { preview as t } from '../messages/preview';
@@ -22,7 +22,7 @@ export function responseTo(
     );
   }
   return events.find(
-    ({ event }) => !UNDER_WAY.includes(event.type) && isAnswer(event, command, first.step),
+    ({ event }) => !UNDER_WAY.includes(event.type) && isAnswer(event, command, first.commandNumber),
   );
 }
 
@@ -51,7 +51,7 @@ export function responseClause(event: SimulationEvent): string | null {
 }
 
 /** Whether an event belongs to the request that the command of step `request` made. */
-function isAnswer(event: SimulationEvent, command: Command, request: StepNumber): boolean {
+function isAnswer(event: SimulationEvent, command: Command, request: CommandNumber): boolean {
   if ('request' in event) return event.request === request;
   if (command.type === 'alterConfig') {
     return event.type === 'ConfigChanged' && event.node === 'controller';

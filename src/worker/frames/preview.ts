@@ -10,7 +10,7 @@
  * A fault of a disk has more to say: how its broker handles it, and whether writes stall.
  */
 import type { Command } from '#core/command';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import { PREVIEW_EVENTS_MAX } from '#core/limits';
 import { forkAt } from '#engine/fork';
 import { eachPartition } from '#engine/partitions/each-partition';
@@ -57,10 +57,10 @@ const SENTENCES_LISTED = 8;
 
 interface Question {
   readonly track: TrackHandle;
-  /** The command comes after this step. */
-  readonly step: StepNumber;
+  /** The previewed command comes after this one. */
+  readonly commandNumber: CommandNumber;
   readonly command: Command;
-  /** The hand-made requests up to that step. */
+  /** The hand-made requests up to that command. */
   readonly handMade: HandMade;
 }
 
@@ -77,12 +77,15 @@ export function previewResponse(
 ): Preview & { readonly type: 'previewed' } {
   const after = checkFrame(run, request.after, 'after');
   const command = checkCommand(request.command, 'command');
-  const { track, step, frame } = forkAt(run, after);
+  const { track, commandNumber, frame } = forkAt(run, after);
   checkGrowth(track, command, 'command');
   const handMade = eachPartition(track).map(
-    (one) => one.frame(track.lastFrameOf(step)).after.history.produceRequests,
+    (one) => one.frame(track.lastFrameOf(commandNumber)).after.history.produceRequests,
   );
-  const { summary, events } = summaryOf({ track, step, command, handMade }, request.withinMs);
+  const { summary, events } = summaryOf(
+    { track, commandNumber, command, handMade },
+    request.withinMs,
+  );
   const shown = events.toSpliced(SENTENCES_LISTED, events.length - SENTENCES_LISTED - 1);
   return {
     type: 'previewed',
@@ -104,22 +107,22 @@ function summaryOf(question: Question, withinMs: Ms = LOOK_AHEAD_MS): Summary {
 
 /** Undefined unless the command is a fault of a disk or a fetcher, or starts a broker with a broken disk. */
 function storageSummary(question: Question, withinMs: Ms): Summary | undefined {
-  const { track, step, command, handMade } = question;
+  const { track, commandNumber, command, handMade } = question;
   if (!isStorageFault(command) && command.type !== 'start') return undefined;
-  const [first] = track.preview(step, command);
+  const [first] = track.preview(commandNumber, command);
   if (first === undefined || REJECTIONS.includes(first.event.type)) return undefined;
   const broker = brokerWithIoError(command, first.before);
   if (broker === null && !isStorageFault(command)) return undefined;
 
   const clock: Command = { type: 'advanceClock', ms: Math.min(withinMs, SESSION_MS) };
-  const events = track.preview(step, command, clock);
+  const events = track.preview(commandNumber, command, clock);
   const error = broker === null ? null : ioErrorSentence(command, broker, events);
   if (command.type === 'start')
     return error === null ? undefined : { summary: error, events: [first] };
   const isQuiet = events.length * STALL_MS <= EVENT_BUDGET * SESSION_MS;
   const rest = clusterSummary(question, withinMs, [isQuiet ? STALL_MS : SESSION_MS, LOOK_AHEAD_MS]);
   // With several partitions, the summary already names those that stall.
-  const stalls = handMade.length === 1 && stallsAnew(events, track.preview(step, clock));
+  const stalls = handMade.length === 1 && stallsAnew(events, track.preview(commandNumber, clock));
   const hasConsequence = rest.events.length > 1 || rest.summary !== headline(track, first);
   const sentences = [
     ...(error === null ? [] : [error]),
@@ -130,8 +133,8 @@ function storageSummary(question: Question, withinMs: Ms): Summary | undefined {
 }
 
 /** Without a network, a command has all of its effects at once. */
-function immediateSummary({ track, step, command, handMade }: Question): Summary {
-  const events = track.preview(step, command);
+function immediateSummary({ track, commandNumber, command, handMade }: Question): Summary {
+  const events = track.preview(commandNumber, command);
   const response = responseTo(command, events);
   const waits = events.some(({ event }) => event.type === 'ProduceWaiting');
   const clause =
@@ -148,7 +151,7 @@ function immediateSummary({ track, step, command, handMade }: Question): Summary
 
 /** Nothing is compared here: all that happens while the clock runs is what the command does. */
 function clockSummary(
-  { track, step, handMade }: Question,
+  { track, commandNumber, handMade }: Question,
   command: Extract<Command, { type: 'advanceClock' | 'runUntil' }>,
 ): Summary {
   const fullMs = command.type === 'runUntil' ? command.limitMs : command.ms;
@@ -158,7 +161,7 @@ function clockSummary(
     fullMs,
     (ms) =>
       track.preview(
-        step,
+        commandNumber,
         command.type === 'runUntil' ? { ...command, limitMs: ms } : { ...command, ms },
       ),
     (events) => isMet(events) || consequencesOf(events).some(isMajor),
@@ -176,11 +179,11 @@ function clockSummary(
 }
 
 function clusterSummary(
-  { track, step, command, handMade }: Question,
+  { track, commandNumber, command, handMade }: Question,
   withinMs: Ms,
   horizonsMs = HORIZONS_MS,
 ): Summary {
-  const own = track.preview(step, command);
+  const own = track.preview(commandNumber, command);
   const [first] = own;
   // A repair's caption goes on to say whether the broker must restart.
   const said = command.type === 'repairLogDir' ? caption(track, first) : headline(track, first);
@@ -188,7 +191,7 @@ function clusterSummary(
   if (first === undefined || REJECTIONS.includes(first.event.type)) return plain;
 
   const clock = (ms: Ms): Command => ({ type: 'advanceClock', ms });
-  const without = (ms: Ms) => consequencesOf(track.preview(step, clock(ms)));
+  const without = (ms: Ms) => consequencesOf(track.preview(commandNumber, clock(ms)));
   /** The comparison runs only as far as the last candidate. */
   const causedOf = (found: readonly Consequence[]): readonly Consequence[] => {
     if (found.length === 0) return [];
@@ -220,7 +223,7 @@ function clusterSummary(
 
   const { events, ms, found } = lookAhead(
     withinMs,
-    (ms) => track.preview(step, command, clock(ms)),
+    (ms) => track.preview(commandNumber, command, clock(ms)),
     decisive,
     horizonsMs,
   );
@@ -238,7 +241,7 @@ function clusterSummary(
     return { ...plain, summary: t().noResponse(roundedDuration(ms)) };
   }
 
-  const undisturbed = track.preview(step, clock(ms));
+  const undisturbed = track.preview(commandNumber, clock(ms));
   const stalls = newStalls(events, undisturbed);
   if (stalls.length > 0) return { ...plain, summary: paragraph([plain.summary, ...stalls]) };
   // The high watermark and the writes only come later than they would have, which is no consequence to name.
@@ -259,7 +262,7 @@ function electionSummary(
   events: readonly PreviewedEvent[],
 ): Summary | undefined {
   const results = events.filter(
-    ({ event }) => event.type === 'ElectionAnswered' && event.request === events[0]?.step,
+    ({ event }) => event.type === 'ElectionAnswered' && event.request === events[0]?.commandNumber,
   );
   const last = results.at(-1);
   if (last === undefined || results.length === 1) return undefined;

@@ -1,5 +1,5 @@
 /** The keys of the newest records. The model keeps only the partition that a key has chosen, so they come from the commands. */
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import type { WholeCluster } from '../protocol';
 
@@ -9,29 +9,29 @@ const COMMANDS_BACK_MAX = 200;
 
 type Keys = WholeCluster['keys'];
 
-const keysByStep = new WeakMap<TrackHandle, Map<StepNumber, Keys>>();
+const keysByCommand = new WeakMap<TrackHandle, Map<CommandNumber, Keys>>();
 
-export function recordKeysAt(track: TrackHandle, last: StepNumber): Keys {
-  const known = keysByStep.get(track) ?? new Map<StepNumber, Keys>();
-  keysByStep.set(track, known);
+export function recordKeysAt(track: TrackHandle, last: CommandNumber): Keys {
+  const known = keysByCommand.get(track) ?? new Map<CommandNumber, Keys>();
+  keysByCommand.set(track, known);
   const skipped = Math.max(0, last - COMMANDS_BACK_MAX);
   return track.commands
     .slice(skipped, last)
     .flatMap((command, at) =>
       command.type === 'send' && command.key !== undefined && command.partition === undefined
-        ? { key: command.key, step: skipped + at + 1 }
+        ? { key: command.key, commandNumber: skipped + at + 1 }
         : [],
     )
     .slice(-KEYS_MAX)
-    .flatMap(({ key, step }) => {
-      const keys = known.get(step) ?? queuedBy(track, step, key);
-      known.set(step, keys);
+    .flatMap(({ key, commandNumber }) => {
+      const keys = known.get(commandNumber) ?? queuedBy(track, commandNumber, key);
+      known.set(commandNumber, keys);
       return keys;
     });
 }
 
-function queuedBy(track: TrackHandle, step: StepNumber, key: string): Keys {
-  const { event } = track.frame(track.stepStarts[step] ?? 0);
+function queuedBy(track: TrackHandle, commandNumber: CommandNumber, key: string): Keys {
+  const { event } = track.frame(track.commandStarts[commandNumber] ?? 0);
   return event.type === 'RecordQueued'
     ? [{ key, partition: event.partition ?? 0, id: event.record }]
     : [];

@@ -35,10 +35,10 @@ function trackOf(
 function checkHeadlines(track: TrackHandle): void {
   const script = scriptOf(null, track, 0);
   for (const frame of track.frames({ from: 0, to: track.frameCount })) {
-    const { index, step, after } = frame;
+    const { index, commandNumber, after } = frame;
     const { text, step: storyStep } = captionAt(track, index);
     expect(text).not.toMatch(ONLY_TIME);
-    const { type } = track.commands[step - 1] ?? {};
+    const { type } = track.commands[commandNumber - 1] ?? {};
     if (storyStep === undefined && (type === 'advanceClock' || type === 'runUntil'))
       expect(text).not.toBe(sentenceAt(track, index));
     expect(storyStep?.to ?? 0).toBeLessThanOrEqual(index);

@@ -36,7 +36,7 @@ export function wholeClusterOf(
   track: TrackHandle,
   group: FrameGroup,
   script: Script,
-  stepStart?: number,
+  commandStart?: number,
 ): WholeCluster {
   const situations = situationsOf(track, track.frame(group.last), 'after');
   const views = situations.map(({ view }) => view);
@@ -45,11 +45,11 @@ export function wholeClusterOf(
   );
   // A crash has no event in the partitions that it affects.
   const atStart =
-    stepStart === undefined
+    commandStart === undefined
       ? []
-      : situationsOf(track, track.frame(stepStart), 'before').map(({ view }) => view);
+      : situationsOf(track, track.frame(commandStart), 'before').map(({ view }) => view);
   const changed = new Set([
-    ...partitionsChanged(track, { from: stepStart ?? group.first, to: group.first }),
+    ...partitionsChanged(track, { from: commandStart ?? group.first, to: group.first }),
     ...track.rows.partitions.slice(group.first, group.last + 1).filter((owner) => owner !== null),
     ...atStart.flatMap((view, index) =>
       experienceOf(view, atStart) === partitions[index]?.experience ? [] : index,
@@ -62,7 +62,7 @@ export function wholeClusterOf(
       ? partitions.map((partition, index) => withCauseOnly(partition, views[index]?.brokers ?? []))
       : partitions,
     changed: [...changed],
-    keys: recordKeysAt(track, track.stepOf(group.last)),
+    keys: recordKeysAt(track, track.commandNumberOf(group.last)),
     plan: columnPlanOf(track, script),
     lostValues: partitions.flatMap(({ produceRequests }) => produceRequests.lostValues),
     scoreboard: totalScoreboard(situations),

@@ -2,7 +2,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import type { LessonFile } from '#files/lesson-file';
 import { oneLine } from '#i18n/user-text';
 import { paragraph } from '#i18n/words';
-import { stepOfLabel } from '#lessons/check';
+import { commandNumberOfLabel } from '#lessons/check';
 import { breaksOf, problemsOf, type LessonProblem } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { ownLessons as t } from '../messages/own-lessons';
@@ -45,23 +45,27 @@ export function fileProblems(
 function failedCommands(track: TrackHandle): readonly Problem[] {
   return track.rows.kinds.flatMap((kind, index) => {
     if (!['RunEnded', 'CommandNotApplicable', 'CommandRejected'].includes(kind)) return [];
-    const { event, step, before, after } = track.frame(index);
+    const { event, commandNumber, before, after } = track.frame(index);
     if (event.type === 'RunEnded' && event.met) return [];
     const said = track.sentenceOf(event, before.view, after.view);
     const sentence =
-      event.type === 'RunEnded' ? paragraph([t().neverCame, said, ...whyNever(track, step)]) : said;
-    return { field: `steps[${step - 1}]`, sentence };
+      event.type === 'RunEnded'
+        ? paragraph([t().neverCame, said, ...whyNever(track, commandNumber)])
+        : said;
+    return { field: `steps[${commandNumber - 1}]`, sentence };
   });
 }
 
 function withAdvice(problem: LessonProblem, file: LessonFile): Problem {
   const { lesson } = file;
   if (problem.field.endsWith('.solution')) return { ...problem, sentence: t().solutionAdvice };
-  const step =
-    problem.kind === 'check' ? stepOfLabel(lesson)(lesson.checks[problem.index]?.after ?? '') : 0;
+  const commandNumber =
+    problem.kind === 'check'
+      ? commandNumberOfLabel(lesson)(lesson.checks[problem.index]?.after ?? '')
+      : 0;
   const isEarly =
-    step !== 0 &&
-    (file.lineOf(problem.field) ?? 0) < (file.lineOf(`steps[${(step ?? 0) - 1}]`) ?? 0);
+    commandNumber !== 0 &&
+    (file.lineOf(problem.field) ?? 0) < (file.lineOf(`steps[${(commandNumber ?? 0) - 1}]`) ?? 0);
   return isEarly
     ? { ...problem, sentence: paragraph([problem.sentence, t().expectAdvice]) }
     : problem;

@@ -10,12 +10,12 @@ test('a copy has the translated feedback of each choice, and no English that wou
     { answer: 3, ifOnly: 'three' },
     { answer: 4, feedback: 'Four.' },
   ];
-  const step = {
+  const entry = {
     command: { type: 'advanceClock', ms: 10 },
     beat: { label: 'later', text: '' },
     question: { ask: 'Who leads?', about: { of: 'leader' }, choices },
   };
-  const text = JSON.stringify({ id: 'own', start: { label: 'start', text: '' }, steps: [step] });
+  const text = JSON.stringify({ id: 'own', start: { label: 'start', text: '' }, steps: [entry] });
   const lesson = readAs('lesson', { text, name: null });
   const question = { ask: '谁？', ifOnly: [null, '二'], feedback: ['一。', null, '三。'] };
   const own = { title: '', summary: '', beats: { later: { name: '', text: '', question } } };

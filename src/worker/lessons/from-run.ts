@@ -3,7 +3,7 @@ import { lessonStepsOf } from '#lessons/check';
 import { localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
 import { localizeTryIt } from '#lessons/try-it/words';
-import { sharedSteps } from '../scenarios/lesson';
+import { sharedCommands } from '../scenarios/lesson';
 import { ownLessons as t } from '../messages/own-lessons';
 
 /** A scenario with its texts in the current language, which is what the author wants to edit. */
@@ -28,13 +28,13 @@ export function localizedCopy(scenario: Scenario): Scenario {
   return { ...copy, conclusion: { ...conclusion, takeaway, ...(challenge && { challenge }) } };
 }
 
-/** A lesson with a run's commands. A branch keeps the captions and questions of the steps that it shares with `origin`. */
+/** A lesson with a run's commands. A branch keeps the captions and questions of the commands that it shares with `origin`. */
 export function lessonFromRun(
   title: string,
   track: TrackHandle,
   origin: Scenario | null,
 ): Scenario {
-  const shared = sharedSteps(origin, track);
+  const shared = sharedCommands(origin, track);
   const narrated = origin === null || shared === 0 ? null : localizedCopy(origin);
   const start = narrated?.start ?? { label: 'start', name: t().startName, text: t().startCaption };
   const lesson: Scenario = {

@@ -10,7 +10,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';
 import { firstSentence } from '#i18n/words';
-import { lessonStepsOf, stepOfLabel } from '#lessons/check';
+import { lessonStepsOf, commandNumberOfLabel } from '#lessons/check';
 import { withChallenge, withRestOfRun } from '#lessons/ending';
 import { holdsAfter } from '#lessons/goal';
 import { PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
@@ -69,20 +69,20 @@ function eventsOf({ rows }: TrackHandle, least: number): readonly string[] {
 async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHandle) {
   const steps = lessonStepsOf(lesson).slice(1);
   expect(steps.length).toBeLessThanOrEqual(PROPOSED_STEPS_MAX);
-  expect(steps.at(-1)?.step).toBe(lesson.steps.length);
+  expect(steps.at(-1)?.commandNumber).toBe(lesson.steps.length);
   expect(eventsOf(played, IMPORTANCE.fault)).toEqual(eventsOf(run, IMPORTANCE.fault));
   const restored = await replayLesson(withRestOfRun(lesson));
   expect(eventsOf(restored, IMPORTANCE.request)).toEqual(eventsOf(run, IMPORTANCE.request));
   const script = scriptOf({ ...lesson, id: `${GUEST_PREFIX}1` }, played, lesson.steps.length);
   let from = 1;
-  for (const { step, beat } of steps) {
-    const last = played.lastFrameOf(step);
+  for (const { commandNumber, beat } of steps) {
+    const last = played.lastFrameOf(commandNumber);
     const recent = stepsIn(played.story, from - 1, last).filter(
       ({ to }) => timeOf(played, to) >= timeOf(played, last) - 1_000,
     );
     // The user's last action has a step even if nothing came of it.
     if (recent.length === 0)
-      expect(step).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
+      expect(commandNumber).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
     else
       expect(recent.map((each) => textOfStep(played, each).headline)).toContain(
         firstSentence(beat.text),
@@ -103,7 +103,7 @@ function expectSolvable(written: Scenario, played: TrackHandle, goalFrame: numbe
   expect(review.problems).toEqual([]);
   expect(review.goal.join()).toMatch(/leader|high watermark/);
   expect(review.goal.join()).not.toContain('describes');
-  let attempt = played.upTo(defined(stepOfLabel(lesson)(defined(from))));
+  let attempt = played.upTo(defined(commandNumberOfLabel(lesson)(defined(from))));
   expect(holdsAfter(defined(goal[0]), played.frame(goalFrame))).toBe(true);
   expect(holdsAfter(defined(goal[0]), played.frame(attempt.frameCount - 1))).toBe(false);
   for (const [index, move] of defined(solution).entries()) {
@@ -121,8 +121,8 @@ async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): 
     const lesson = await withProposedSteps(lessonFromRun(`Seed ${seed}`, run, null), run);
     const played = await replayLesson(lesson);
     await expectSteps(lesson, played, run);
-    for (const { step, beat } of lessonStepsOf(lesson)) {
-      const frame = played.lastFrameOf(step);
+    for (const { commandNumber, beat } of lessonStepsOf(lesson)) {
+      const frame = played.lastFrameOf(commandNumber);
       const proposed = finish(proposingChallenge(lesson, played, { frame, from: null }));
       if ('challenge' in proposed)
         expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);

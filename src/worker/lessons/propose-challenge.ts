@@ -6,7 +6,7 @@
  * from which they reach the goal and waiting alone does not. Moves that the goal does not need are then left out.
  */
 import { isLive, type Command, isWait } from '#core/command';
-import type { Ms, StepNumber } from '#core/ids';
+import type { Ms, CommandNumber } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
@@ -42,21 +42,24 @@ export function* proposingChallenge(
 ): Generator<number, ProposedChallenge> {
   // Nothing can stop in the middle of a command or of one message's effects.
   const fork = forkAt(whole, frame);
-  const track = fork.track.upTo(fork.step);
+  const track = fork.track.upTo(fork.commandNumber);
   const end = track.frame(track.frameCount - 1);
   const starts = lessonStepsOf(lesson)
-    .filter(({ step, beat }) => step < fork.step && (from ?? beat.label) === beat.label)
+    .filter(
+      ({ commandNumber, beat }) =>
+        commandNumber < fork.commandNumber && (from ?? beat.label) === beat.label,
+    )
     .reverse();
   let reason = starts.length === 0 ? t().goalBeforeStart : t().goalAlreadyMet;
-  for (const [index, { step, beat }] of starts.entries()) {
+  for (const [index, { commandNumber, beat }] of starts.entries()) {
     const share = index / starts.length;
-    const moves = movesAfter(track, step);
+    const moves = movesAfter(track, commandNumber);
     if (moves.length > SEARCHED_MOVES_MAX)
       return { reason: t().goalOutOfReach(SOLUTION_MOVES_MAX) };
     if (moves.length === 0) continue;
-    const start = track.upTo(step);
+    const start = track.upTo(commandNumber);
     let waited: TrackHandle | undefined;
-    for (const expect of goalsBetween(track.frame(track.lastFrameOf(step)), end)) {
+    for (const expect of goalsBetween(track.frame(track.lastFrameOf(commandNumber)), end)) {
       for (const waitMs of waitsFor(track)) {
         yield share;
         const challenge: Challenge = {
@@ -83,11 +86,11 @@ export function* proposingChallenge(
 
 function movesAfter(
   { commands, modelId, rows }: TrackHandle,
-  step: StepNumber,
+  commandNumber: CommandNumber,
 ): readonly Command[] {
   const offered = offeredTypes(modelId);
   return commands
-    .slice(step)
+    .slice(commandNumber)
     .filter(
       (command) =>
         offered.includes(command.type) && !(rows.capabilities.network && isWait(command)),

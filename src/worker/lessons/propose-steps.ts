@@ -1,6 +1,6 @@
 /** Proposes the steps of a lesson for the part of its run that has none. */
 import { isWait } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 import { lessonStepsOf } from '#lessons/check';
@@ -17,21 +17,21 @@ import { cutAt, replayOf } from './review';
 
 /** `track` is the lesson's run. The result ends at its last step. */
 export async function withProposedSteps(plain: Scenario, track: TrackHandle): Promise<Scenario> {
-  const narrated = lessonStepsOf(plain).at(-1)?.step ?? 0;
+  const narrated = lessonStepsOf(plain).at(-1)?.commandNumber ?? 0;
   const room = Math.min(PROPOSED_STEPS_MAX, LESSON_COMMANDS_MAX - plain.steps.length);
   // The lesson includes the user's last action, even if nothing came of it.
   const acted = track.commands.findLastIndex((command) => !isWait(command)) + 1;
   const hasNoStep =
-    acted > narrated && (track.story.at(-1)?.to ?? 0) < (track.stepStarts[acted] ?? 0);
+    acted > narrated && (track.story.at(-1)?.to ?? 0) < (track.commandStarts[acted] ?? 0);
   const needed = hasNoStep ? [track.lastFrameOf(acted)] : [];
   const moments = momentsOf(track, { after: narrated, most: room, needed });
   const split = await withProgress(splitting(plain, track, moments), t().proposingSteps);
   // A step can end a few frames after its event, so the words come from the run as it is played.
   const played = await replayLesson(split.lesson);
   let { lesson } = split;
-  for (const { step, from } of split.steps) {
-    const words = wordsFor(played, { from, to: played.lastFrameOf(step) + 1 });
-    lesson = withBeat(lesson, step, { label: freeLabel(lesson), ...words });
+  for (const { commandNumber, from } of split.steps) {
+    const words = wordsFor(played, { from, to: played.lastFrameOf(commandNumber) + 1 });
+    lesson = withBeat(lesson, commandNumber, { label: freeLabel(lesson), ...words });
   }
   lesson = endAtLastStep(lesson);
   return { ...lesson, breaks: breaksOf(lesson, replayOf(played.upTo(lesson.steps.length))) };
@@ -40,7 +40,7 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
 /** Makes a command end at each moment. Returns those commands, each with the first frame of its moment. */
 function* splitting(plain: Scenario, track: TrackHandle, moments: readonly Stretch[]) {
   let lesson = plain;
-  let steps: readonly { step: StepNumber; from: FrameIndex }[] = [];
+  let steps: readonly { commandNumber: CommandNumber; from: FrameIndex }[] = [];
   // From the end, so that the earlier cuts stay valid.
   for (const { from, to } of moments.toReversed()) {
     yield steps.length / moments.length;
@@ -48,8 +48,14 @@ function* splitting(plain: Scenario, track: TrackHandle, moments: readonly Stret
     lesson = splitAt(lesson, cut);
     // A split adds a command, and the frame at which its clock stops.
     const added = cut.inside === null ? 0 : 1;
-    const later = steps.map((one) => ({ step: one.step + added, from: one.from + added }));
-    steps = [{ step: cut.step, from }, ...later.filter(({ step }) => step > cut.step)];
+    const later = steps.map((one) => ({
+      commandNumber: one.commandNumber + added,
+      from: one.from + added,
+    }));
+    steps = [
+      { commandNumber: cut.commandNumber, from },
+      ...later.filter(({ commandNumber }) => commandNumber > cut.commandNumber),
+    ];
   }
   return { lesson, steps };
 }

@@ -194,18 +194,18 @@ test('a takeaway needs no challenge, and its file says that it needs version 3',
 test('a stored lesson plays past its last step until it is ended there, which loses nothing', async () => {
   const { tab, id } = await browserWithCopy();
   const played = async () =>
-    (await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 })).run.steps;
-  const steps = [...template.steps, { command: TWO_RECORDS }];
-  await edit(tab, id, (lesson) => ({ ...lesson, steps }));
-  expect(await played()).toBe(steps.length);
+    (await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 })).run.commandCount;
+  const entries = [...template.steps, { command: TWO_RECORDS }];
+  await edit(tab, id, (lesson) => ({ ...lesson, steps: entries }));
+  expect(await played()).toBe(entries.length);
   await edit(tab, id, endAtLastStep);
-  expect(await played()).toBe(steps.length - 1);
-  expect((await edit(tab, id, withRestOfRun)).lesson.steps).toEqual(steps);
+  expect(await played()).toBe(entries.length - 1);
+  expect((await edit(tab, id, withRestOfRun)).lesson.steps).toEqual(entries);
 });
 
 test('a solution that does not reach its goal is reported', async () => {
   const { tab, id } = await browserWithCopy();
-  const frame = (await tab.ask({ type: 'loadLesson', id })).review.steps.at(-1)?.frame ?? 0;
+  const frame = (await tab.ask({ type: 'loadLesson', id })).review.commands.at(-1)?.frame ?? 0;
   const { proposed } = await tab.ask({ type: 'lessonChallenge', id, frame, from: null });
   if ('reason' in proposed) throw new Error(proposed.reason);
   const problemsWith = async (changes: object) =>

@@ -1,4 +1,4 @@
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { TITLE_LENGTH_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
@@ -216,9 +216,9 @@ export function lessonCut(
   readonly name: string;
 } {
   const { track } = runs.get(runId).open;
-  const step = track.stepOf(checkFrame(track, frame, 'frame'));
+  const commandNumber = track.commandNumberOf(checkFrame(track, frame, 'frame'));
   // Only a run of the clock can be cut short.
-  const last = runsClock(track, step) ? frame : track.lastFrameOf(step);
+  const last = runsClock(track, commandNumber) ? frame : track.lastFrameOf(commandNumber);
   const { text, name } = wordsFor(track, {
     from: Math.min(checkFrame(track, from, 'from'), frame),
     to: last + 1,
@@ -240,22 +240,22 @@ export async function lessonChallenge(
   return { type: 'challenge', proposed: await withProgress(search, t().findingSolution) } as const;
 }
 
-/** The right answer to a question before a step, then plausible wrong ones. */
+/** The right answer to a question before a command, then plausible wrong ones. */
 export async function lessonAnswers(
   context: RunContext,
-  params: OfLesson & { step: StepNumber; about: Probe; most?: number },
+  params: OfLesson & { commandNumber: CommandNumber; about: Probe; most?: number },
 ): Promise<{ readonly type: 'answers'; readonly answers: readonly ProbeValue[] }> {
   const lesson = await find(context, params.id);
   return { type: 'answers', answers: answersAt(lesson, await trackOf(context, lesson), params) };
 }
 
-/** The write whose response a question before a step can ask about. */
+/** The write whose response a question before a command can ask about. */
 export async function lessonAwaited(
   context: RunContext,
-  { id, step }: OfLesson & { step: StepNumber },
+  { id, commandNumber }: OfLesson & { commandNumber: CommandNumber },
 ): Promise<{ readonly type: 'awaited'; readonly record: AwaitedRecord | null }> {
   const track = await trackOf(context, await find(context, id));
-  return { type: 'awaited', record: awaitedAt(track, step) };
+  return { type: 'awaited', record: awaitedAt(track, commandNumber) };
 }
 
 async function find({ scenarios }: RunContext, id: string): Promise<Scenario> {

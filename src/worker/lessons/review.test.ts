@@ -65,27 +65,29 @@ test('a step can be marked at any frame without changing what happens @full', as
     splits += cut.inside === null ? 0 : 1;
     expect(story(split), `frame ${frame}`).toEqual(story(track));
     expect(split.end.view.nowMs).toBe(track.end.view.nowMs);
-    expect(split.lastFrameOf(cut.step)).toBeGreaterThanOrEqual(frame);
-    expect(split.rows.nowMs[split.lastFrameOf(cut.step)]).toBe(track.rows.nowMs[frame]);
+    expect(split.lastFrameOf(cut.commandNumber)).toBeGreaterThanOrEqual(frame);
+    expect(split.rows.nowMs[split.lastFrameOf(cut.commandNumber)]).toBe(track.rows.nowMs[frame]);
   }
   expect(splits).toBeGreaterThan(10);
 });
 
 test.each([0, 500, 2_000, 2_700, 200_000])('a command moves to %i ms', async (atMs) => {
-  const endsMs = (await review(failover)).steps.map(({ endMs }) => endMs);
-  const { lesson, step } = moveToTime(failover, 3, { atMs, endsMs });
-  expect(lesson.steps[step - 1]?.command.type).toBe('crash');
+  const endsMs = (await review(failover)).commands.map(({ endMs }) => endMs);
+  const { lesson, commandNumber } = moveToTime(failover, 3, { atMs, endsMs });
+  expect(lesson.steps[commandNumber - 1]?.command.type).toBe('crash');
   expect(lesson.steps.filter(({ command }) => command.type === 'crash')).toHaveLength(1);
   // Without the crash, the conditions that come before 200 s take other times.
-  if (atMs < 200_000) expect((await review(lesson)).steps[step]?.endMs).toBe(atMs);
-  else expect(step).toBe(lesson.steps.length);
+  if (atMs < 200_000) expect((await review(lesson)).commands[commandNumber]?.endMs).toBe(atMs);
+  else expect(commandNumber).toBe(lesson.steps.length);
 });
 
 test('the model supplies the right answer first, then the old value and another', async () => {
   const track = await replayLesson(failover);
-  expect(answersAt(failover, track, { step: 4, about: { of: 'leader' } })).toEqual([2, 1, 3]);
+  expect(answersAt(failover, track, { commandNumber: 4, about: { of: 'leader' } })).toEqual([
+    2, 1, 3,
+  ]);
   for (const of of ['isr', 'elr', 'highWatermark', 'produceResponse', 'readValues'] as const) {
-    const answers = answersAt(failover, track, { step: 2, about: { of } });
+    const answers = answersAt(failover, track, { commandNumber: 2, about: { of } });
     expect(answers.length, of).toBeGreaterThan(1);
     for (const one of answers)
       expect(answers.filter((other) => sameValue(one, other))).toHaveLength(1);
@@ -108,16 +110,16 @@ describe('problems', () => {
   test('the caption of a removed command is kept, and can be placed again', async () => {
     const removed = removeCommand(template, 2);
     expect((await review(removed)).problems.map(({ kind }) => kind)).toEqual(['check', 'unplaced']);
-    const steps = [...removed.steps, { command: { type: 'fetchFollowers' } } as const];
-    expect(place({ ...removed, steps }, 0, 2)).toEqual(template);
+    const entries = [...removed.steps, { command: { type: 'fetchFollowers' } } as const];
+    expect(place({ ...removed, steps: entries }, 0, 2)).toEqual(template);
   });
 });
 
 describe('a question about a response', () => {
-  async function asked(lesson: Scenario, step: number) {
+  async function asked(lesson: Scenario, commandNumber: number) {
     const track = await replayLesson(lesson);
-    const { values, about } = defined(awaitedAt(track, step));
-    return { values, answers: answersAt(lesson, track, { step, about }) };
+    const { values, about } = defined(awaitedAt(track, commandNumber));
+    return { values, answers: answersAt(lesson, track, { commandNumber, about }) };
   }
   const producing = (...commands: Scenario['steps'][number]['command'][]): Scenario => ({
     ...failover,

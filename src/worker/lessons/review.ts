@@ -1,11 +1,11 @@
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import type { TrackHandle } from '#engine/track-handle';
 import { awaitedRecord, type AwaitedRecord } from '#lessons/awaited-record';
-import { stepOfLabel } from '#lessons/check';
+import { commandNumberOfLabel } from '#lessons/check';
 import type { Cut } from '#lessons/edit';
 import { labelOf, rightChoiceOf } from '#lessons/grading';
-import { probeStep } from '#lessons/probe';
+import { probeCommand } from '#lessons/probe';
 import { problemsOf, type Replay } from '#lessons/problems';
 import { proposeAnswers } from '#lessons/propose-choices';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
@@ -19,11 +19,11 @@ export function replayOf(track: TrackHandle): Replay {
     (each, _, all) => each === all.find(({ invariant }) => invariant === each.invariant),
   );
   return {
-    framesOf: (step) => framesOf(track, step),
+    framesOf: (commandNumber) => framesOf(track, commandNumber),
     hasWrongSolution: (lesson) => hasWrongSolution(lesson, track),
     violations: firsts.map(({ invariant, frame }) => ({
       invariant,
-      step: track.stepOf(frame),
+      commandNumber: track.commandNumberOf(frame),
     })),
   };
 }
@@ -33,13 +33,16 @@ export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
   const [startMs = 0] = track.rows.nowMs;
   const questions = [undefined, ...lesson.steps.map(({ question }) => question)];
   return {
-    steps: questions.map((question, step) => {
-      const frame = track.lastFrameOf(step);
+    commands: questions.map((question, commandNumber) => {
+      const frame = track.lastFrameOf(commandNumber);
       return {
         frame,
         endMs: (track.rows.nowMs[frame] ?? startMs) - startMs,
         choices: question?.choices.map(({ answer }) => labelOf(question.about, answer)) ?? [],
-        right: question === undefined ? -1 : rightChoiceOf(lesson, question, framesOf(track, step)),
+        right:
+          question === undefined
+            ? -1
+            : rightChoiceOf(lesson, question, framesOf(track, commandNumber)),
       };
     }),
     goal: lesson.conclusion?.challenge?.goal.map(labelOfMilestone) ?? [],
@@ -50,43 +53,50 @@ export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
 /** The first moment at or after a frame at which a step can end. */
 export function cutAt(track: TrackHandle, frame: FrameIndex): Cut {
   const fork = forkAt(track, frame);
-  const { step } = fork;
-  const first = fork.track.commands[step - 1];
-  const last = track.lastFrameOf(step);
+  const { commandNumber } = fork;
+  const first = fork.track.commands[commandNumber - 1];
+  const last = track.lastFrameOf(commandNumber);
   const { nowMs } = track.rows;
-  // The step's last frame only says where the clock stopped.
+  // The command's last frame only says where the clock stopped.
   const isAtEnd = fork.frame + 1 === last && nowMs[fork.frame] === nowMs[last];
   if (fork.track === track || isAtEnd || first?.type !== 'advanceClock') {
-    return { step, inside: null };
+    return { commandNumber, inside: null };
   }
   const { ms, stopAfter } = first;
-  return { step, inside: stopAfter === undefined ? { ms } : { ms, stopAfter } };
+  return { commandNumber, inside: stopAfter === undefined ? { ms } : { ms, stopAfter } };
 }
 
-/** The right answer to a question that is asked before a step, then plausible wrong ones. */
+/** The right answer to a question that is asked before a command, then plausible wrong ones. */
 export function answersAt(
   lesson: Scenario,
   track: TrackHandle,
-  { step, about, most }: { step: StepNumber; about: Probe; most?: number },
+  { commandNumber, about, most }: { commandNumber: CommandNumber; about: Probe; most?: number },
 ): readonly ProbeValue[] {
-  const valueAfter = (of: StepNumber) => probeStep(about, framesOf(track, of), stepOfLabel(lesson));
+  const valueAfter = (of: CommandNumber) =>
+    probeCommand(about, framesOf(track, of), commandNumberOfLabel(lesson));
   return proposeAnswers(
     about,
     {
-      before: valueAfter(step - 1),
-      after: valueAfter(step),
+      before: valueAfter(commandNumber - 1),
+      after: valueAfter(commandNumber),
       brokers: track.config.brokers,
     },
     most,
   );
 }
 
-/** The write whose response a question before a step can ask about. */
-export function awaitedAt(track: TrackHandle, step: StepNumber): AwaitedRecord | null {
-  if (step < 1 || step > track.commands.length) return null;
-  return awaitedRecord(track.frame(track.lastFrameOf(step - 1)), framesOf(track, step));
+/** The write whose response a question before a command can ask about. */
+export function awaitedAt(track: TrackHandle, commandNumber: CommandNumber): AwaitedRecord | null {
+  if (commandNumber < 1 || commandNumber > track.commands.length) return null;
+  return awaitedRecord(
+    track.frame(track.lastFrameOf(commandNumber - 1)),
+    framesOf(track, commandNumber),
+  );
 }
 
-function framesOf(track: TrackHandle, step: StepNumber) {
-  return track.frames({ from: track.stepStarts[step] ?? 0, to: track.lastFrameOf(step) + 1 });
+function framesOf(track: TrackHandle, commandNumber: CommandNumber) {
+  return track.frames({
+    from: track.commandStarts[commandNumber] ?? 0,
+    to: track.lastFrameOf(commandNumber) + 1,
+  });
 }

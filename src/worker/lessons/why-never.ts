@@ -1,4 +1,4 @@
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { ClusterView } from '#core/view';
 import type { Aim } from '#core/why-not';
 import type { TrackHandle } from '#engine/track-handle';
@@ -6,13 +6,13 @@ import { capitalized, ended } from '#i18n/words';
 import { ownLessons as t } from '../messages/own-lessons';
 
 /** Why the event that a command waited for has not come, as far as the model knows, and what to try. */
-export function whyNever(track: TrackHandle, step: StepNumber): readonly string[] {
-  const command = track.commands[step - 1];
+export function whyNever(track: TrackHandle, commandNumber: CommandNumber): readonly string[] {
+  const command = track.commands[commandNumber - 1];
   if (command?.type !== 'runUntil') return [];
   const { until } = command;
-  const end = track.lastFrameOf(step);
+  const end = track.lastFrameOf(commandNumber);
   if (until.kind === 'acknowledgement') {
-    const frames = track.frames({ from: track.stepStarts[step - 1] ?? 0, to: end });
+    const frames = track.frames({ from: track.commandStarts[commandNumber - 1] ?? 0, to: end });
     const failed = frames.findLast(({ event }) =>
       ['ProduceFailed', 'ProduceRejected'].includes(event.type),
     );

@@ -40,7 +40,10 @@ export async function lastVisit({ repository, scenarios }: RunContext): Promise<
 
 function scenarioSteps(scenario: Scenario, track: TrackHandle): LastVisit['beats'] {
   const localized = localizeScenario(scenario);
-  return [scenario.start, ...scenario.steps.map(({ beat }) => beat)].flatMap((beat, step) =>
-    beat === undefined ? [] : { name: localized.beat(beat).name, frame: track.lastFrameOf(step) },
+  return [scenario.start, ...scenario.steps.map(({ beat }) => beat)].flatMap(
+    (beat, commandNumber) =>
+      beat === undefined
+        ? []
+        : { name: localized.beat(beat).name, frame: track.lastFrameOf(commandNumber) },
   );
 }

@@ -46,7 +46,7 @@ function recapOf(scenario: Scenario): LessonRecap | null {
     if (question === undefined) return [];
     const { ask, about, choices } = localized.question(question, beat);
     const labelled = choices.map(({ answer }) => ({ answer, label: labelOf(about, answer) }));
-    return { step: index + 1, ask, about, choices: labelled };
+    return { commandNumber: index + 1, ask, about, choices: labelled };
   });
   return {
     takeaway: localizeConclusion(id, conclusion).takeaway,

@@ -59,7 +59,7 @@ test('a link shows the sender’s run again after the recipient has continued it
   const { tab } = browser();
   await tab.ask(opening(code));
   await tab.ask({ type: 'perform', command: PRODUCE, after: run.frames - 1 });
-  expect((await tab.ask(opening(code))).run.steps).toBe(run.steps);
+  expect((await tab.ask(opening(code))).run.commandCount).toBe(run.commandCount);
   await tab.ask(opening(code));
   expect(await titles(tab)).toEqual([`${run.title} (2)`, run.title]);
 });
@@ -138,9 +138,9 @@ test('a newer link, a newer file, an unknown command and a bomb each have their 
 test('a run that is too large has no code', async () => {
   const { tab } = browser();
   const noise = (seed: number) => Math.sin(seed + 1).toString(36);
-  const commands = Array.from({ length: 60 }, (_, step) => ({
+  const commands = Array.from({ length: 60 }, (_, commandNumber) => ({
     ...PRODUCE,
-    values: Array.from({ length: 100 }, (_value, at) => noise(step * 100 + at)),
+    values: Array.from({ length: 100 }, (_value, at) => noise(commandNumber * 100 + at)),
   }));
   const text = JSON.stringify({ modelId: 'minikafka', commands });
   const { run } = await tab.ask({ type: 'importRun', text });

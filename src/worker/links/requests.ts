@@ -101,9 +101,9 @@ async function idOfSameRun(
   await repository.refresh();
   // The library numbers a title that it already has, and may shorten it for that.
   const stemOf = (title: string): string => title.replace(/ \(\d+\)$/, '').slice(0, 100);
-  for (const { runId, title, steps, problem } of repository.summaries()) {
+  for (const { runId, title, commandCount, problem } of repository.summaries()) {
     const head = repository.head(runId);
-    const isSimilar = steps === file.commands.length && stemOf(title) === stemOf(file.title);
+    const isSimilar = commandCount === file.commands.length && stemOf(title) === stemOf(file.title);
     if (!isSimilar || head?.modelId !== file.modelId || !sameData(head.config, file.config))
       continue;
     const inMemory = runs.find(runId)?.open ?? repository.memory.get(runId);

@@ -6,7 +6,7 @@ import type { LibraryEntry } from './library';
 /** What the model says about a user's lesson. */
 export interface LessonReview {
   /** One entry for the opening, then one for each command. */
-  readonly steps: readonly {
+  readonly commands: readonly {
     readonly frame: FrameIndex;
     /** On the timeline's clock, which starts at 0. */
     readonly endMs: Ms;

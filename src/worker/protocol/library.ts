@@ -1,4 +1,4 @@
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Language } from '#i18n/messages';
 import type { KafkaVersion } from '#lessons/kafka-version';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
@@ -35,7 +35,7 @@ export interface LessonRecap {
   readonly takeaway: string;
   readonly brokers: readonly number[];
   readonly questions: readonly {
-    readonly step: StepNumber;
+    readonly commandNumber: CommandNumber;
     readonly ask: string;
     readonly about: Probe;
     readonly choices: readonly { readonly answer: ProbeValue; readonly label: string }[];

@@ -1,4 +1,4 @@
-import type { BrokerId, FrameIndex, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, Offset, CommandNumber } from '#core/ids';
 import type { LogRecord } from '#core/log';
 
 /** A row of a long table that the user can jump to. */
@@ -73,7 +73,7 @@ export type StoredLogs =
   | {
       readonly kind: 'stored';
       /** The logs are stored as they are after this command, whose last frame is `frame`. */
-      readonly step: StepNumber;
+      readonly commandNumber: CommandNumber;
       readonly frame: FrameIndex;
       /** How many of the stored commands are undone. */
       readonly undone: number;
@@ -85,7 +85,7 @@ export type StoredLogs =
 export type LogComparison =
   | {
       readonly kind: 'equal';
-      readonly step: StepNumber;
+      readonly commandNumber: CommandNumber;
       readonly logs: number;
       readonly records: number;
     }

@@ -6,7 +6,7 @@ import type { Outcome as DayOutcome } from '#content/essay/outcome';
 import type { Command } from '#core/command';
 import type { Experiment } from '#core/experiment';
 import type { SandboxGoal } from '#core/sandbox-goal';
-import type { BrokerId, FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
@@ -272,11 +272,11 @@ export interface SimulatorRequests {
     Tagged<'challenge', { proposed: ProposedChallenge }>
   >;
   lessonAwaited: Call<
-    OfLesson & { step: StepNumber },
+    OfLesson & { commandNumber: CommandNumber },
     Tagged<'awaited', { record: AwaitedRecord | null }>
   >;
   lessonAnswers: Call<
-    OfLesson & { step: StepNumber; about: Probe; most?: number },
+    OfLesson & { commandNumber: CommandNumber; about: Probe; most?: number },
     Tagged<'answers', { answers: readonly ProbeValue[] }>
   >;
 

@@ -3,7 +3,7 @@ import type { Internal } from '#core/internals';
 import type { Command, CommandType } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { History } from '#core/history';
-import type { BrokerId, FrameIndex, Ms, Offset, StepNumber } from '#core/ids';
+import type { BrokerId, FrameIndex, Ms, Offset, CommandNumber } from '#core/ids';
 import type { ClusterConfig, Explanation } from '#core/model';
 import type { MetGoals } from '#core/sandbox-goal';
 import type { ClusterView, LogWindow } from '#core/view';
@@ -54,7 +54,7 @@ export interface NewRunOptions {
   readonly modelId: string;
   readonly config: ClusterConfig;
   readonly scenarioId: string | null;
-  /** Copies the commands of the open run `runId`, and puts the playhead at the step of this frame. */
+  /** Copies the commands of the open run `runId`, and puts the playhead at the command of this frame. */
   readonly copyAt?: FrameIndex;
   readonly runId?: string;
   /** Stores nothing until the user gives a command or starts a branch. */
@@ -159,8 +159,8 @@ export interface RunSummary {
   readonly runId: string;
   readonly title: string;
   readonly scenarioId: string | null;
-  readonly forkedFrom: { readonly runId: string; readonly step: StepNumber } | null;
-  readonly steps: number;
+  readonly forkedFrom: { readonly runId: string; readonly step: CommandNumber } | null;
+  readonly commandCount: number;
   /** Only for an attempt at a challenge. */
   readonly isAttempt?: true;
   readonly problem: string | null;
@@ -186,7 +186,7 @@ export interface RunInfo {
   readonly partitions: readonly string[];
   /** The commands that the model understands, in the order in which to offer them. */
   readonly commandTypes: readonly CommandType[];
-  readonly steps: number;
+  readonly commandCount: number;
   readonly frames: number;
   /** The first frame at which a command comes after all of the run. */
   readonly endsFrom: FrameIndex;
@@ -230,7 +230,7 @@ export interface RunInfo {
   readonly invariants: readonly InvariantInfo[];
   readonly forkedFrom: {
     readonly runId: string;
-    readonly step: StepNumber;
+    readonly step: CommandNumber;
     readonly frame: FrameIndex;
   } | null;
   /** For a branch, the oldest run that it descends from and the last frame that they share. */
@@ -275,7 +275,7 @@ export interface StepInfo {
   readonly label: string;
   /** The display name. */
   readonly name: string;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly firstFrame: FrameIndex;
   readonly frame: FrameIndex;
   /** Virtual time at that frame. */
@@ -302,12 +302,12 @@ interface AutomaticStep {
   readonly nameByPartition: Readonly<Record<string, string>> | null;
 }
 
-/** Asked while the playhead is just before `step`. */
+/** Asked while the playhead is just before command `commandNumber`. */
 export interface QuestionInfo extends GradedQuestion {
-  readonly step: StepNumber;
-  /** Last frame before the step: where it is asked. */
+  readonly commandNumber: CommandNumber;
+  /** Last frame before the command: where it is asked. */
   readonly askedAt: FrameIndex;
-  /** Last frame of the step: where the answer is seen. */
+  /** Last frame of the command: where the answer is seen. */
   readonly answeredAt: FrameIndex;
   readonly ask: string;
   readonly about: Probe;
@@ -356,7 +356,7 @@ export interface StorageTrouble {
  */
 export interface FrameData {
   readonly index: FrameIndex;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   /** The event in words. Where only time has passed, this and `answer` are those of `summary`. */
   readonly sentence: string;
@@ -452,7 +452,7 @@ export interface Answer extends Explanation {
 /** A line of the Events list. */
 export interface FrameSentence {
   readonly index: FrameIndex;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   /** On the timeline's clock, which starts at 0. */
   readonly nowMs: Ms;
   readonly kind: SimulationEvent['type'];

@@ -1,4 +1,4 @@
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { lastUpTo } from '#engine/last-up-to';
 import type { TrackHandle } from '#engine/track-handle';
 import type { FetchRow, TableParams, TableWindow } from '../protocol';
@@ -10,8 +10,8 @@ import { rangeAround } from './table-window';
 interface FetchIndex {
   /** The frames that have a row, ascending. */
   readonly frames: FrameIndex[];
-  /** The last step and the last frame of the track when it was indexed. */
-  step: StepNumber;
+  /** The last command and the last frame of the track when it was indexed. */
+  commandNumber: CommandNumber;
   frame: FrameIndex;
   /** The rows of the newest window, by frame. */
   rows: Map<FrameIndex, FetchRow>;
@@ -41,19 +41,19 @@ export function fetchTableResponse(
 function updatedIndex(track: TrackHandle): FetchIndex {
   const index: FetchIndex = indexes.get(track) ?? {
     frames: [],
-    step: 0,
+    commandNumber: 0,
     frame: 0,
     rows: new Map(),
   };
   indexes.set(track, index);
-  // A track changes only at its end: its last step gets longer or shorter, which replaces that step's last frame.
-  const changedFrom = Math.min(index.frame, track.lastFrameOf(index.step));
+  // A track changes only at its end: its last command gets longer or shorter, which replaces that command's last frame.
+  const changedFrom = Math.min(index.frame, track.lastFrameOf(index.commandNumber));
   while ((index.frames.at(-1) ?? -1) >= changedFrom) index.rows.delete(index.frames.pop() ?? -1);
   const { rows, frameCount } = track;
   for (let frame = changedFrom; frame < frameCount; frame += 1) {
     if (fetchKindAt(rows, frame) !== undefined) index.frames.push(frame);
   }
-  index.step = track.commands.length;
+  index.commandNumber = track.commands.length;
   index.frame = frameCount - 1;
   return index;
 }

@@ -43,8 +43,8 @@ test('undone commands stay stored, and are compared', async () => {
   const { tab } = profile();
   await grownBranch(tab);
   await tab.ask({ type: 'undo' });
-  expect(await stored(tab)).toMatchObject({ step: 6, undone: 1, isBehind: false });
-  expect(await compared(tab)).toMatchObject({ kind: 'equal', step: 6 });
+  expect(await stored(tab)).toMatchObject({ commandNumber: 6, undone: 1, isBehind: false });
+  expect(await compared(tab)).toMatchObject({ kind: 'equal', commandNumber: 6 });
 });
 
 test.each([
@@ -60,7 +60,7 @@ test.each([
   expect(run.storage.kind).toBe('memory');
   await tab.ask({ type: 'perform', command: produce('later'), after: run.frames - 1 });
   expect(await contents(store)).toEqual(before);
-  expect(await stored(tab)).toMatchObject({ step: 6, isBehind: true });
+  expect(await stored(tab)).toMatchObject({ commandNumber: 6, isBehind: true });
   expect(await compared(tab)).toMatchObject({ kind });
 });
 
@@ -88,7 +88,7 @@ test('a tab that only reads a run compares it too', async () => {
   const runId = await grownBranch(tab);
   const reader = newTab();
   expect((await reader.ask({ type: 'openRun', runId, frame: null })).run.role).toBe('reader');
-  expect(await compared(reader)).toMatchObject({ kind: 'equal', step: 6 });
+  expect(await compared(reader)).toMatchObject({ kind: 'equal', commandNumber: 6 });
 });
 
 test('nothing is compared of an ephemeral run, or without storage', async () => {

@@ -24,14 +24,14 @@ async function storedLogsOf(store: RunStore | null, open: OpenRun): Promise<Stor
   try {
     const [text] = await store.keyValue.read([headKey(run.runId)]);
     if (text === undefined) return { kind: 'nothing' };
-    const { steps, frames } = readHead(run.runId, text);
+    const { steps: commandCount, frames } = readHead(run.runId, text);
     const shown = track.commands.length;
     return {
       kind: 'stored',
-      step: steps,
+      commandNumber: commandCount,
       frame: frames - 1,
-      undone: Math.max(0, Math.min(steps, open.fullTrack.commands.length) - shown),
-      isBehind: steps < shown || (steps === shown && frames < track.frameCount),
+      undone: Math.max(0, Math.min(commandCount, open.fullTrack.commands.length) - shown),
+      isBehind: commandCount < shown || (commandCount === shown && frames < track.frameCount),
     };
   } catch (error) {
     return { kind: 'unreadable', sentence: anyTrouble(error, run.runId).sentence };
@@ -75,7 +75,7 @@ async function comparisonOf(store: RunStore | null, open: OpenRun): Promise<LogC
   }
   const replicas = storedReplicas(track);
   const records = replicas.reduce((sum, { log }) => sum + log.endOffset, 0);
-  return { kind: 'equal', step: stored.commands.length, logs: replicas.length, records };
+  return { kind: 'equal', commandNumber: stored.commands.length, logs: replicas.length, records };
 }
 
 /** The first part of a track that has exactly these commands; null if it has none. */

@@ -150,7 +150,7 @@ test('the logs of the truncation lesson diverge until the follower truncates', a
   expect(hidden.table.rows).toEqual(table.rows.filter((row) => row.frame < frame));
 });
 
-test('the table of fetches follows a live step that grows, is shortened and is followed by a command', async () => {
+test('the table of fetches follows a live command that grows, is shortened and is followed by a command', async () => {
   const track = await trackOf('kafka', busyKafka(500), [
     { type: 'advanceClock', ms: 1_000, live: true },
   ]);

@@ -1,5 +1,5 @@
 import { isLive, type Command } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Exercise } from '#lessons/exercise';
 import { runCommand } from './run-commands';
@@ -30,7 +30,7 @@ interface Listeners {
 
 /**
  * The runs that are open in this worker, and every change to them. A change is stored before its promise resolves,
- * so the page never shows a step that a reload would lose. If storage fails, the run continues in memory and
+ * so the page never shows a command that a reload would lose. If storage fails, the run continues in memory and
  * records the problem. Sessions that show the same run share one entry and one lock.
  */
 export class ActiveRuns {
@@ -199,7 +199,7 @@ export class ActiveRuns {
     await saveRun(repository, active, sessionPut(open.run.runId));
   }
 
-  /** Lets `change` lengthen or shorten the live step at the end of a run that this tab writes, and stores the result. */
+  /** Lets `change` lengthen or shorten the live command at the end of a run that this tab writes, and stores the result. */
   async changeLive(active: ActiveRun, change: (track: TrackHandle) => void): Promise<void> {
     const { open } = active;
     const from = open.track.frameCount - 1;
@@ -211,10 +211,10 @@ export class ActiveRuns {
     await this.announce(active);
   }
 
-  /** Undoes or redoes commands so that the run ends with `step`. Only the number of undone commands is changed. */
-  async showStep(active: ActiveRun, step: StepNumber): Promise<ActiveRun> {
+  /** Undoes or redoes commands so that the run ends with `commandNumber`. Only the number of undone commands is changed. */
+  async showUpTo(active: ActiveRun, commandNumber: CommandNumber): Promise<ActiveRun> {
     const { open } = active;
-    showUpTo(open, step);
+    showUpTo(open, commandNumber);
     open.playhead = open.track.frameCount - 1;
     const puts = open.writer === null ? [] : undonePut(open, undoneCount(open));
     await saveRun(this.repository, active, puts);
@@ -237,13 +237,13 @@ export class ActiveRuns {
   /** Applies a change from the tab that writes a run. Returns that run, or null if this tab does not follow it. */
   async follow(message: TabMessage): Promise<ActiveRun | null> {
     const active = this.find(message.runId);
-    // A run that fell back to memory in this tab has steps of its own.
+    // A run that fell back to memory in this tab has commands of its own.
     if (active?.role !== 'reader' || this.repository.memory.has(message.runId)) return null;
     const { open } = active;
     const { fullTrack } = open;
     const known = fullTrack.commands.length;
     try {
-      // The writer may have lengthened or shortened a live step that this tab already has.
+      // The writer may have lengthened or shortened a live command that this tab already has.
       const last = fullTrack.commands.at(-1);
       const settled = isLive(last) ? known - 1 : known;
       if (message.steps > settled) {

@@ -1,6 +1,6 @@
 /** Chooses among the steps of a run's story, for the editor and what-ifs, which have room for few. */
 import { isWait } from '#core/command';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import { timeOf } from '#engine/frame-at-time';
 import { captionOfStretch } from '#engine/story/caption';
 import { ACKNOWLEDGEMENTS } from '#engine/story/record-frames';
@@ -16,7 +16,7 @@ import { ownLessons as t } from '../messages/own-lessons';
 
 interface Part {
   /** The commands up to this one have their steps already. */
-  readonly after: StepNumber;
+  readonly after: CommandNumber;
   readonly most: number;
   /** Frames that the run is shown for, whether or not a step has them. */
   readonly needed?: readonly FrameIndex[];
@@ -72,6 +72,6 @@ export function wordsFor(
 function nameOfAction(track: TrackHandle, frame: FrameIndex | null): string | null {
   if (frame === null) return null;
   if (ACKNOWLEDGEMENTS.includes(track.rows.kinds[frame] ?? 'Routine')) return t().acknowledgedName;
-  const command = track.commands[track.stepOf(frame) - 1];
+  const command = track.commands[track.commandNumberOf(frame) - 1];
   return command && !isWait(command) ? capitalized(commandName(command.type)) : null;
 }

@@ -2,7 +2,7 @@ import type { Command } from '#core/command';
 import type { FrameIndex } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import { checkConfig, checkTitle } from '../validation/check-input';
-import { sharedSteps } from '../scenarios/lesson';
+import { sharedCommands } from '../scenarios/lesson';
 import { followTopic } from '#models/index';
 import { replayInput } from './replay';
 import type { NewRunOptions } from '../protocol';
@@ -39,7 +39,7 @@ export async function createdRun(
   if (scenarioId !== null && scenario === null) throw notFound('scenario', scenarioId);
   const title = checkTitle(options.title);
   const config = checkConfig(modelId, options.config);
-  const given = scenario?.steps.map((step) => step.command) ?? [];
+  const given = scenario?.steps.map((entry) => entry.command) ?? [];
   const commands = followTopic(given, { from: scenario?.config ?? config, to: config });
   const run = named({ title, scenarioId, modelId, config, forkedFrom: null });
   return await replayNew(scenarios, run, commands);
@@ -51,14 +51,14 @@ async function copiedRun(
   named: (run: NewRun) => Run,
 ): Promise<CreatedRun> {
   const { track, run } = of.open;
-  const step = track.stepOf(checkFrame(track, of.options.copyAt ?? 0, 'copyAt'));
+  const commandNumber = track.commandNumberOf(checkFrame(track, of.options.copyAt ?? 0, 'copyAt'));
   const title = checkTitle(of.options.title);
   const config = checkConfig(run.modelId, of.options.config);
   const { scenarioId, modelId } = run;
   const copy = named({ title, scenarioId, modelId, config, forkedFrom: null });
   const commands = followTopic(track.commands, { from: track.config, to: config });
   const result = await replayNew(scenarios, copy, commands);
-  return { ...result, playhead: result.track.lastFrameOf(step) };
+  return { ...result, playhead: result.track.lastFrameOf(commandNumber) };
 }
 
 /** Replays a new run. Rejects with an InputError that names the field. */
@@ -69,7 +69,7 @@ export async function replayNew(
 ): Promise<CreatedRun> {
   const track = await replayInput({ run, commands });
   // A lesson under its own settings is no solution; what is given after it may be one.
-  const shared = sharedSteps(await scenarios.find(run.scenarioId), track);
-  const from = track.stepStarts[shared + 1] ?? track.frameCount;
+  const shared = sharedCommands(await scenarios.find(run.scenarioId), track);
+  const from = track.commandStarts[shared + 1] ?? track.frameCount;
   return { run, track, from, playhead: 0 };
 }

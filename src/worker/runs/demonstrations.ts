@@ -207,16 +207,16 @@ function recover(script: Script, restMs: Ms): void {
 }
 
 /**
- * How a goal is met after `step`, up to the moment at which it is; null if the controls cannot meet it. `track` is not
+ * How a goal is met after `commandNumber`, up to the moment at which it is; null if the controls cannot meet it. `track` is not
  * changed. The commands concern the partition that it shows, or else the first.
  */
 export function demonstrationOf(
   track: TrackHandle,
-  step: number,
+  commandNumber: number,
   goal: SandboxGoal,
 ): Demonstration | null {
   for (const restMs of RESTS_MS) {
-    const found = attempt(track, step, goal, restMs);
+    const found = attempt(track, commandNumber, goal, restMs);
     if (found !== null) return found;
   }
   return null;
@@ -224,16 +224,16 @@ export function demonstrationOf(
 
 function attempt(
   track: TrackHandle,
-  step: number,
+  commandNumber: number,
   goal: SandboxGoal,
   restMs: Ms,
 ): Demonstration | null {
-  const copy = track.upTo(step).inPartition(track.partition ?? 0);
+  const copy = track.upTo(commandNumber).inPartition(track.partition ?? 0);
   const startsAt = copy.frameCount - 1;
   const script = new Script(copy);
   const metAt = () => metGoalsOf(copy.story, startsAt)[goal];
   recover(script, restMs);
-  const recoveredAt = metAt() === undefined ? copy.commands.length : step;
+  const recoveredAt = metAt() === undefined ? copy.commands.length : commandNumber;
   const { partition, capabilities } = script.view;
   const { leader } = partition;
   const followers = partition.isr.filter((broker) => broker !== leader);
@@ -262,5 +262,8 @@ function attempt(
         ? all.with(-1, { ...last, ms: last.ms + ms })
         : [...all, { ...command, ms }];
     }, []);
-  return { repairs: between(step, recoveredAt), moves: between(recoveredAt, copy.stepOf(end)) };
+  return {
+    repairs: between(commandNumber, recoveredAt),
+    moves: between(recoveredAt, copy.commandNumberOf(end)),
+  };
 }

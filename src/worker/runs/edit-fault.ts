@@ -18,31 +18,31 @@ export async function editFault(
   { runId, ...edit }: OfRun & FaultEdit,
 ): Promise<ActiveRun> {
   const parent = context.runs.get(runId);
-  const { track, step } = await replayEdited(parent.open.track, edit).catch(explain);
+  const { track, commandNumber } = await replayEdited(parent.open.track, edit).catch(explain);
   const { nowMs } = track.rows;
   const playhead =
     firstIndex(1, track.frameCount, (frame) => (nowMs[frame] ?? 0) > edit.shownMs) - 1;
   return edit.isDraft
     ? context.runs.addDraft(parent, draftId(runId, context.newId()), track, playhead)
-    : await context.loader.addEdited(parent, track, { step, playhead });
+    : await context.loader.addEdited(parent, track, { commandNumber, playhead });
 }
 
-/** `step` is the last one that both runs share. */
+/** `commandNumber` is the last one that both runs share. */
 async function replayEdited(original: TrackHandle, edit: FaultEdit) {
   const faults = faultsOf(original);
   const fault = faults.find(({ position }) => position === edit.position);
   if (fault === undefined) throw new CannotVary(t().noFault(edit.position));
   const { commands, shared } = vary(original, variationsOf(original, fault, edit));
-  const step = shared ?? 0;
-  const track = original.upTo(step);
-  await runCommands(track, commands.slice(step), {
+  const commandNumber = shared ?? 0;
+  const track = original.upTo(commandNumber);
+  await runCommands(track, commands.slice(commandNumber), {
     activity: worker().runningCommand,
     pathOf: () => 'command',
   });
   // A fault without an effect has no bar, so it could not be dragged back.
   if (!edit.isDraft && edit.span !== null && faultsOf(track).length < faults.length)
     throw new CannotVary(t().faultsCollide);
-  return { track, step };
+  return { track, commandNumber };
 }
 
 function variationsOf(

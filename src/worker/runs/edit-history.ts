@@ -1,10 +1,10 @@
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { undoTarget, type OpenRun } from './open-run';
 
-/** Leads to another run from a run that has this many steps. */
+/** Leads to another run from a run that has this many commands. */
 interface Link {
   readonly runId: string;
-  readonly steps: StepNumber;
+  readonly commandCount: CommandNumber;
 }
 
 /** Editing a fault makes a branch, so its undo and redo go from one run to another. They last as long as the tab. */
@@ -29,16 +29,20 @@ export class EditHistory {
   /** The run that undo opens; null if it would undo a command, or nothing. */
   undoOf(open: OpenRun): string | null {
     const link = this.originals.get(open.run.runId);
-    return link && undoTarget(open) < link.steps && this.exists(link.runId) ? link.runId : null;
+    return link && undoTarget(open) < link.commandCount && this.exists(link.runId)
+      ? link.runId
+      : null;
   }
 
   /** The same for redo. */
   redoOf({ run, track }: OpenRun): string | null {
     const link = this.undone.get(run.runId);
-    return link?.steps === track.commands.length && this.exists(link.runId) ? link.runId : null;
+    return link?.commandCount === track.commands.length && this.exists(link.runId)
+      ? link.runId
+      : null;
   }
 }
 
 function linkFrom(from: OpenRun, to: OpenRun): Link {
-  return { runId: to.run.runId, steps: from.track.commands.length };
+  return { runId: to.run.runId, commandCount: from.track.commands.length };
 }

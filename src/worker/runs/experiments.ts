@@ -145,16 +145,16 @@ const SCRIPTS: Record<Experiment, (script: Script, subject: BrokerId) => boolean
 };
 
 /**
- * The commands of an experiment that starts after `step`; null if it cannot be run there. `track` is not changed. It
+ * The commands of an experiment that starts after `commandNumber`; null if it cannot be run there. `track` is not changed. It
  * concerns the partition which `track` shows, or else the first in which `broker` has the role that it needs.
  */
 export function experimentCommands(
   track: TrackHandle,
-  step: number,
+  commandNumber: number,
   experiment: Experiment,
   broker?: BrokerId,
 ): readonly Command[] | null {
-  const whole = track.upTo(step);
+  const whole = track.upTo(commandNumber);
   const fitting = eachPartition(whole).findIndex(
     ({ end }) => obstacleTo(experiment, end.view, broker) === null,
   );
@@ -166,5 +166,5 @@ export function experimentCommands(
   if (subject === undefined || obstacleTo(experiment, script.view, subject) !== null) return null;
   if (!SCRIPTS[experiment](script, subject)) return null;
   awaitRecovery(script);
-  return copy.commands.slice(step);
+  return copy.commands.slice(commandNumber);
 }

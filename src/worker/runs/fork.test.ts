@@ -25,7 +25,7 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     for (const command of [...walk(config, wishes).commands, produce('z'), SETTLE])
       run.perform(command);
     const shown = pick % run.frameCount;
-    const { track, step, frame } = forkAt(run, shown);
+    const { track, commandNumber, frame } = forkAt(run, shown);
     // A walk may have thousands of frames: the numbers of all are compared, and the newest whole, with their history.
     expect(JSON.stringify(rowsUpTo(track.rows, frame + 1))).toBe(
       JSON.stringify(rowsUpTo(run.rows, frame + 1)),
@@ -33,13 +33,15 @@ test('a fork has the frames of its run up to the one shown, and left alone the s
     const common = { from: frame - 10, to: frame + 1 };
     expect(frame).toBeGreaterThanOrEqual(shown);
     expect(track.frames(common)).toEqual(run.frames(common));
-    const last = run.lastFrameOf(step);
-    if (!runsClock(run, step) || shown === last) return;
+    const last = run.lastFrameOf(commandNumber);
+    if (!runsClock(run, commandNumber) || shown === last) return;
     const { nowMs } = track.end.view;
     expect(nowMs).toBe(run.rows.nowMs[shown]);
     const ms = run.frame(last).after.view.nowMs - nowMs;
     const future = run.frames({ from: frame + 1, to: last }).map(({ event }) => event);
-    const rest = track.preview(step, { type: 'advanceClock', ms }).map(({ event }) => event);
+    const rest = track
+      .preview(commandNumber, { type: 'advanceClock', ms })
+      .map(({ event }) => event);
     expect(rest.slice(0, future.length)).toEqual(future);
   });
   // A fixed seed: a rare walk piles up thousands of messages on a held link, and settling it takes very long.
@@ -89,7 +91,7 @@ test('a branch inside the clock is stored, exported and taken back like any othe
   expect(await allFrames(reloaded, run.frames)).toEqual(frames);
 });
 
-test('inside the last step of one’s own run, only the clock makes a command branch', async () => {
+test('inside the last command of one’s own run, only the clock makes a command branch', async () => {
   const { tab } = await openScenario('frozen-leader');
   const own = (await tab.ask({ type: 'branch', after: 14 })).run;
   expect(own.endsFrom).toBe(14);

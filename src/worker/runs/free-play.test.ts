@@ -10,33 +10,37 @@ describe('free play', () => {
     const tab = openTab();
     const lesson = await tab.ask({ type: 'openLast' });
     const branch = await tab.ask({ type: 'perform', command: produceAll, after: 7 });
-    expect(branch.run).toMatchObject({ title: 'Branch 1 of Shrink and recover', steps: 5 });
+    expect(branch.run).toMatchObject({ title: 'Branch 1 of Shrink and recover', commandCount: 5 });
     expect(branch.run.forkedFrom).toEqual({ runId: lesson.run.runId, step: 4, frame: 7 });
     expect(branch.frame).toBe(branch.run.frames - 1);
-    expect(branch.run.commands.at(-1)).toMatchObject({ step: 5, text: null, frame: branch.frame });
+    expect(branch.run.commands.at(-1)).toMatchObject({
+      commandNumber: 5,
+      text: null,
+      frame: branch.frame,
+    });
     expect(branch.run.beats[1]).toMatchObject({ label: 'append', text: 'A.' });
     expect(branch.run.questions).toHaveLength(2);
     const longer = await tab.ask({ type: 'perform', command: fetchRound, after: branch.frame });
     expect(longer.run.runId).toBe(branch.run.runId);
-    expect(longer.run.steps).toBe(6);
+    expect(longer.run.commandCount).toBe(6);
     const again = await tab.ask({ type: 'openRun', runId: lesson.run.runId, frame: null });
-    expect(again.run.steps).toBe(4);
+    expect(again.run.commandCount).toBe(4);
   });
 
-  test('a command in the middle keeps both futures, from the end of the whole step', async () => {
+  test('a command in the middle keeps both futures, from the end of the whole command', async () => {
     const tab = openTab();
     await tab.ask({ type: 'openLast' });
     const first = await tab.ask({ type: 'perform', command: produceAll, after: 7 });
     const second = await tab.ask({ type: 'perform', command: fetchRound, after: 3 });
     expect(second.run.forkedFrom).toEqual({ runId: first.run.runId, step: 2, frame: 4 });
-    expect(second.run.steps).toBe(3);
+    expect(second.run.commandCount).toBe(3);
     expect(second.run.family.map(({ title, parentFrame }) => [title, parentFrame])).toEqual([
       ['Shrink and recover', null],
       ['Branch 1 of Shrink and recover', 7],
       ['Branch 2 of Shrink and recover', 4],
     ]);
     const back = await tab.ask({ type: 'openRun', runId: first.run.runId, frame: null });
-    expect(back.run.steps).toBe(5);
+    expect(back.run.commandCount).toBe(5);
     expect(back.run.family).toHaveLength(3);
   });
 
@@ -44,7 +48,7 @@ describe('free play', () => {
     const tab = openTab();
     await tab.ask({ type: 'openLast' });
     const { run, frame } = await tab.ask({ type: 'branch', after: 3 });
-    expect(run).toMatchObject({ steps: 2, frames: 5 });
+    expect(run).toMatchObject({ commandCount: 2, frames: 5 });
     expect(frame).toBe(4);
     expect(run.questions).toHaveLength(1);
   });
@@ -97,7 +101,7 @@ describe('free play', () => {
     });
     const { sentences } = await tab.ask({ type: 'sentences', from: frame, to: frame + 1 });
     expect(sentences[0]?.error).toBe('NOT_IN_SYNC_REPLICA');
-    expect(run.steps).toBe(5);
+    expect(run.commandCount).toBe(5);
   });
 
   test('an exercise is solved by a run of one’s own, and stays solved', async () => {

@@ -60,8 +60,11 @@ export function importWarning(track: TrackHandle, text: string): string {
   const skipped = track.rows.kinds
     .flatMap((kind, frame) => (isTyped && SKIPPED.includes(kind) ? frame : []))
     .map((frame) => {
-      const { step, event, before, after } = track.frame(frame);
-      return worker().skippedCommand(step, track.sentenceOf(event, before.view, after.view));
+      const { commandNumber, event, before, after } = track.frame(frame);
+      return worker().skippedCommand(
+        commandNumber,
+        track.sentenceOf(event, before.view, after.view),
+      );
     });
   const all = [...raisedValuesOf(track), ...skipped];
   const more = all.length - WARNINGS_MAX;

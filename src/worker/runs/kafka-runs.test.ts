@@ -82,7 +82,7 @@ describe('a run of the Kafka model', () => {
     const before = await allFrames(tab, frames);
     const { text } = await tab.ask({ type: 'exportRun' });
     const imported = await openTab().ask({ type: 'importRun', text });
-    expect(imported.run).toMatchObject({ frames, config: CONFIG, steps: COMMANDS.length });
+    expect(imported.run).toMatchObject({ frames, config: CONFIG, commandCount: COMMANDS.length });
 
     const middle = 20;
     const branch = await tab.ask({ type: 'branch', after: middle });

@@ -71,6 +71,8 @@ describe('the limits of a run', () => {
     expect(opened.run.storage).toEqual({ kind: 'indexeddb', trouble: null });
     const after = opened.run.frames - 1;
     expect((await tab.fail({ type: 'perform', command: PRODUCE, after })).kind).toBe('limit');
-    expect((await tab.ask({ type: 'perform', command: PRODUCE, after: 100 })).run.steps).toBe(2);
+    expect(
+      (await tab.ask({ type: 'perform', command: PRODUCE, after: 100 })).run.commandCount,
+    ).toBe(2);
   });
 });

@@ -72,7 +72,7 @@ test('the stored form does not depend on ticks or on what was trimmed, and reope
     };
     await act(tab, await pauseAt(22_000));
     const last = await pauseAt(36_000);
-    expect(last).toMatchObject({ runId: run.runId, steps: 3 });
+    expect(last).toMatchObject({ runId: run.runId, commandCount: 3 });
     stored.push(await contentsOf(store, run.runId));
     const reopened = await newTab().ask({ type: 'openRun', runId: run.runId, frame: null });
     expect(reopened.run).toMatchObject({
@@ -119,7 +119,7 @@ test('an action in the past starts a branch, and the live run keeps its future',
   const { run: branch } = await tab.ask({ type: 'perform', command: CRASH, after: frames - 50 });
   expect(branch.forkedFrom?.runId).toBe(run.runId);
   expect(branch.family.find(({ runId }) => runId === run.runId)?.frames).toBe(frames);
-  expect((await playTo(tab, startMs + 11_000)).steps).toBe(3);
+  expect((await playTo(tab, startMs + 11_000)).commandCount).toBe(3);
 });
 
 test('an ephemeral run is stored from the first action on', async () => {
@@ -154,7 +154,7 @@ test('undo takes back the last action together with the live play after it', asy
   expect((await tab.ask({ type: 'redo' })).run.frames).toBe(after.frames);
 });
 
-test('another tab follows a live step as it grows and shrinks', async () => {
+test('another tab follows a live command as it grows and shrinks', async () => {
   const { tab, newTab, run, startMs } = await sandbox({ browser: new FakeBrowser() });
   await playTo(tab, startMs + 1_000);
   const reader = newTab();
@@ -183,8 +183,8 @@ test('a replay under another configuration has its actions at the same cluster t
     run: { ...original, kind: 'own', createdSeq: 0, config: busyKafka(200, '1') },
     commands: scheduleOf(track).map(({ command }) => command),
   });
-  const endsOf = ({ rows, stepStarts }: TrackHandle) =>
-    [...stepStarts.slice(1), rows.nowMs.length].map((start) => rows.nowMs[start - 1]);
+  const endsOf = ({ rows, commandStarts }: TrackHandle) =>
+    [...commandStarts.slice(1), rows.nowMs.length].map((start) => rows.nowMs[start - 1]);
   expect(replayed.config).not.toEqual(track.config);
   expect(replayed.frameCount).not.toBe(original.frames);
   expect(endsOf(replayed)).toEqual(endsOf(track));

@@ -22,9 +22,9 @@ const TICK_FRAMES = 500;
 type LiveResponse = RunSnapshot & { readonly type: 'live' };
 
 export function liveInfo(track: TrackHandle): LiveInfo {
-  const step = track.commands.findIndex(isLive) + 1;
+  const commandNumber = track.commands.findIndex(isLive) + 1;
   return {
-    from: step === 0 ? null : (track.stepStarts[step] ?? null),
+    from: commandNumber === 0 ? null : (track.commandStarts[commandNumber] ?? null),
     endMs: track.end.view.nowMs,
     isFull: isFull(track),
   };

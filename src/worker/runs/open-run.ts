@@ -1,5 +1,5 @@
 import { isLive } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import type { WhatIfAbout } from '#lessons/what-if-question';
 import type { Script } from '../frames/subject/script';
@@ -45,26 +45,27 @@ export interface Narration {
 export function undoneCount({
   fullTrack,
   track,
-}: Pick<OpenRun, 'fullTrack' | 'track'>): StepNumber {
+}: Pick<OpenRun, 'fullTrack' | 'track'>): CommandNumber {
   return fullTrack.commands.length - track.commands.length;
 }
 
-/** The last step of the run after an undo; -1 if there is no command to undo. Live play goes with the command before it. */
-export function undoTarget({ track }: OpenRun): StepNumber {
+/** The last command of the run after an undo; -1 if there is no command to undo. Live play goes with the command before it. */
+export function undoTarget({ track }: OpenRun): CommandNumber {
   return track.commands.findLastIndex((command) => !isLive(command));
 }
 
-/** The last step of the run after a redo. */
-export function redoTarget({ track, fullTrack }: OpenRun): StepNumber {
-  const step = track.commands.length + 1;
-  return isLive(fullTrack.commands[step]) ? step + 1 : step;
+/** The last command of the run after a redo. */
+export function redoTarget({ track, fullTrack }: OpenRun): CommandNumber {
+  const commandNumber = track.commands.length + 1;
+  return isLive(fullTrack.commands[commandNumber]) ? commandNumber + 1 : commandNumber;
 }
 
-/** Shows the run up to and including a step. Later commands count as undone, and the playhead is clamped. */
-export function showUpTo(open: OpenRun, step: StepNumber): void {
+/** Shows the run up to and including a command. Later commands count as undone, and the playhead is clamped. */
+export function showUpTo(open: OpenRun, commandNumber: CommandNumber): void {
   const { fullTrack } = open;
-  if (step !== open.track.commands.length) {
-    open.track = step >= fullTrack.commands.length ? fullTrack : fullTrack.upTo(step);
+  if (commandNumber !== open.track.commands.length) {
+    open.track =
+      commandNumber >= fullTrack.commands.length ? fullTrack : fullTrack.upTo(commandNumber);
   }
   open.playhead = Math.min(open.playhead, open.track.frameCount - 1);
 }

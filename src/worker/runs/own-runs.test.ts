@@ -13,7 +13,7 @@ describe('runs of one’s own', () => {
   test('an empty one has its configuration and one beat', async () => {
     const tab = openTab();
     const { run, frame } = await tab.ask({ ...create, scenarioId: null });
-    expect(run).toMatchObject({ title: 'Mine', steps: 0, frames: 1, scenarioId: null });
+    expect(run).toMatchObject({ title: 'Mine', commandCount: 0, frames: 1, scenarioId: null });
     expect(run.beats).toHaveLength(1);
     expect(frame).toBe(0);
     const next = await tab.ask({ type: 'perform', command: fetchRound, after: 0 });
@@ -24,7 +24,7 @@ describe('runs of one’s own', () => {
     const tab = openTab();
     const config = { ...PAIR, minInsyncReplicas: 1 };
     const { run } = await tab.ask({ ...create, config, scenarioId: 'lesson' });
-    expect(run.steps).toBe(4);
+    expect(run.commandCount).toBe(4);
     // “refuse” would be wrong: with a minimum of 1 the request is accepted.
     const labels = ['produce', 'refreshIsr', 'produce', 'fetchFollowers'];
     expect(run.commands.map(({ label }) => label)).toEqual(labels);
@@ -97,7 +97,7 @@ describe('run files', () => {
     const { run } = await other.ask({ type: 'importRun', text: file.text });
     expect(run).toMatchObject({
       title: 'Branch 1 of Shrink and recover',
-      steps: 5,
+      commandCount: 5,
       forkedFrom: null,
     });
     expect(run.scenarioId).toBe('lesson');

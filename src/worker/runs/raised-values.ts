@@ -4,7 +4,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
 import { worker as t } from '../messages/worker';
 
-/** The client settings that the model raises to its shortest interval, so that a clock step has bounded work. */
+/** The client settings that the model raises to its shortest interval, so that a clock command has bounded work. */
 const INTERVALS = /^((retry|reconnect)\.backoff(\.max)?|fetch\.max\.wait)\.ms$/;
 
 interface ClientSetup {

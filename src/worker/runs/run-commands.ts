@@ -6,7 +6,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
 import { worker as t } from '../messages/worker';
-import { CLUSTER_STEP_MS_MAX, RUN_FRAMES_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX, RUN_FRAMES_MAX } from '#core/limits';
 
 /** For the estimate of progress, a command costs as much as this much cluster time. */
 const COMMAND_COST_MS = 100;
@@ -74,7 +74,7 @@ export function* runningCommands(
 /** Counting stops before a later command that is so long that `checkGrowth` may have a better reason to reject it. */
 function endOfCount(commands: readonly Command[], from: number): number {
   const end = commands.findIndex(
-    (each, index) => index > from && spanOf(each) > CLUSTER_STEP_MS_MAX,
+    (each, index) => index > from && spanOf(each) > CLUSTER_COMMAND_MS_MAX,
   );
   return end === -1 ? commands.length : end;
 }

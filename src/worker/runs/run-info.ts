@@ -2,7 +2,7 @@ import { symptomFrame } from '#content/course/guides';
 import { captionOfEvents } from '#engine/story/caption';
 import { metGoalsOf } from '#engine/story/goals';
 import type { Grader } from '#lessons/grading';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { last as newest } from '#core/vector';
 import type { TrackHandle } from '#engine/track-handle';
 import { textOf } from '#i18n/phrases';
@@ -49,7 +49,7 @@ export function runInfo(
     config: run.config,
     partitions: track.partitionNames,
     commandTypes: offeredTypes(track.modelId),
-    steps: track.commands.length,
+    commandCount: track.commands.length,
     frames: track.frameCount,
     endsFrom: endsFrom(track),
     live: liveInfo(track),
@@ -121,10 +121,10 @@ function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
   return origin;
 }
 
-/** What undo and redo would do. Only the writer of a user's run has them, and the scenario's steps stay. */
+/** What undo and redo would do. Only the writer of a user's run has them, and the scenario's commands stay. */
 function ends(
   { open, role }: ActiveRun,
-  given: StepNumber,
+  given: CommandNumber,
   { edits }: RunRepository,
 ): Pick<RunInfo, 'undo' | 'redo'> {
   const { run, track, fullTrack } = open;

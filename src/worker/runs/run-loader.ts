@@ -2,7 +2,7 @@ import type { Scenario } from '#lessons/scenario';
 import { readTryPosition, type TryPosition } from '#input/try-position';
 import { readWhatIfId, whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import { isLive, type Command } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { forkAt } from '#engine/fork';
 import { endsFrom } from '#engine/runs-clock';
 import type { TrackHandle } from '#engine/track-handle';
@@ -182,7 +182,7 @@ export class RunLoader {
   ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
-    const branch = fork.track.upTo(fork.step);
+    const branch = fork.track.upTo(fork.commandNumber);
     const from = branch.frameCount;
     for (const command of commands) await runCommand(branch, command);
     await this.runs.keep(parent);
@@ -190,19 +190,21 @@ export class RunLoader {
     // After Undo, the sandbox continues in a copy instead of a branch. The old run keeps the undone commands, for Redo.
     const isSandbox = run.scenarioId === null && run.forkedFrom === null;
     const isCopy = goesOn && isSandbox && undoneCount(parent.open) > 0 && after >= endsFrom(track);
-    const next = isCopy ? this.named(run) : this.branchOf(run, fork.step, fork.frame, isAttempt);
+    const next = isCopy
+      ? this.named(run)
+      : this.branchOf(run, fork.commandNumber, fork.frame, isAttempt);
     return await this.runs.add(next, branch, { playhead: branch.frameCount - 1, from });
   }
 
-  /** Stores a run with an edited fault as a branch, which shares its parent's commands up to `step`. */
+  /** Stores a run with an edited fault as a branch, which shares its parent's commands up to `commandNumber`. */
   async addEdited(
     parent: ActiveRun,
     track: TrackHandle,
-    { step, playhead }: { step: StepNumber; playhead: FrameIndex },
+    { commandNumber, playhead }: { commandNumber: CommandNumber; playhead: FrameIndex },
   ): Promise<ActiveRun> {
     await this.runs.keep(parent);
-    const frame = track.lastFrameOf(step);
-    const run = this.branchOf(parent.open.run, step, frame);
+    const frame = track.lastFrameOf(commandNumber);
+    const run = this.branchOf(parent.open.run, commandNumber, frame);
     const edited = await this.runs.add(run, track, { playhead, from: frame + 1, isEdit: true });
     this.repository.edits.noteEdit(parent.open, edited.open);
     return edited;
@@ -243,9 +245,9 @@ export class RunLoader {
       return original;
     }
     const given = scenarioCommandCount(this.scenarios.cached(run.scenarioId), track);
-    const step = undoTarget(active.open);
-    if (step < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
-    return await this.runs.showStep(active, step);
+    const commandNumber = undoTarget(active.open);
+    if (commandNumber < given) throw nothingTo('nothingToTakeBack', 'nothingGivenByHand');
+    return await this.runs.showUpTo(active, commandNumber);
   }
 
   /** Redoes the command or edit that was undone last. */
@@ -261,7 +263,7 @@ export class RunLoader {
     if (length === fullTrack.commands.length) {
       throw nothingTo('nothingToGiveAgain', 'nothingTakenBack');
     }
-    return await this.runs.showStep(active, redoTarget(active.open));
+    return await this.runs.showUpTo(active, redoTarget(active.open));
   }
 
   /** Throws a Rejection unless this is a user's run and this tab writes it. */
@@ -317,13 +319,18 @@ export class RunLoader {
     return await this.runs.add(run, track, { playhead, from });
   }
 
-  private branchOf(parent: Run, step: StepNumber, frame: FrameIndex, isAttempt = false): Run {
+  private branchOf(
+    parent: Run,
+    commandNumber: CommandNumber,
+    frame: FrameIndex,
+    isAttempt = false,
+  ): Run {
     const { runId, scenarioId, modelId, config } = parent;
     const title = isAttempt
       ? this.repository.titleOf({ ...parent, kind: 'scenario' })
       : this.repository.branchTitle(parent);
     return this.named(
-      { title, scenarioId, modelId, config, forkedFrom: { runId, step, frame } },
+      { title, scenarioId, modelId, config, forkedFrom: { runId, step: commandNumber, frame } },
       isAttempt ? ATTEMPT_PREFIX : undefined,
     );
   }

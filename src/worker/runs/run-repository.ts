@@ -99,7 +99,7 @@ export class RunRepository {
           head.forkedFrom === null
             ? null
             : { runId: head.forkedFrom.runId, step: head.forkedFrom.step },
-        steps: head.steps,
+        commandCount: head.steps,
         ...(head.runId.startsWith(ATTEMPT_PREFIX) && { isAttempt: true }),
         problem:
           this.memory.get(head.runId)?.trouble?.sentence ??
@@ -174,7 +174,7 @@ export class RunRepository {
               title: listed.title,
               scenarioId: listed.scenarioId,
               forkedFrom: null,
-              steps: 0,
+              commandCount: 0,
               problem: listed.problem.message,
             },
           ],

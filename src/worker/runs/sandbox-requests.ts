@@ -20,7 +20,12 @@ export async function runExperiment(
   const { track } = source.open;
   const fork = forkAt(track, checkFrame(track, after, 'after'));
   const [first, ...rest] =
-    experimentCommands(partitionNamed(fork.track, partition), fork.step, experiment, broker) ?? [];
+    experimentCommands(
+      partitionNamed(fork.track, partition),
+      fork.commandNumber,
+      experiment,
+      broker,
+    ) ?? [];
   if (first === undefined) {
     throw new Rejection({ kind: 'not-found', field: null }, (t) => ({
       reason: t.experimentNotPossible,
@@ -43,6 +48,10 @@ export function demonstrationResponse(
   { goal, after, partition }: Requests['demonstration']['params'],
 ): Requests['demonstration']['result'] {
   const fork = forkAt(track, checkFrame(track, after, 'after'));
-  const demonstration = demonstrationOf(partitionNamed(fork.track, partition), fork.step, goal);
+  const demonstration = demonstrationOf(
+    partitionNamed(fork.track, partition),
+    fork.commandNumber,
+    goal,
+  );
   return { type: 'demonstration', demonstration };
 }

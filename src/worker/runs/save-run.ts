@@ -1,5 +1,5 @@
 import type { Exercise } from '#lessons/exercise';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { solvedFrames } from '../scenarios/exercises';
 import type { RunRepository } from './run-repository';
 import type { OpenRun, ActiveRun } from './open-run';
@@ -75,6 +75,6 @@ export function recordSolutions(
 }
 
 /** Records how many of a run's newest commands are undone. */
-export function undonePut({ run }: OpenRun, undone: StepNumber): Puts {
+export function undonePut({ run }: OpenRun, undone: CommandNumber): Puts {
   return [[undoneKey(run.runId), String(undone)]];
 }

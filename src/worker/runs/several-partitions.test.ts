@@ -91,7 +91,7 @@ describe('a run with several partitions', () => {
     }
   });
 
-  test('forgets an election in a branch before it, and in a step that is shortened', async () => {
+  test('forgets an election in a branch before it, and in a command that is shortened', async () => {
     const start: Command[] = [{ type: 'crash', node: 2 }, produce(0, 'waiting')];
     const live = (ms: number): Command => ({ type: 'advanceClock', ms, live: true });
     const track = await trackOf([...start, live(12_000)]);
@@ -114,7 +114,7 @@ describe('a run with several partitions', () => {
   test('traces a new leader back to the election in its own partition', async () => {
     const track = await trackOf([{ type: 'crash', node: 2 }, wait(12_000)]);
     const causes = track
-      .frames({ from: defined(track.stepStarts[1]), to: track.frameCount })
+      .frames({ from: defined(track.commandStarts[1]), to: track.frameCount })
       .filter(({ event }) => event.type === 'BecameLeader')
       .map((frame) => [frame.event.partition, track.frame(defined(track.causeOf(frame))).event]);
     expect(Object.fromEntries(causes)).toMatchObject({
@@ -269,7 +269,7 @@ describe('a run with several partitions', () => {
     const request = { modelId: 'kafka', config, scenarioId: null, title: 'One' };
     const { run } = await tab.ask({ type: 'createRun', ...request, copyAt: frames - 1 });
     const shown = await tab.ask({ type: 'frames', from: 0, to: run.frames, columns: 4 });
-    expect(run.steps).toBe(1);
+    expect(run.commandCount).toBe(1);
     expect(shown.frames.map(({ event }) => event.type)).not.toContain('CommandNotApplicable');
   });
 

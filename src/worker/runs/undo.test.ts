@@ -19,7 +19,7 @@ describe('undo', () => {
     const { run, frame } = await tab.ask({ type: 'undo' });
     expect(run).toMatchObject({
       runId,
-      steps: before.run.steps - 1,
+      commandCount: before.run.commandCount - 1,
       undo: 'produce',
       redo: 'fetch round',
     });
@@ -42,7 +42,7 @@ describe('undo', () => {
     expect(await allFrames(tab, 1_000)).toEqual(frames);
   });
 
-  test('stops where the scenario’s own steps begin, and redo at the newest command', async () => {
+  test('stops where the scenario’s own commands begin, and redo at the newest command', async () => {
     const tab = openTab();
     await open(tab, await grownBranch(tab));
     expect((await tab.fail({ type: 'redo' })).reason).toContain('no command to redo');
@@ -52,19 +52,19 @@ describe('undo', () => {
     expect((await tab.fail({ type: 'undo' })).reason).toContain('no command to undo');
   });
 
-  test('leaves the scenario’s steps alone in a copy under other settings too', async () => {
+  test('leaves the scenario’s commands alone in a copy under other settings too', async () => {
     const tab = openTab();
     const { run: lesson, frame } = await tab.ask({ type: 'openLast' });
     const config = { ...lesson.config, minInsyncReplicas: 1 };
     const request = { type: 'createRun', title: 'Mine', modelId: 'minikafka', config } as const;
     const copy = await tab.ask({ ...request, scenarioId: 'lesson' });
     expect(frame).toBeGreaterThan(0);
-    expect(copy.run).toMatchObject({ steps: lesson.steps, undo: null });
+    expect(copy.run).toMatchObject({ commandCount: lesson.commandCount, undo: null });
     const after = copy.run.frames - 1;
     const { run } = await tab.ask({ type: 'perform', command: FETCH, after });
     expect(run.undo).toBe('fetch round');
     expect((await tab.ask({ type: 'undo' })).run).toMatchObject({
-      steps: lesson.steps,
+      commandCount: lesson.commandCount,
       undo: null,
     });
   });
@@ -109,7 +109,7 @@ describe('undo', () => {
     const after = short.frames - 1;
     const { run } = await tab.ask({ type: 'perform', command: produce('other'), after });
     expect(run.runId).not.toBe(runId);
-    expect(run.forkedFrom).toEqual({ runId, step: short.steps, frame: after });
+    expect(run.forkedFrom).toEqual({ runId, step: short.commandCount, frame: after });
     expect(run).toMatchObject({ undo: 'produce', redo: null });
     expect(run.family.map((branch) => branch.runId)).toContain(runId);
     // The run it left is whole again, here and for whoever opens it next.

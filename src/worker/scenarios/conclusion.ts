@@ -1,13 +1,13 @@
 import { challengeControlsOf, guidesOf } from '#content/course/guides';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
-import { lessonStepsOf, stepOfLabel } from '#lessons/check';
+import { lessonStepsOf, commandNumberOfLabel } from '#lessons/check';
 import { risenCount, trackGoal } from '#lessons/goal';
 import { localizeConclusion } from '#lessons/localize';
 import type { LessonFrame } from '#lessons/lesson-frame';
 import type { Milestone, Scenario } from '#lessons/scenario';
 import { solvedFrames } from './exercises';
-import { sharedSteps } from './lesson';
+import { sharedCommands } from './lesson';
 import { labelOf } from './milestone-label';
 import { acceptsEarlyWrite, releasedGoalOf } from './released-goals';
 import { challengeVerdict as t } from '../messages/challenge-verdict';
@@ -36,10 +36,10 @@ interface Progress {
   readonly solvedReleased?: boolean;
 }
 
-/** The step that the learner starts from; undefined if the lesson no longer has it. */
-export function startStepOf(scenario: Scenario): StepNumber | undefined {
+/** The command that the learner starts after; undefined if the lesson no longer has it. */
+export function startCommandOf(scenario: Scenario): CommandNumber | undefined {
   const from = scenario.conclusion?.challenge?.from;
-  return from === undefined ? scenario.steps.length : stepOfLabel(scenario)(from);
+  return from === undefined ? scenario.steps.length : commandNumberOfLabel(scenario)(from);
 }
 
 /** How far a run has got in a lesson's challenge. Null without one, and for a branch that left the lesson before it. */
@@ -47,10 +47,10 @@ export function progressOf(scenario: Scenario | null, track: TrackHandle): Progr
   if (scenario?.conclusion?.challenge === undefined) return null;
   const { id, modelId } = scenario;
   const { goal, avoid = [], waitMs } = scenario.conclusion.challenge;
-  const startStep = startStepOf(scenario);
-  const shared = sharedSteps(scenario, track);
-  if (startStep === undefined || shared < startStep) return null;
-  const startsAt = track.lastFrameOf(startStep);
+  const startCommand = startCommandOf(scenario);
+  const shared = sharedCommands(scenario, track);
+  if (startCommand === undefined || shared < startCommand) return null;
+  const startsAt = track.lastFrameOf(startCommand);
   const attempt = track.commands.slice(shared);
   const follow = (milestones: readonly Milestone[]) => {
     const count = trackGoal(milestones, { acceptsEarlyWrite: acceptsEarlyWrite(attempt, waitMs) });
@@ -91,7 +91,7 @@ export function conclusionOf(scenario: Scenario | null, track: TrackHandle): Con
   if (challenge === undefined || progress === null) {
     if (
       !hasTakeaway ||
-      sharedSteps(scenario, track) < Math.max(steps.length, track.commands.length)
+      sharedCommands(scenario, track) < Math.max(steps.length, track.commands.length)
     )
       return null;
     return { ...NO_CHALLENGE, takeaway: texts.takeaway, related, startsAt: track.frameCount - 1 };

@@ -40,8 +40,8 @@ test('Chinese has the same order, and each reason stays with its choice', async 
   expect(order()).toEqual(english);
   let translated = 0;
   for (const run of played) {
-    for (const { step, choices } of questionsOf([run])) {
-      const { beat, question } = run.scenario.steps[step - 1] ?? {};
+    for (const { commandNumber, choices } of questionsOf([run])) {
+      const { beat, question } = run.scenario.steps[commandNumber - 1] ?? {};
       const said = chinese.lessons?.scenarios[run.scenario.id]?.beats[beat?.label ?? '']?.question;
       if (said === undefined) continue;
       const asListed = question?.choices.map(

@@ -1,7 +1,7 @@
 import { callsOf, printedLine } from '#content/chapter-code';
 import { ONE_MINUTE } from '#content/one-minute';
 import { isLive, isWait } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { commandName } from '#models/index';
 import { rightChoiceOf, type Grader } from '#lessons/grading';
 import type { Scenario, Source } from '#lessons/scenario';
@@ -17,7 +17,7 @@ import type { StepInfo, QuestionInfo } from '../protocol';
 import { sameData } from '#core/same-data';
 import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
-/** The scenario's narration and questions for the steps that a run shares with it. */
+/** The scenario's narration and questions for the commands that a run shares with it. */
 export interface Lesson {
   readonly beats: readonly StepInfo[];
   readonly commands: readonly StepInfo[];
@@ -31,26 +31,26 @@ export interface Lesson {
 }
 
 /**
- * The lesson of a run. Leading steps that match the scenario get its labels, narration and questions. A run
+ * The lesson of a run. Leading commands that match the scenario get its labels, narration and questions. A run
  * with another configuration gets none, because those texts depend on the scenario's numbers. The run's story
  * tells the rest. Throws if no choice of a built-in question is correct, which
  * is a bug.
  */
 export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
-  const shared = sharedSteps(taught, track);
+  const shared = sharedCommands(taught, track);
   const authored = scenarioSteps(taught, track, shared);
   return {
     beats: [
       ...timed(taught?.id ?? '', track, authored),
       ...storyStepsOf(track, track.lastFrameOf(shared)),
     ],
-    commands: userSteps(track, Math.max(shared, track.commands.length - LISTED_STEPS_MAX)),
+    commands: userCommands(track, Math.max(shared, track.commands.length - LISTED_STEPS_MAX)),
     questions: taught === null ? [] : questionsOf(taught, track, { shared, grade }),
     language: taught === null ? chosen().language : localizeScenario(taught).language,
     sources: taught?.sources ?? [],
     isExpected: (invariant, frame) =>
-      track.stepOf(frame) <= shared &&
+      track.commandNumberOf(frame) <= shared &&
       (taught?.breaks.some((expected) => expected.invariant === invariant) ?? false),
   };
 }
@@ -62,23 +62,23 @@ function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[
   return isUserLessonId(scenarioId) ? withEventFrames(track, steps) : steps;
 }
 
-/** How many leading steps of the run are the scenario's; none with another configuration. */
-export function sharedSteps(scenario: Scenario | null, track: TrackHandle): StepNumber {
-  return isConfigured(scenario, track) ? equalSteps(scenario, track) : 0;
+/** How many leading commands of the run are the scenario's; none with another configuration. */
+export function sharedCommands(scenario: Scenario | null, track: TrackHandle): CommandNumber {
+  return isConfigured(scenario, track) ? equalCommands(scenario, track) : 0;
 }
 
 /** How many leading commands of the run the scenario gave, under whatever configuration: undo ends there. */
-export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): StepNumber {
+export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): CommandNumber {
   if (scenario === null) return 0;
-  const equal = equalSteps(scenario, track);
+  const equal = equalCommands(scenario, track);
   const next = track.commands[equal];
-  // A clock step of the scenario that a branch shortened is not the user's command.
+  // A clock command of the scenario that a branch shortened is not the user's command.
   const own = scenario.steps[equal]?.command.type;
   const isShortened = next?.type === 'advanceClock' && next.stopAfter !== undefined;
   return isShortened && (own === 'advanceClock' || own === 'runUntil') ? equal + 1 : equal;
 }
 
-function equalSteps(scenario: Scenario, track: TrackHandle): StepNumber {
+function equalCommands(scenario: Scenario, track: TrackHandle): CommandNumber {
   const different = scenario.steps.findIndex(
     ({ command }, index) => !sameData(command, track.commands[index]),
   );
@@ -92,20 +92,20 @@ function isConfigured(scenario: Scenario | null, track: TrackHandle): scenario i
 export function scenarioSteps(
   scenario: Scenario | null,
   track: TrackHandle,
-  shared: StepNumber,
+  shared: CommandNumber,
 ): readonly StepInfo[] {
   if (scenario === null)
     return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
   const localized = localizeScenario(scenario);
   const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
-  const steps = beats.flatMap((beat, step) =>
-    beat === undefined ? [] : [stepInfo(track, step, localized.beat(beat))],
+  const steps = beats.flatMap((beat, commandNumber) =>
+    beat === undefined ? [] : [stepInfo(track, commandNumber, localized.beat(beat))],
   );
   if (isUserLessonId(scenario.id))
     return steps.map((info, at) => withCaption(track, info, steps[at - 1]));
   if (scenario.modelId !== 'minikafka') return steps;
   return steps.map((info, at) => {
-    const calls = callsOf(track.commands.slice(steps[at - 1]?.step, info.step));
+    const calls = callsOf(track.commands.slice(steps[at - 1]?.commandNumber, info.commandNumber));
     const frames = track.frames({ from: info.firstFrame, to: info.frame + 1 });
     return { ...info, code: { calls, printed: printedLine(scenario.id, info.label, frames) } };
   });
@@ -123,36 +123,38 @@ function withCaption(track: TrackHandle, info: StepInfo, previous: StepInfo | un
   return { ...info, text: captionOfStretch(track, { from, to: info.frame + 1 }).text };
 }
 
-function userSteps(track: TrackHandle, after: StepNumber): readonly StepInfo[] {
+function userCommands(track: TrackHandle, after: CommandNumber): readonly StepInfo[] {
   return track.commands.slice(after).flatMap((command, index) => {
     if (isLive(command)) return [];
     const { type } = command;
-    const step = after + index + 1;
-    const name = isWait(command) ? nameOfWait(track, step) : capitalized(commandName(type));
-    return stepInfo(track, step, { label: type, name, text: null });
+    const commandNumber = after + index + 1;
+    const name = isWait(command)
+      ? nameOfWait(track, commandNumber)
+      : capitalized(commandName(type));
+    return stepInfo(track, commandNumber, { label: type, name, text: null });
   });
 }
 
 /** The timeline shows a step's name at its end, so an event's name would be in the wrong place. */
-function nameOfWait(track: TrackHandle, step: StepNumber): string {
-  const endOf = (one: StepNumber): number => track.rows.nowMs[track.lastFrameOf(one)] ?? 0;
-  return `+${roundedDuration(endOf(step) - endOf(step - 1))}`;
+function nameOfWait(track: TrackHandle, commandNumber: CommandNumber): string {
+  const endOf = (one: CommandNumber): number => track.rows.nowMs[track.lastFrameOf(one)] ?? 0;
+  return `+${roundedDuration(endOf(commandNumber) - endOf(commandNumber - 1))}`;
 }
 
 function stepInfo(
   track: TrackHandle,
-  step: StepNumber,
+  commandNumber: CommandNumber,
   { label, name, text }: { label: string; name: string; text: string | null },
 ): StepInfo {
-  const firstFrame = track.stepStarts[step] ?? 0;
-  const frame = track.lastFrameOf(step);
+  const firstFrame = track.commandStarts[commandNumber] ?? 0;
+  const frame = track.lastFrameOf(commandNumber);
   // A step without a caption shows its frame's sentence.
   const caption = text?.trim() === '' ? null : text;
   return {
     label,
     name,
     text: caption,
-    step,
+    commandNumber,
     firstFrame,
     frame,
     nowMs: track.rows.nowMs[frame] ?? 0,
@@ -162,20 +164,20 @@ function stepInfo(
 function questionsOf(
   scenario: Scenario,
   track: TrackHandle,
-  { shared, grade }: { shared: StepNumber; grade: Grader },
+  { shared, grade }: { shared: CommandNumber; grade: Grader },
 ): readonly Omit<QuestionInfo, 'leadUp'>[] {
   const localized = localizeScenario(scenario);
   return scenario.steps.slice(0, shared).flatMap(({ question: asked, beat }, index) => {
     if (asked === undefined) return [];
     const question = localized.question(asked, beat);
-    const step = index + 1;
-    const from = track.stepStarts[step] ?? 0;
-    const answeredAt = track.lastFrameOf(step);
+    const commandNumber = index + 1;
+    const from = track.commandStarts[commandNumber] ?? 0;
+    const answeredAt = track.lastFrameOf(commandNumber);
     const frames = track.frames({ from, to: answeredAt + 1 });
     // The editor and the command line report such a question to its author.
     if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
     const graded = grade(scenario, question, frames);
     const { ask, about } = question;
-    return [{ step, askedAt: from - 1, answeredAt, ask, about, ...graded }];
+    return [{ commandNumber, askedAt: from - 1, answeredAt, ask, about, ...graded }];
   });
 }

@@ -5,7 +5,7 @@ import { without } from '#lessons/edit';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { lessonVersionOf } from '#files/format-version';
-import { probeStep } from '#lessons/probe';
+import { probeCommand } from '#lessons/probe';
 import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { settingsOf } from '#models/kafka/defaults';
 import { openTrack } from '#models/load';
@@ -42,7 +42,7 @@ describe('after brokers 2 and 4 have crashed', async () => {
     [{ of: 'imbalancedPartitions' }, 3],
     [{ of: 'leaderCount', broker: 1 }, 3],
   ])('%j is %j', (probe, value) => {
-    expect(probeStep(probe, replayOf(track).framesOf(3), () => undefined)).toEqual(value);
+    expect(probeCommand(probe, replayOf(track).framesOf(3), () => undefined)).toEqual(value);
   });
 
   test('a verdict names the partition that is in the way', () => {
@@ -131,7 +131,7 @@ test('the editor can ask about the response to a write in any partition', async 
   const track = await play({ type: 'produce', acks: 'all', values: ['x'], partition: 2 }, WAIT);
   const { about } = defined(awaitedAt(track, 2));
   expect(about).toEqual({ of: 'produceResponse', partition: 'orders-2' });
-  expect(probeStep(about, replayOf(track).framesOf(2), () => undefined)).toBe('acknowledged');
+  expect(probeCommand(about, replayOf(track).framesOf(2), () => undefined)).toBe('acknowledged');
 });
 
 test('a lesson with one partition needs format version 2 only if it uses the newer fields', () => {

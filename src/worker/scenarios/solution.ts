@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
 import { afterActions, SETTLE_MS, settle } from './attempt';
-import { progressOf, startStepOf } from './conclusion';
+import { progressOf, startCommandOf } from './conclusion';
 
 /** Whether the challenge is solved after some more moves. */
 export function solves(
@@ -29,12 +29,12 @@ const checked = new WeakMap<TrackHandle, { key: string; isWrong: boolean }>();
 /** `track` is the lesson's own run. */
 export function hasWrongSolution(lesson: Scenario, track: TrackHandle): boolean {
   const { solution, goal, avoid, waitMs } = lesson.conclusion?.challenge ?? {};
-  const step = startStepOf(lesson);
-  if (solution === undefined || step === undefined) return false;
-  const key = JSON.stringify([step, solution, goal, avoid, waitMs]);
+  const commandNumber = startCommandOf(lesson);
+  if (solution === undefined || commandNumber === undefined) return false;
+  const key = JSON.stringify([commandNumber, solution, goal, avoid, waitMs]);
   const known = checked.get(track);
   if (known?.key === key) return known.isWrong;
-  const start = track.upTo(step);
+  const start = track.upTo(commandNumber);
   const isWrong = solves(lesson, afterWaiting(start)) || !solves(lesson, start, solution);
   checked.set(track, { key, isWrong });
   return isWrong;

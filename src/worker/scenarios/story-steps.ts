@@ -36,7 +36,7 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
       label: `${main.kind}-${main.frame}`,
       name: nameOfStep(step),
       text: textOfStep(track, step).text,
-      step: track.stepOf(to),
+      commandNumber: track.commandNumberOf(to),
       firstFrame: Math.max(from, after + 1),
       frame: to,
       nowMs: timeOf(track, to),

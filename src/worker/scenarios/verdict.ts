@@ -6,7 +6,7 @@
  * - It is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
  *
  * Ways are made of the repairs of the faults on the stage, the lesson's own moves and a write, in that order and with
- * any of them left out. So a pause that does the work of a crash is right too. A first step that none of these can
+ * any of them left out. So a pause that does the work of a crash is right too. A first command that none of these can
  * follow is not recognized.
  */
 import { guidesOf } from '#content/course/guides';
@@ -17,7 +17,7 @@ import type { Verdict } from '../protocol';
 import { sameData } from '#core/same-data';
 import { faultsOf } from '../vary/faults';
 import { afterActions, obstacleOf } from './attempt';
-import { progressOf, startStepOf } from './conclusion';
+import { progressOf, startCommandOf } from './conclusion';
 import { solves } from './solution';
 
 const WRITE: Command = { type: 'produce', acks: 'all', values: ['x'] };
@@ -42,7 +42,7 @@ function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null 
   const solution = scenario.conclusion?.challenge?.solution;
   if (solution === undefined) return null;
   let made = 0;
-  for (const command of track.commands.slice(startStepOf(scenario))) {
+  for (const command of track.commands.slice(startCommandOf(scenario))) {
     if (sameData(command, solution[made])) made += 1;
     else if (!isWait(command)) return null;
   }
@@ -51,7 +51,7 @@ function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null 
 
 function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] {
   const last = after.commands.findLastIndex((command) => !isWait(command));
-  const start = startStepOf(scenario) ?? 0;
+  const start = startCommandOf(scenario) ?? 0;
   // That command is the lesson's own if the learner has only waited.
   if (last < start) return 'neutral';
   const first = Math.max(start, after.commands.slice(0, last).findLastIndex(isWait) + 1);
@@ -68,7 +68,7 @@ function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] 
   for (const way of waysFrom(scenario, after, needed)) {
     if (way.length < needed) return 'right';
     hasWay = true;
-    if (undoing.some((step) => way.some((move) => sameData(move, step)))) continue;
+    if (undoing.some((command) => way.some((move) => sameData(move, command)))) continue;
     if (partsDone(scenario, afterActions(scenario, before, ...way)) <= was) return 'right';
   }
   return hasWay || shortest === undefined ? 'neutral' : 'wrong';

@@ -6,19 +6,19 @@ import { FailingKeyValue, openTab } from '../testing/worlds';
 describe('a commit that fails', () => {
   const quota = () => new DOMException('', 'QuotaExceededError');
 
-  test('keeps what was stored, goes on in memory and does not try at every step', async () => {
+  test('keeps what was stored, goes on in memory and does not try at every command', async () => {
     const keyValue = new FailingKeyValue(new MemoryKeyValue());
     const tab = openTab({ openStore: () => Promise.resolve(keyValue) });
     const runId = await grownBranch(tab);
     const before = await contents(keyValue);
     keyValue.failWith = quota();
     const failed = await tab.ask({ type: 'perform', command: produce('a'), after: 10 });
-    expect(failed.run).toMatchObject({ runId, steps: 7, storage: { kind: 'memory' } });
+    expect(failed.run).toMatchObject({ runId, commandCount: 7, storage: { kind: 'memory' } });
     expect(failed.run.storage.trouble).toMatchObject({ kind: 'quota', runId });
     const { writes } = keyValue;
     const next = await tab.ask({ type: 'perform', command: produce('b'), after: failed.frame });
     await tab.ask({ type: 'savePlayhead', frame: 3 });
-    expect(next.run.steps).toBe(8);
+    expect(next.run.commandCount).toBe(8);
     expect(next.run.storage.trouble?.kind).toBe('quota');
     expect(keyValue.writes).toBe(writes);
     expect(await contents(keyValue)).toEqual(before);
@@ -32,13 +32,13 @@ describe('a commit that fails', () => {
     await tab.ask({ type: 'perform', command: produce('a'), after: 10 });
     await tab.ask({ type: 'openScenario', scenarioId: 'lesson', at: null });
     const still = await tab.ask({ type: 'openRun', runId, frame: null });
-    expect(still.run).toMatchObject({ steps: 7, storage: { kind: 'memory' } });
+    expect(still.run).toMatchObject({ commandCount: 7, storage: { kind: 'memory' } });
     keyValue.failWith = null;
     const again = await tab.ask({ type: 'openRun', runId, frame: null });
     expect(again.run.storage).toMatchObject({ kind: 'indexeddb', trouble: null });
     const other = openTab({ openStore: () => Promise.resolve(keyValue) });
     const { run } = await other.ask({ type: 'openRun', runId, frame: null });
-    expect(run).toMatchObject({ steps: 7, storage: { trouble: null } });
+    expect(run).toMatchObject({ commandCount: 7, storage: { trouble: null } });
   });
 
   test('of a new branch leaves the parent as it is', async () => {

@@ -63,7 +63,7 @@ export class RunStore {
     };
   }
 
-  /** Head and the commands after step `from`, or null when the run is not stored. */
+  /** Head and the commands after command `from`, or null when the run is not stored. */
   async readSince(
     runId: string,
     from: number,
@@ -111,13 +111,16 @@ export class RunStore {
   }
 
   private async readCommands(found: Head, from: number): Promise<readonly Command[]> {
-    const { runId, steps } = found;
-    const first = Math.min(Math.floor(from / SEGMENT_SIZE), segmentsFor(steps));
-    const numbers = Array.from({ length: segmentsFor(steps) - first }, (_, at) => first + at);
+    const { runId, steps: commandCount } = found;
+    const first = Math.min(Math.floor(from / SEGMENT_SIZE), segmentsFor(commandCount));
+    const numbers = Array.from(
+      { length: segmentsFor(commandCount) - first },
+      (_, at) => first + at,
+    );
     const keys = numbers.map((segment) => commandsKey(runId, segment));
     const texts = await this.keyValue.read(keys);
     const commands = keys.flatMap((key, index) => {
-      const expected = Math.min(SEGMENT_SIZE, steps - (first + index) * SEGMENT_SIZE);
+      const expected = Math.min(SEGMENT_SIZE, commandCount - (first + index) * SEGMENT_SIZE);
       return readSegment(runId, { key, text: texts[index], expected });
     });
     return commands.slice(from - first * SEGMENT_SIZE);

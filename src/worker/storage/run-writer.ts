@@ -29,13 +29,13 @@ type Put = Change['puts'][number];
 export class RunWriter {
   private readonly keyValue: KeyValue;
   private readonly runId: string;
-  /** Steps that are stored; -1 when the run is not stored at all. */
-  private steps: number;
+  /** Commands that are stored; -1 when the run is not stored at all. */
+  private commandCount: number;
   /** Stored batches of each replica's log. */
   private batches = new Map<string, Vector<Batch>>();
   /** Frames that are stored. */
   private frames = 0;
-  /** Whether the last stored step is a live one, which can change while the number of steps does not. */
+  /** Whether the last stored command is a live one, which can change while the number of commands does not. */
   private endsLive = false;
   private writingPlayhead: Promise<void> | null = null;
   private nextPlayhead: FrameIndex | null = null;
@@ -43,7 +43,7 @@ export class RunWriter {
   constructor(keyValue: KeyValue, runId: string, stored: TrackHandle | null) {
     this.keyValue = keyValue;
     this.runId = runId;
-    this.steps = -1;
+    this.commandCount = -1;
     if (stored !== null) this.stored(stored);
   }
 
@@ -57,7 +57,8 @@ export class RunWriter {
     const deletes: string[] = [];
     this.addCommands(track, puts);
     // A tab without Web Locks may have undone commands meanwhile, and its count would now hide the new ones.
-    if (this.steps >= 0 && track.commands.length > this.steps) deletes.push(undoneKey(this.runId));
+    if (this.commandCount >= 0 && track.commands.length > this.commandCount)
+      deletes.push(undoneKey(this.runId));
     for (const replica of storedReplicas(track)) {
       this.addLog(replica, puts, deletes);
       puts.push([brokerKey(this.runId, replica.id), JSON.stringify(replica.metadata)]);
@@ -81,10 +82,10 @@ export class RunWriter {
     return stored !== null && !this.isMine(stored[0]);
   }
 
-  /** Whether the stored head is as this writer left it: steps of another tab are never written over. */
+  /** Whether the stored head is as this writer left it: commands of another tab are never written over. */
   private isMine(head: unknown): boolean {
-    if (this.steps < 0) return head === undefined;
-    if (typeof head !== 'string' || countIn(head, 'steps') !== this.steps) return false;
+    if (this.commandCount < 0) return head === undefined;
+    if (typeof head !== 'string' || countIn(head, 'steps') !== this.commandCount) return false;
     return !this.endsLive || countIn(head, 'frames') === this.frames;
   }
 
@@ -106,14 +107,14 @@ export class RunWriter {
   }
 
   private stored(track: TrackHandle): void {
-    this.steps = track.commands.length;
+    this.commandCount = track.commands.length;
     this.frames = track.frameCount;
     this.endsLive = isLive(track.commands.at(-1));
     this.batches = new Map(storedReplicas(track).map(({ id, log }) => [id, log.batches]));
   }
 
   private addCommands(track: TrackHandle, puts: Put[]): void {
-    const unchanged = this.endsLive ? this.steps - 1 : Math.max(0, this.steps);
+    const unchanged = this.endsLive ? this.commandCount - 1 : Math.max(0, this.commandCount);
     const first = Math.floor(unchanged / SEGMENT_SIZE);
     for (let segment = first; segment < segmentsFor(track.commands.length); segment += 1) {
       const start = segment * SEGMENT_SIZE;
@@ -124,8 +125,8 @@ export class RunWriter {
 
   /** Lowest log end since the last commit: below it the stored log is as it was. */
   private lowestEnd({ track, brokerId }: StoredReplica): Offset {
-    if (this.steps < 0) return 0;
-    // The frame that closed a live step has been replaced.
+    if (this.commandCount < 0) return 0;
+    // The frame that closed a live command has been replaced.
     const last = Math.min(this.frames, track.frameCount) - (this.endsLive ? 2 : 1);
     return track.lowestLogEnd(brokerId, last);
   }
@@ -135,7 +136,7 @@ export class RunWriter {
     const before = this.batches.get(id);
     const stored = before?.size ?? 0;
     let unchanged = Math.min(stored, batchIndexAbove(log, this.lowestEnd(replica)));
-    // A live step that was shortened no longer shows what it had truncated.
+    // A live command that was shortened no longer shows what it had truncated.
     while (
       this.endsLive &&
       before !== undefined &&

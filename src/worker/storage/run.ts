@@ -1,5 +1,5 @@
 import type { Command } from '#core/command';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import type { Scenario } from '#lessons/scenario';
@@ -14,10 +14,10 @@ export interface Run {
   readonly scenarioId: string | null;
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Last step and frame that it shares with the run it was branched off. */
+  /** Last command and frame that it shares with the run it was branched off. */
   readonly forkedFrom: {
     readonly runId: string;
-    readonly step: StepNumber;
+    readonly step: CommandNumber;
     readonly frame: FrameIndex;
   } | null;
   /** Order of creation in this browser. */
@@ -36,7 +36,7 @@ export interface RunSource {
  */
 export function scenarioRunId(scenario: Scenario): string {
   const { config, steps } = scenario;
-  const commands = steps.map((step) => step.command);
+  const commands = steps.map((entry) => entry.command);
   return `${scenario.id}@${shortHash(JSON.stringify([scenario.modelId, config, commands]))}`;
 }
 
@@ -59,7 +59,7 @@ export function scenarioRun(scenario: Scenario): RunSource {
       forkedFrom: null,
       createdSeq: 0,
     },
-    commands: scenario.steps.map((step) => step.command),
+    commands: scenario.steps.map((entry) => entry.command),
   };
 }
 

@@ -10,8 +10,10 @@ import { contents, grownBranch, produce } from '../testing/stored';
 import { allFrames, openTab } from '../testing/worlds';
 
 /** A long run as the text of a file. */
-function longFile(steps: number): string {
-  const commands = Array.from({ length: steps }, (_, index) => MINIKAFKA_LOAD.command(index));
+function longFile(commandCount: number): string {
+  const commands = Array.from({ length: commandCount }, (_, index) =>
+    MINIKAFKA_LOAD.command(index),
+  );
   const file = { format: 'isrscope-run/1', title: 'Long', modelId: 'minikafka', scenarioId: null };
   return JSON.stringify({ ...file, config: MINIKAFKA_LOAD.config, commands });
 }
@@ -65,7 +67,7 @@ describe('in IndexedDB', () => {
     expect(await tab.fail({ type: 'savePlayhead', frame: 99 })).toMatchObject({ field: 'frame' });
   });
 
-  test('a truncated log loses its later segments in the same step @full', async () => {
+  test('a truncated log loses its later segments in the same command @full', async () => {
     const tab = openStored();
     const config = { ...MINIKAFKA_LOAD.config, brokers: [1, 2], replicaLagMaxOffsets: 1_000_000 };
     const create = { type: 'createRun', title: 'Cut', modelId: 'minikafka', config } as const;
@@ -99,7 +101,7 @@ describe('in IndexedDB', () => {
     expect(again.run).toEqual(run);
     const command: Command = { type: 'fetchFollowers' };
     await tab.ask({ type: 'perform', command, after: run.frames - 1 });
-    expect((await openStored().ask({ type: 'openLast' })).run.steps).toBe(1001);
+    expect((await openStored().ask({ type: 'openLast' })).run.commandCount).toBe(1001);
   });
 
   test('the solution of an exercise is kept', async () => {
@@ -135,7 +137,7 @@ describe('in IndexedDB', () => {
     expect(run.storage).toMatchObject({ kind: 'memory', trouble: { kind: 'refused' } });
     expect(run.storage.trouble?.sentence).toContain('SecurityError');
     const back = await tab.ask({ type: 'openRun', runId, frame: null });
-    expect(back.run.steps).toBe(6);
+    expect(back.run.commandCount).toBe(6);
     expect((await tab.ask({ type: 'catalogue' })).catalogue.runs).toHaveLength(1);
   });
 });
@@ -158,7 +160,11 @@ describe('a store that another tab wrote to', () => {
     });
     expect(run).toMatchObject({ forkedFrom: { runId }, storage: { trouble: null } });
     const { run: again } = await first.ask({ type: 'openRun', runId, frame: null });
-    expect(again).toMatchObject({ runId, steps: run.steps, storage: { trouble: null } });
+    expect(again).toMatchObject({
+      runId,
+      commandCount: run.commandCount,
+      storage: { trouble: null },
+    });
     const after = await contents(keyValue);
     for (const key of [`run/${runId}`, `run/${runId}/commands/0`]) {
       expect(after.get(key)).toEqual(stored.get(key));

@@ -1,4 +1,4 @@
-import type { BrokerId, StepNumber } from '#core/ids';
+import type { BrokerId, CommandNumber } from '#core/ids';
 import { eachPartition, partitionNameOf } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Log } from '#core/log';
@@ -16,7 +16,7 @@ import type { Run } from './run';
  *     run/ID                         head: the run without its commands
  *     run/ID/playhead                a frame
  *     run/ID/undone                  how many of the newest commands are undone; none when it is missing
- *     run/ID/commands/N              commands of steps N * 256 + 1 and following, 256 in each but the last
+ *     run/ID/commands/N              commands N * 256 + 1 and following, 256 in each but the last
  *     run/ID/broker/B                metadata of broker B and how many batches its log has
  *     run/ID/log/B/N                 batches N * 256 and following of broker B's log
  *
@@ -52,7 +52,7 @@ export function segmentsFor(count: number): number {
 /** What is stored of a run beside its commands. */
 export interface Head extends Run {
   readonly version: number;
-  readonly steps: StepNumber;
+  readonly steps: CommandNumber;
   readonly frames: number;
 }
 

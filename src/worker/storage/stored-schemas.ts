@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Batch } from '#core/log';
-import { NUMBER_MAX, RUN_STEPS_MAX, TITLE_LENGTH_MAX } from '#core/limits';
+import { NUMBER_MAX, RUN_COMMANDS_MAX, TITLE_LENGTH_MAX } from '#core/limits';
 import type { Schema } from '#input/validate';
 import { configSchemaFor, runTitle } from '../validation/check-input';
 import { recordValue, text, whole } from '#input/schemas';
@@ -33,7 +33,7 @@ export const head: Schema<Head> = v.lazy((input) =>
     config: configSchemaFor(input),
     forkedFrom: v.nullable(v.strictObject({ runId: id, step: count, frame: count })),
     createdSeq: count,
-    steps: whole(0, RUN_STEPS_MAX),
+    steps: whole(0, RUN_COMMANDS_MAX),
     frames: whole(1),
   }),
 );

@@ -97,7 +97,7 @@ describe('what is stored and cannot be used', () => {
       values.set(`run/${runId}/log/1/0`, '[{"baseOffset":');
     });
     const { run } = await world.tab.ask({ type: 'openLast' });
-    expect(run.steps).toBe(6);
+    expect(run.commandCount).toBe(6);
     expect(run.storage.trouble).toMatchObject({
       kind: 'damaged',
       field: `run/${world.runId}/log/1/0`,
@@ -113,7 +113,7 @@ describe('what is stored and cannot be used', () => {
         values.set(`run/${runId}/undone`, text);
       });
       const { run } = await world.tab.ask({ type: 'openLast' });
-      expect(run).toMatchObject({ runId: world.runId, steps: 6, redo: null });
+      expect(run).toMatchObject({ runId: world.runId, commandCount: 6, redo: null });
       expect(run.storage).toMatchObject({
         kind: 'memory',
         trouble: { kind: 'damaged', field: `run/${world.runId}/undone`, runId: world.runId },
@@ -132,7 +132,7 @@ describe('what is stored and cannot be used', () => {
     });
     const { run, frame } = await world.tab.ask({ type: 'openLast' });
     expect(frame).toBe(run.frames - 1);
-    expect(run).toMatchObject({ runId: world.runId, steps: 6 });
+    expect(run).toMatchObject({ runId: world.runId, commandCount: 6 });
     expect(run.storage.trouble).toMatchObject({ field: `run/${world.runId}/playhead` });
     await expectUntouched(world);
   });
@@ -200,7 +200,11 @@ describe('what is stored and cannot be used', () => {
     keyValue.values.set(`run/${run.runId}`, 'no JSON');
     const tab = openTab({ openStore });
     const again = await tab.ask({ type: 'openLast' });
-    expect(again.run).toMatchObject({ runId: run.runId, steps: 4, storage: { kind: 'memory' } });
+    expect(again.run).toMatchObject({
+      runId: run.runId,
+      commandCount: 4,
+      storage: { kind: 'memory' },
+    });
     expect(again.run.storage.trouble?.kind).toBe('damaged');
     const branch = await tab.ask({ type: 'perform', command: produce('y'), after: 7 });
     expect(branch.run.storage).toMatchObject({ kind: 'indexeddb', trouble: null });

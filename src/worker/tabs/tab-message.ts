@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import { whole } from '#input/schemas';
 
 /** What the writer of a run broadcasts to its readers. */
 export interface TabMessage {
   readonly runId: string;
-  readonly steps: StepNumber;
+  readonly steps: CommandNumber;
   readonly frame: FrameIndex | null;
 }
 

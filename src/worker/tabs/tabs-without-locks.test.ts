@@ -3,7 +3,7 @@ import { MemoryKeyValue } from '../storage/memory-key-value';
 import { produce } from '../testing/stored';
 import { openTab } from '../testing/worlds';
 
-/** Two tabs that show the same run of five steps. Both are writers, as on plain HTTP. */
+/** Two tabs that show the same run of five commands. Both are writers, as on plain HTTP. */
 async function twoTabs() {
   const keyValue = new MemoryKeyValue();
   const open = () => openTab({ openStore: () => Promise.resolve(keyValue) });
@@ -25,8 +25,8 @@ describe('without Web Locks', () => {
     const { first, second, runId, append, stored, open } = await twoTabs();
     await first.ask(append('from-first'));
     const { run } = await second.ask(append('from-second'));
-    expect(run).toMatchObject({ forkedFrom: { runId }, steps: 6, storage: SAVED });
-    expect(await stored(runId)).toMatchObject({ steps: 6, storage: SAVED });
+    expect(run).toMatchObject({ forkedFrom: { runId }, commandCount: 6, storage: SAVED });
+    expect(await stored(runId)).toMatchObject({ commandCount: 6, storage: SAVED });
     const file = async (id: string) => (await open().ask({ type: 'exportRun', runId: id })).text;
     expect(await file(runId)).toContain('from-first');
     expect(await file(run.runId)).toContain('from-second');
@@ -38,28 +38,28 @@ describe('without Web Locks', () => {
     await first.ask({ type: 'openScenario', scenarioId: 'breaking', at: null });
     await first.ask({ type: 'deleteRun', runId });
     const { run } = await second.ask(append('b'));
-    expect(await stored(run.runId)).toMatchObject({ steps: 6, storage: SAVED });
+    expect(await stored(run.runId)).toMatchObject({ commandCount: 6, storage: SAVED });
   });
 
   test('an undo in one tab does not hide the next command of the other', async () => {
     const { first, second, runId, append, stored } = await twoTabs();
     await first.ask({ type: 'undo' });
     await second.ask(append('b'));
-    expect((await stored(runId)).steps).toBe(6);
+    expect((await stored(runId)).commandCount).toBe(6);
   });
 
   test('an undo in an outdated tab is rejected, and names the other tab', async () => {
     const { first, second, runId, append, stored } = await twoTabs();
     await first.ask(append('b'));
     expect((await second.fail({ type: 'undo' })).reason).toContain('changed in another tab');
-    expect((await stored(runId)).steps).toBe(6);
+    expect((await stored(runId)).commandCount).toBe(6);
   });
 
   test('opening the run again shows what the other tab added', async () => {
     const { first, second, runId, append } = await twoTabs();
     await first.ask(append('b'));
     const { run } = await second.ask({ type: 'openRun', runId, frame: null });
-    expect(run).toMatchObject({ runId, steps: 6, storage: SAVED });
+    expect(run).toMatchObject({ runId, commandCount: 6, storage: SAVED });
   });
 
   test('of two simultaneous commands, the one that is not stored names the other tab', async () => {

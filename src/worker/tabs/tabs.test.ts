@@ -49,19 +49,22 @@ const lastChange = (tab: Tab) =>
   );
 
 describe('a second tab', () => {
-  test('is a reader of the same run and follows its steps and its playhead', async () => {
+  test('is a reader of the same run and follows its commands and its playhead', async () => {
     const open = browser();
     const [first, second] = [open(), open()];
     const { runId, frame } = await branchIn(first);
     const { run } = await second.ask({ type: 'openLast' });
-    expect(run).toMatchObject({ runId, role: 'reader', steps: 5 });
+    expect(run).toMatchObject({ runId, role: 'reader', commandCount: 5 });
     expect(run.storage).toMatchObject({ kind: 'indexeddb', trouble: null });
     await first.ask({ type: 'perform', command: append, after: frame });
     await second.settled();
-    expect(lastChange(second)).toMatchObject({ frame: 11, run: { steps: 6, role: 'reader' } });
+    expect(lastChange(second)).toMatchObject({
+      frame: 11,
+      run: { commandCount: 6, role: 'reader' },
+    });
     await first.ask({ type: 'savePlayhead', frame: 2 });
     await second.settled();
-    expect(lastChange(second)).toMatchObject({ frame: 2, run: { steps: 6 } });
+    expect(lastChange(second)).toMatchObject({ frame: 2, run: { commandCount: 6 } });
     const { frames } = await second.ask({ type: 'frames', from: 0, to: 99, columns: 10 });
     expect(frames).toEqual(
       (await first.ask({ type: 'frames', from: 0, to: 99, columns: 10 })).frames,
@@ -94,7 +97,7 @@ describe('a second tab', () => {
     await second.ask({ type: 'openLast' });
     const { run } = await second.ask({ type: 'perform', command: append, after: frame });
     expect(run).toMatchObject({ role: 'writer', forkedFrom: { runId } });
-    expect((await first.ask({ type: 'openLast' })).run.steps).toBe(5);
+    expect((await first.ask({ type: 'openLast' })).run.commandCount).toBe(5);
   });
 
   test('may not delete what the first has open', async () => {
@@ -114,9 +117,13 @@ describe('a second tab', () => {
     await second.settled();
     expect(lastChange(second)).toMatchObject({ frame: null, run: { runId, role: 'writer' } });
     const { run } = await second.ask({ type: 'perform', command: append, after: frame });
-    expect(run).toMatchObject({ runId, steps: 6, role: 'writer' });
+    expect(run).toMatchObject({ runId, commandCount: 6, role: 'writer' });
     const third = await open().ask({ type: 'openLast' });
-    expect(third.run).toMatchObject({ role: 'reader', steps: 6, storage: { trouble: null } });
+    expect(third.run).toMatchObject({
+      role: 'reader',
+      commandCount: 6,
+      storage: { trouble: null },
+    });
   });
 
   test('takes over when the first opens another run', async () => {
@@ -143,12 +150,12 @@ describe('a second tab', () => {
     await first.ask({ type: 'perform', command: append, after: frame });
     await second.settled();
     expect(lastChange(second)?.run).toMatchObject({
-      steps: 5,
+      commandCount: 5,
       storage: { trouble: { kind: 'damaged', field: `run/${runId}/commands/0` } },
     });
     first.close();
     await second.settled();
-    expect(lastChange(second)?.run).toMatchObject({ steps: 5, role: 'writer' });
+    expect(lastChange(second)?.run).toMatchObject({ commandCount: 5, role: 'writer' });
     expect(keyValue.values.get(`run/${runId}/commands/0`)).toBe('[');
   });
 
@@ -183,10 +190,10 @@ describe('a run that another tab writes meanwhile', () => {
       },
     });
     const { run } = await second.ask({ type: 'openRun', runId, frame: null });
-    expect(run).toMatchObject({ role: 'writer', steps: 6, storage: { trouble: null } });
+    expect(run).toMatchObject({ role: 'writer', commandCount: 6, storage: { trouble: null } });
   });
 
-  test('and that is in memory here takes none of its steps, and is not written over it', async () => {
+  test('and that is in memory here takes none of its commands, and is not written over it', async () => {
     const inner = new MemoryKeyValue();
     const keyValue = new FailingKeyValue(inner);
     const fake = new FakeBrowser();
@@ -199,16 +206,20 @@ describe('a run that another tab writes meanwhile', () => {
     const { run } = await second.ask({ type: 'openRun', runId, frame: null });
     keyValue.failWith = null;
     const back = await first.ask({ type: 'openRun', runId, frame: null });
-    expect(back.run).toMatchObject({ role: 'reader', steps: 6, storage: { kind: 'memory' } });
+    expect(back.run).toMatchObject({
+      role: 'reader',
+      commandCount: 6,
+      storage: { kind: 'memory' },
+    });
     const longer = await second.ask({ type: 'perform', command: append, after: run.frames - 1 });
     await second.ask({ type: 'perform', command: append, after: longer.frame });
     await first.settled();
-    expect((await first.ask({ type: 'openLast' })).run.steps).toBe(6);
+    expect((await first.ask({ type: 'openLast' })).run.commandCount).toBe(6);
     await second.ask({ type: 'openScenario', scenarioId: 'breaking', at: null });
     await first.settled();
     expect(lastChange(first)?.run).toMatchObject({
       role: 'writer',
-      steps: 6,
+      commandCount: 6,
       storage: { kind: 'memory', trouble: { kind: 'different' } },
     });
     expect(JSON.parse(String(inner.values.get(`run/${runId}`)))).toMatchObject({ steps: 7 });

@@ -93,6 +93,8 @@ describe('a long task', () => {
       earlier.abort();
       return false;
     };
-    expect((await tab.ask({ type: 'perform', command: TEN_SECONDS, after: 1 })).run.steps).toBe(2);
+    expect(
+      (await tab.ask({ type: 'perform', command: TEN_SECONDS, after: 1 })).run.commandCount,
+    ).toBe(2);
   });
 });

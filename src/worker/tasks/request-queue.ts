@@ -5,7 +5,7 @@ import { runAsTask, type Caller } from './long-task';
  *
  * 1. `perform` extends a run and starts to store it.
  * 2. `frames` arrives and returns the new frames.
- * 3. The page shows a step that a reload would lose.
+ * 3. The page shows a command that a reload would lose.
  */
 export class RequestQueue {
   private last: Promise<unknown>;

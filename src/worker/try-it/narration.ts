@@ -53,7 +53,7 @@ function infoAt(
         label: TRY_LABEL,
         name: regions[region]?.name ?? t().resultStep,
         text: paragraph(explanation === undefined ? [headline] : [headline, explanation]),
-        step: track.stepOf(frame),
+        commandNumber: track.commandNumberOf(frame),
         firstFrame: 0,
         frame,
         nowMs: track.rows.nowMs[frame] ?? 0,

@@ -1,11 +1,11 @@
 import { milliseconds } from '#i18n/words';
 import { isLive, type Command } from '#core/command';
 import {
-  CLUSTER_STEP_MS_MAX,
+  CLUSTER_COMMAND_MS_MAX,
   LIVE_MS_MAX,
   NUMBER_MAX,
   RUN_FRAMES_MAX,
-  RUN_STEPS_MAX,
+  RUN_COMMANDS_MAX,
   RUN_WORK_MAX,
 } from '#core/limits';
 import { InputError, LimitError } from '#core/model';
@@ -19,15 +19,15 @@ import { number } from '#i18n/format';
  * clock cannot make. Throws InputError; `path` names the command.
  */
 export function checkGrowth(track: TrackHandle, next: Command, path: string): void {
-  if (track.commands.length >= RUN_STEPS_MAX) {
-    throw new LimitError(path, t().commandsMost(number(RUN_STEPS_MAX)));
+  if (track.commands.length >= RUN_COMMANDS_MAX) {
+    throw new LimitError(path, t().commandsMost(number(RUN_COMMANDS_MAX)));
   }
   if (next.type !== 'advanceClock') return;
   if (!track.rows.capabilities.network && next.stopAfter !== undefined) {
     throw new InputError(`${path}.stopAfter`, t().nothingToStopAfter);
   }
-  if (!isLive(next) && track.rows.capabilities.network && next.ms > CLUSTER_STEP_MS_MAX) {
-    throw new InputError(`${path}.ms`, t().timeMost(milliseconds(CLUSTER_STEP_MS_MAX)));
+  if (!isLive(next) && track.rows.capabilities.network && next.ms > CLUSTER_COMMAND_MS_MAX) {
+    throw new InputError(`${path}.ms`, t().timeMost(milliseconds(CLUSTER_COMMAND_MS_MAX)));
   }
   const nowMs = track.rows.nowMs.at(-1) ?? 0;
   if (isLive(next) && nowMs + next.ms > latestMs(track.rows)) {

@@ -25,7 +25,7 @@ export function faultBarsOf(track: TrackHandle): RunFaults {
         label: commandLabel(command),
         fromMs: fromMs - originMs,
         toMs: lasts ? null : toMs - originMs,
-        fromFrame: track.stepStarts[position + 1] ?? 0,
+        fromFrame: track.commandStarts[position + 1] ?? 0,
         hasLength: repair.length > 0,
       };
     });

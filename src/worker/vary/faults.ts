@@ -13,7 +13,7 @@ export interface Fault extends FaultKind {
   /** When its repair was complete. Infinity while it lasts, and `fromMs` if it is of a kind that has no repair. */
   readonly toMs: Ms;
   /** The commands that have repaired it so far, each with the step of `repair` that it did. */
-  readonly repairedBy: readonly { readonly position: number; readonly step: Command }[];
+  readonly repairedBy: readonly { readonly position: number; readonly next: Command }[];
   /** The steps of `repair` that are still missing. */
   readonly missing: readonly Command[];
 }
@@ -24,8 +24,8 @@ export function startMsOf(track: TrackHandle, position: number): Ms {
 }
 
 /** Whether the model carried a command out. */
-export function wasApplied({ rows, stepStarts }: TrackHandle, position: number): boolean {
-  const kind = rows.kinds[stepStarts[position + 1] ?? -1];
+export function wasApplied({ rows, commandStarts }: TrackHandle, position: number): boolean {
+  const kind = rows.kinds[commandStarts[position + 1] ?? -1];
   return kind !== 'CommandNotApplicable' && kind !== 'CommandRejected';
 }
 
@@ -44,14 +44,14 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
     let isRepair = false;
     const faults: Fault[] = [];
     for (const fault of lasting) {
-      const [step, ...rest] = fault.missing;
-      if (step === undefined || !rules.covers(command, step, config)) {
+      const [next, ...rest] = fault.missing;
+      if (next === undefined || !rules.covers(command, next, config)) {
         faults.push(repairedOtherwise(track, fault, position) ?? fault);
         continue;
       }
-      isRepair ||= sameData(command, step);
+      isRepair ||= sameData(command, next);
       const missing = rest[0]?.type === 'advanceClock' ? rest.slice(1) : rest;
-      faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, step }] });
+      faults.push({ ...fault, missing, repairedBy: [...fault.repairedBy, { position, next }] });
     }
     const kind = isRepair ? null : rules.faultOf(command, config);
     if (kind !== null) {
@@ -74,16 +74,16 @@ function repairedOtherwise(track: TrackHandle, fault: Fault, position: number): 
   const { commands, config } = track;
   const does = (at: number, part: Command): boolean =>
     commands[at] !== undefined && rules.covers(commands[at], part, config) && wasApplied(track, at);
-  const steps = fault.missing
+  const following = fault.missing
     .filter(({ type }) => type !== 'advanceClock')
-    .map((step) => rules.partsOf(step, config));
-  if (steps.at(-1)?.some((part) => does(position, part)) !== true) return null;
+    .map((next) => rules.partsOf(next, config));
+  if (following.at(-1)?.some((part) => does(position, part)) !== true) return null;
   const repairedBy = [...fault.repairedBy];
-  for (const step of steps.flat()) {
+  for (const next of following.flat()) {
     let at = position;
-    while (at > fault.position && !does(at, step)) at -= 1;
+    while (at > fault.position && !does(at, next)) at -= 1;
     if (at === fault.position) return null;
-    repairedBy.push({ position: at, step });
+    repairedBy.push({ position: at, next });
   }
   return { ...fault, missing: [], repairedBy: repairedBy.sort((a, b) => a.position - b.position) };
 }

@@ -125,11 +125,11 @@ function rescheduled(
     lifted.add(fault);
     const own = placed.get(fault) ?? [
       entryAt(fault.position),
-      ...fault.repairedBy.map(({ position, step }) => {
+      ...fault.repairedBy.map(({ position, next }) => {
         const entry = entryAt(position);
-        return entry.command.type === step.type && !isFault(faults, position) && !isShared(position)
+        return entry.command.type === next.type && !isFault(faults, position) && !isShared(position)
           ? entry
-          : { ...entry, command: step };
+          : { ...entry, command: next };
       }),
     ];
     placed.set(fault, placedAnew(own, fault, one, originMs));
@@ -144,11 +144,11 @@ function rescheduled(
     own.length === 0 ? [] : repairedBy.map(({ position }) => position),
   );
   // A fault that stays keeps its repair, even where that was another fault or was shared with one.
-  for (const { position, step } of staying.flatMap(({ repairedBy }) => repairedBy)) {
+  for (const { position, next } of staying.flatMap(({ repairedBy }) => repairedBy)) {
     const entry = schedule[position];
     if (entry === undefined || entries.has(position)) continue;
     if (isFault(faults, position) || moved.includes(position))
-      added.push({ ...entry, command: step });
+      added.push({ ...entry, command: next });
     else entries.set(position, entry);
   }
   const kept = [...entries.values()].sort((one, other) => one.order - other.order);

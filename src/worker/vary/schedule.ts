@@ -1,7 +1,7 @@
 /** A run's commands at fixed times, so that some can be taken out or put in while the others keep their moments. */
 import type { Command } from '#core/command';
 import type { Ms } from '#core/ids';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import type { TrackHandle } from '#engine/track-handle';
 import { startMsOf } from './faults';
 
@@ -64,8 +64,8 @@ export function merged(
   }
   let nowMs = endMs;
   for (const { command, atMs } of waiting) {
-    for (; nowMs < atMs; nowMs = Math.min(atMs, nowMs + CLUSTER_STEP_MS_MAX))
-      commands.push({ type: 'advanceClock', ms: Math.min(atMs - nowMs, CLUSTER_STEP_MS_MAX) });
+    for (; nowMs < atMs; nowMs = Math.min(atMs, nowMs + CLUSTER_COMMAND_MS_MAX))
+      commands.push({ type: 'advanceClock', ms: Math.min(atMs - nowMs, CLUSTER_COMMAND_MS_MAX) });
     commands.push(command);
   }
   return commands;

@@ -75,7 +75,12 @@ export function narrationOf(
       ];
       const beats = stops.map(({ firstFrame, frame }, at): StepInfo => {
         const [name = '', ...texts] = words[at] ?? [];
-        const place = { firstFrame, frame, step: track.stepOf(frame), nowMs: timeOf(track, frame) };
+        const place = {
+          firstFrame,
+          frame,
+          commandNumber: track.commandNumberOf(frame),
+          nowMs: timeOf(track, frame),
+        };
         const text =
           paragraph(fitted(texts)) || paragraph(fitted([clusterStateAt(track, frame).text]));
         return { ...place, label: String(at), name, text };
@@ -98,8 +103,8 @@ export function narrationOf(
   };
 }
 
-function byCommand({ stepStarts }: TrackHandle, { from, to }: Stretch): readonly Stretch[] {
-  const starts = [from, ...stepStarts.filter((frame) => frame > from && frame < to)];
+function byCommand({ commandStarts }: TrackHandle, { from, to }: Stretch): readonly Stretch[] {
+  const starts = [from, ...commandStarts.filter((frame) => frame > from && frame < to)];
   return starts.map((first, at) => ({ from: first, to: starts[at + 1] ?? to }));
 }
 

@@ -7,7 +7,7 @@
  */
 import type { Command } from '#core/command';
 import { isOfRecords } from '#core/harms';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { RecordValue } from '#core/log';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { slice } from '#core/vector';
@@ -154,24 +154,34 @@ interface Compared {
   readonly varied: TrackHandle;
   readonly setting: string;
   /** The commands that end the lesson's steps, and the one at which the question was asked. */
-  readonly stops: readonly StepNumber[];
-  readonly asked: StepNumber;
+  readonly stops: readonly CommandNumber[];
+  readonly asked: CommandNumber;
   /** Whether the lesson has a prediction after that, which its later outcomes could answer. */
   readonly hasOpenQuestion: boolean;
 }
 
 function* gravestDifference({ original, varied, stops, asked }: Compared) {
   const [before, after] = [yield* writesIn(original), yield* writesIn(varied)];
-  const steps = [...new Set([asked, ...stops, original.commands.length])];
-  return steps
-    .flatMap((step) =>
+  const commandNumbers = [...new Set([asked, ...stops, original.commands.length])];
+  return commandNumbers
+    .flatMap((commandNumber) =>
       [...after].flatMap(([key, states]) => {
-        const was = before.get(key)?.findLast(({ frame }) => frame <= original.lastFrameOf(step));
-        const is = states.findLast(({ frame }) => frame <= varied.lastFrameOf(step));
+        const was = before
+          .get(key)
+          ?.findLast(({ frame }) => frame <= original.lastFrameOf(commandNumber));
+        const is = states.findLast(({ frame }) => frame <= varied.lastFrameOf(commandNumber));
         const gravity = was && is ? gravityOf(was, is) : 0;
         if (!was || !is || gravity === 0) return [];
-        const sent = varied.stepOf(is.sentAt);
-        return { step, was, is, states, gravity, sent, isSeen: gravity >= 1 && sent <= asked };
+        const sent = varied.commandNumberOf(is.sentAt);
+        return {
+          commandNumber,
+          was,
+          is,
+          states,
+          gravity,
+          sent,
+          isSeen: gravity >= 1 && sent <= asked,
+        };
       }),
     )
     .sort(
@@ -179,7 +189,7 @@ function* gravestDifference({ original, varied, stops, asked }: Compared) {
         Number(other.isSeen) - Number(one.isSeen) ||
         other.gravity - one.gravity ||
         Math.abs(one.sent - asked) - Math.abs(other.sent - asked) ||
-        one.step - other.step,
+        one.commandNumber - other.commandNumber,
     )
     .at(0);
 }
@@ -205,13 +215,19 @@ export function* comparing(compared: Compared): Work<Narrated> {
   const { original, varied, setting, stops, asked, found } = yield* settledDifference(compared);
   // If only milliseconds differ, the answer is that the writes survive all that the audience has seen.
   const isMinor = found !== undefined && found.gravity < 1;
-  const step = Math.max(isMinor ? asked : 0, found?.step ?? (asked || original.commands.length));
+  const commandNumber = Math.max(
+    isMinor ? asked : 0,
+    found?.commandNumber ?? (asked || original.commands.length),
+  );
   const lost = found && GRAVITY[found.is.status] === GRAVITY.lost ? found.is : undefined;
-  const later = [...stops, varied.commands.length].filter((stop) => stop > step);
-  const track = varied.upTo(lost ? stepWithFewestCopies(varied, lost, [step, ...later]) : step);
+  const later = [...stops, varied.commands.length].filter((stop) => stop > commandNumber);
+  const track = varied.upTo(
+    lost ? commandWithFewestCopies(varied, lost, [commandNumber, ...later]) : commandNumber,
+  );
   // The outcome needs a frame of its own.
   track.perform({ type: 'advanceClock', ms: 0 });
-  const after = stops.filter((stop) => stop < (found?.sent ?? step)).at(isMinor ? 0 : -1) ?? 0;
+  const after =
+    stops.filter((stop) => stop < (found?.sent ?? commandNumber)).at(isMinor ? 0 : -1) ?? 0;
   const start = track.lastFrameOf(after);
   const response = found?.states.find(({ status }) => status !== 'pending');
   const needed = response && response.frame < track.frameCount - 1 ? [response.frame] : [];
@@ -229,14 +245,14 @@ export function* comparing(compared: Compared): Work<Narrated> {
       const wasOffline =
         track.partitionNames.length === 0 &&
         track.end.view.partition.leader !== null &&
-        original.rows.leaders[original.lastFrameOf(step)] === null;
+        original.rows.leaders[original.lastFrameOf(commandNumber)] === null;
       const outcome = found ? t().changedWrite(clauseOf(found.is)) : t().sameWrites;
       const comparison = wasOffline
         ? [t().wasOffline]
         : found
           ? [t().originally(clauseOf(found.was))]
           : [state];
-      const tellsAhead = found !== undefined && !isMinor && found.step > asked;
+      const tellsAhead = found !== undefined && !isMinor && found.commandNumber > asked;
       const context = compared.hasOpenQuestion && tellsAhead ? [state] : comparison;
       const isRisky = !lost && (setting === 'acks=0' || setting === 'acks=1');
       const reasons = [
@@ -257,13 +273,16 @@ function copiesAt(track: TrackHandle, frame: FrameIndex, { values }: WriteState)
 }
 
 /** Of equals, the first. */
-function stepWithFewestCopies(
+function commandWithFewestCopies(
   track: TrackHandle,
   lost: WriteState,
-  steps: readonly StepNumber[],
-): StepNumber {
-  const copies = (step: StepNumber): number => copiesAt(track, track.lastFrameOf(step), lost);
-  return steps.reduce((best, step) => (copies(step) < copies(best) ? step : best));
+  commandNumbers: readonly CommandNumber[],
+): CommandNumber {
+  const copies = (commandNumber: CommandNumber): number =>
+    copiesAt(track, track.lastFrameOf(commandNumber), lost);
+  return commandNumbers.reduce((best, commandNumber) =>
+    copies(commandNumber) < copies(best) ? commandNumber : best,
+  );
 }
 
 /**

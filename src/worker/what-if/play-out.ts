@@ -6,7 +6,7 @@
  * partition where none is waiting, so that a stall shows as one record and not as a queue.
  */
 import type { Command } from '#core/command';
-import type { FrameIndex, Ms, StepNumber } from '#core/ids';
+import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import { last, slice } from '#core/vector';
 import { timeOf } from '#engine/frame-at-time';
 import { IMPORTANCE } from '#engine/importance';
@@ -83,11 +83,11 @@ export function* playOut(
     view.controller?.sessionTimeoutMs ?? 0,
   );
   const watchMs = Math.min(WATCH_MS.most, Math.max(WATCH_MS.least, timerMs + REACTION_MS));
-  const rounds: { readonly fromMs: Ms; readonly lastStep: StepNumber }[] = [];
+  const rounds: { readonly fromMs: Ms; readonly lastCommand: CommandNumber }[] = [];
   for (let passedMs = 0; passedMs < watchMs; passedMs += ROUND_MS) {
     if (!producer?.intervalMs) writeRound(track, client, nextValue);
     track.perform({ type: 'advanceClock', ms: ROUND_MS });
-    rounds.push({ fromMs: timeOf(track, before) + passedMs, lastStep: track.commands.length });
+    rounds.push({ fromMs: timeOf(track, before) + passedMs, lastCommand: track.commands.length });
     yield passedMs / watchMs;
   }
   const settledMs = Math.max(
@@ -98,7 +98,7 @@ export function* playOut(
     ...outcomesOf(track).map(({ toMs }) => toMs),
   );
   const end = rounds.find(({ fromMs }) => fromMs >= settledMs);
-  return end === undefined ? played : { ...played, track: track.upTo(end.lastStep) };
+  return end === undefined ? played : { ...played, track: track.upTo(end.lastCommand) };
 }
 
 function isAtRest(track: TrackHandle): boolean {

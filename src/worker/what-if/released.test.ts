@@ -18,8 +18,8 @@ test('the ids of release 11978bbb stand for the same commands', async () => {
     'shrink-recover-fence',
   ]) {
     const track = await replay(scenarioRun(defined(scenarios.find((each) => each.id === id))));
-    const commands = track.commands.map((_, step) => {
-      const { view } = track.upTo(step).end;
+    const commands = track.commands.map((_, commandNumber) => {
+      const { view } = track.upTo(commandNumber).end;
       return targetsIn(view).map((target) => {
         const offers = faultsFor(target, view, track.partitionNames.length > 0);
         return WHAT_IF_FAULTS.map((fault) => offers[fault] ?? []);

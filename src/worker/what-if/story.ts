@@ -24,7 +24,7 @@ export function storyOf(
 ): { readonly lines: readonly string[]; readonly reasons: readonly string[] } {
   const track = run.inPartition(outcome?.partition ?? 0);
   const fromMs = timeOf(run, before);
-  const fault = run.stepStarts
+  const fault = run.commandStarts
     .filter((frame) => frame > before && frame <= faultEnd)
     .map((frame): Step => ({ frame, role: 'change', text: headlineOf(run, run.frame(frame)) }));
   const since = changesIn(track, { fromMs, toMs: endMsOf(run) }, fromMs - 1).filter(

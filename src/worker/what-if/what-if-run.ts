@@ -9,7 +9,7 @@ import { momentsOf } from '../runs/chosen-steps';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';
 import type { RunContext } from '../runs/run-context';
-import { sharedSteps } from '../scenarios/lesson';
+import { sharedCommands } from '../scenarios/lesson';
 import { withProgress } from '../tasks/long-task';
 import { checkFrame } from '../validation/check-frame';
 import { Rejection } from '../validation/rejection';
@@ -28,12 +28,12 @@ export async function whatIfRun(
   asked: AskedWhatIf,
 ): Promise<OpenRun> {
   const fork = forkAt(origin.track, checkFrame(origin.track, asked.frame, 'frame'));
-  const copy = fork.track.upTo(fork.step);
+  const copy = fork.track.upTo(fork.commandNumber);
   const { setting } = asked;
   if (setting !== undefined && !otherSettingsOf(origin.track).includes(setting))
     throw notPossible();
   const lesson = scenarios.cached(origin.run.scenarioId);
-  const shared = sharedSteps(lesson, origin.track);
+  const shared = sharedCommands(lesson, origin.track);
   const script =
     origin.narration?.scriptFor(origin.track) ?? scriptOf(lesson, origin.track, shared);
   const narrated =
@@ -43,10 +43,11 @@ export async function whatIfRun(
             original: origin.track,
             varied: await replayWith(origin.run, origin.track, asked.setting),
             setting: asked.setting,
-            stops: script.stops.map(({ frame }) => origin.track.stepOf(frame)),
-            asked: fork.step,
+            stops: script.stops.map(({ frame }) => origin.track.commandNumberOf(frame)),
+            asked: fork.commandNumber,
             hasOpenQuestion:
-              lesson?.steps.slice(fork.step, shared).some(({ question }) => question) ?? false,
+              lesson?.steps.slice(fork.commandNumber, shared).some(({ question }) => question) ??
+              false,
           }),
           t().computing,
         )
@@ -102,7 +103,7 @@ async function withFault(
     moments: [
       { from: before + 1, to: faultEnd + 1 },
       ...momentsOf(track, {
-        after: track.stepOf(faultEnd),
+        after: track.commandNumberOf(faultEnd),
         most: MOMENTS_MAX,
         isRelevant: firstOfEach(),
       }),

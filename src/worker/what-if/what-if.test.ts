@@ -269,8 +269,8 @@ test('an outage that the talk has caused does not hide the one that was asked ab
 
 async function lessonAt(id: string, label: string) {
   const lesson = defined(scenarios.find((each) => each.id === id));
-  const step = lesson.steps.findIndex(({ beat }) => beat?.label === label) + 1;
-  return (await replay(scenarioRun(lesson))).upTo(step);
+  const commandNumber = lesson.steps.findIndex(({ beat }) => beat?.label === label) + 1;
+  return (await replay(scenarioRun(lesson))).upTo(commandNumber);
 }
 
 test.each(sampled([4, 3, 1], 3))(
@@ -311,15 +311,15 @@ describe('at every step of the course', () => {
     .filter(({ conclusion }) => conclusion !== undefined)
     .flatMap((lesson) =>
       lesson.steps.flatMap(({ beat }, at) =>
-        beat ? [{ lesson, id: lesson.id, step: at + 1 }] : [],
+        beat ? [{ lesson, id: lesson.id, commandNumber: at + 1 }] : [],
       ),
     )
     .map((each, index) => ({ ...each, index }));
 
   test.each(sampled(steps, 40))(
     'the answers agree with the run: $id, step $step',
-    async ({ lesson, step, index }) => {
-      const origin = (await replay(scenarioRun(lesson))).upTo(step);
+    async ({ lesson, commandNumber, index }) => {
+      const origin = (await replay(scenarioRun(lesson))).upTo(commandNumber);
       const { view } = origin.end;
       const faults = targetsIn(view).flatMap((target) => {
         const offers = faultsFor(target, view, origin.partitionNames.length > 0);
@@ -328,10 +328,10 @@ describe('at every step of the course', () => {
           return commands.length > 0 ? { asked: { fault, target }, commands } : [];
         });
       });
-      const without = finish(playOut(origin.upTo(step), []));
+      const without = finish(playOut(origin.upTo(commandNumber), []));
       const { open } = await lessonOpenAt(lesson.id, origin.frameCount - 1);
       for (const { asked, commands: fault } of faults.filter((_, at) => (at + index) % 7 === 0)) {
-        const played = finish(playOut(origin.upTo(step), fault));
+        const played = finish(playOut(origin.upTo(commandNumber), fault));
         const { track } = played;
         const { beats } = await open(asked);
         const captions = beats.map(({ text }) => text).join('\n');
@@ -340,7 +340,7 @@ describe('at every step of the course', () => {
         const frames = beats.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
         expect(
-          track.commands.filter((_, at) => at >= step && !wasApplied(track, at)),
+          track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),
           context,
         ).toEqual([]);
         expect(causes.join(), context).toContain(headlineOf(track, track.frame(played.before + 1)));

@@ -197,9 +197,9 @@ test('a run that is on screen continues from the file’s newer version', async 
   await browser.visit(async (tab, work) => {
     await tab.ask({ type: 'openRun', runId, frame: null });
     await browser.openIn(tab, work, newer.text);
-    await expect.poll(() => tab.notices).toMatchObject([{ run: { runId, steps: 7 } }]);
+    await expect.poll(() => tab.notices).toMatchObject([{ run: { runId, commandCount: 7 } }]);
     const { run } = await tab.ask({ type: 'undo' });
-    expect(run).toMatchObject({ runId, steps: 6, storage: { trouble: null } });
+    expect(run).toMatchObject({ runId, commandCount: 6, storage: { trouble: null } });
   });
 });
 

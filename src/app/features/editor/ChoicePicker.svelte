@@ -11,12 +11,12 @@
   /** Lets the author choose one more answer that a question could have. */
   interface Props {
     readonly editor: LessonEditor;
-    readonly step: number;
+    readonly commandNumber: number;
     readonly question: Question;
     /** Gets no answer if the author cancels. */
     readonly onclose: (answer?: ProbeValue) => void;
   }
-  const { editor, step, question, onclose }: Props = $props();
+  const { editor, commandNumber, question, onclose }: Props = $props();
   const { session } = getRunContext();
   const OFFERED_MAX = 30;
   let answers = $state.raw<readonly ProbeValue[] | null>(null);
@@ -27,7 +27,12 @@
 
   onMount(() => {
     void session.attempt(async () => {
-      const asked = { id: await editor.savedId(), step, about: question.about, most: OFFERED_MAX };
+      const asked = {
+        id: await editor.savedId(),
+        commandNumber,
+        about: question.about,
+        most: OFFERED_MAX,
+      };
       ({ answers } = await session.request({ type: 'lessonAnswers', ...asked }));
     });
   });

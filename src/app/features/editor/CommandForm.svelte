@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Command } from '#core/command';
-  import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+  import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
   import { isWait } from '#core/command';
   import { moveCommand, moveToTime, removeCommand } from '#lessons/edit';
   import { offeredCommand, offeredTypes } from '#models/index';
@@ -10,46 +10,54 @@
 
   interface Props {
     readonly editor: LessonEditor;
-    readonly step: number;
+    readonly commandNumber: number;
     readonly command: Command;
     readonly onedit: (make: () => Edit, control: string | null) => void;
     readonly onchange: () => void;
   }
-  const { editor, step, command, onedit, onchange }: Props = $props();
+  const { editor, commandNumber, command, onedit, onchange }: Props = $props();
   const { modelId, steps } = $derived(editor.lesson);
-  const endsMs = $derived(editor.review.steps.map(({ endMs }) => endMs));
+  const endsMs = $derived(editor.review.commands.map(({ endMs }) => endMs));
   const hasForm = $derived(
     offeredTypes(modelId).includes(command.type) && 'form' in offeredCommand(modelId, command.type),
   );
-  let seconds = $derived((endsMs[step] ?? 0) / 1_000);
+  let seconds = $derived((endsMs[commandNumber] ?? 0) / 1_000);
 
   function move(by: -1 | 1, control: string): void {
-    const to = step + by;
-    onedit(() => ({ lesson: moveCommand(editor.lesson, step, to), step: to }), control);
+    const to = commandNumber + by;
+    onedit(
+      () => ({ lesson: moveCommand(editor.lesson, commandNumber, to), commandNumber: to }),
+      control,
+    );
   }
 
   function submitTime(event: SubmitEvent): void {
     event.preventDefault();
     const atMs = Math.round(seconds * 1_000);
-    if (atMs === endsMs[step]) return;
-    onedit(() => moveToTime(editor.lesson, step, { atMs, endsMs }), 'time');
+    if (atMs === endsMs[commandNumber]) return;
+    onedit(() => moveToTime(editor.lesson, commandNumber, { atMs, endsMs }), 'time');
   }
 
   function remove(): void {
-    onedit(() => ({ lesson: removeCommand(editor.lesson, step), step }), null);
+    onedit(() => ({ lesson: removeCommand(editor.lesson, commandNumber), commandNumber }), null);
   }
 </script>
 
 <div class="form stack" {@attach revealItem}>
   <div class="inline">
     {#if hasForm}<button type="button" onclick={onchange}>{t().change}</button>{/if}
-    <button type="button" name="up" disabled={step === 1} onclick={move.bind(null, -1, 'up')}>
+    <button
+      type="button"
+      name="up"
+      disabled={commandNumber === 1}
+      onclick={move.bind(null, -1, 'up')}
+    >
       {t().moveUp}
     </button>
     <button
       type="button"
       name="down"
-      disabled={step === steps.length}
+      disabled={commandNumber === steps.length}
       onclick={move.bind(null, 1, 'down')}
     >
       {t().moveDown}
@@ -65,7 +73,7 @@
           name="time"
           required
           min="0"
-          max={((endsMs.at(-1) ?? 0) + CLUSTER_STEP_MS_MAX) / 1_000}
+          max={((endsMs.at(-1) ?? 0) + CLUSTER_COMMAND_MS_MAX) / 1_000}
           step="any"
           bind:value={seconds}
         />

@@ -19,11 +19,11 @@
   const { editor }: { editor: LessonEditor } = $props();
   const { session, commands, player } = getRunContext();
   const { lesson, review } = $derived(editor);
-  const current = $derived(session.moment?.frame.step ?? 0);
+  const current = $derived(session.moment?.frame.commandNumber ?? 0);
 
   /** The command that the dialog changes, or null for a new one, and the moment at which it runs. */
   let dialog = $state.raw<{
-    readonly changed: { readonly step: number; readonly command: Command } | null;
+    readonly changed: { readonly commandNumber: number; readonly command: Command } | null;
     readonly frame: number;
     readonly context: ComponentProps<typeof CommandDialog>['context'];
     readonly values: FieldValues;
@@ -33,9 +33,9 @@
   async function openDialog(changed: NonNullable<typeof dialog>['changed']): Promise<void> {
     player.stop();
     // The form offers what exists just before the command, such as the messages in flight.
-    if (changed !== null) await editor.show(changed.step - 1);
+    if (changed !== null) await editor.show(changed.commandNumber - 1);
     const frame = session.moment?.frame;
-    if (changed !== null) await editor.show(changed.step);
+    if (changed !== null) await editor.show(changed.commandNumber);
     if (frame === undefined) return;
     const context = {
       view: frame.view,
@@ -55,7 +55,10 @@
     void apply(async () => {
       if (changed === null) return await editor.withCommandAtPlayhead(command);
       const merged = mergeCommands(changed.command, command, values);
-      return { lesson: withCommand(editor.lesson, changed.step, merged), step: changed.step };
+      return {
+        lesson: withCommand(editor.lesson, changed.commandNumber, merged),
+        commandNumber: changed.commandNumber,
+      };
     }, null);
   }
 
@@ -71,27 +74,27 @@
 <p class="fine">{t().commandsHint}</p>
 <ol class="bare" bind:this={list} data-testid="editor-commands">
   {#each lesson.steps as { command, beat }, index (index)}
-    {@const step = index + 1}
+    {@const commandNumber = index + 1}
     <li class="entry">
       <button
         type="button"
         class="item"
-        aria-current={step === current ? 'step' : undefined}
-        onclick={() => editor.show(step)}
+        aria-current={commandNumber === current ? 'step' : undefined}
+        onclick={() => editor.show(commandNumber)}
       >
-        <span class="time fine">{roundedDuration(review.steps[index]?.endMs ?? 0)}</span>
+        <span class="time fine">{roundedDuration(review.commands[index]?.endMs ?? 0)}</span>
         <span>
           {commandSentence(command)}
           {#if beat !== undefined}<small>{t().endsStep(beat.name ?? beat.label)}</small>{/if}
         </span>
       </button>
-      {#if step === current}
+      {#if commandNumber === current}
         <CommandForm
           {editor}
-          {step}
+          {commandNumber}
           {command}
           onedit={apply}
-          onchange={() => openDialog({ step, command })}
+          onchange={() => openDialog({ commandNumber, command })}
         />
       {/if}
     </li>

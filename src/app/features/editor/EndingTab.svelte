@@ -19,14 +19,16 @@
     review.problems.filter(({ kind }) => kind === 'goal' || kind === 'challenge'),
   );
   const steps = $derived(
-    lessonStepsOf(lesson).map(({ step, beat: { label, name = label } }) => ({
-      step,
+    lessonStepsOf(lesson).map(({ commandNumber, beat: { label, name = label } }) => ({
+      commandNumber,
       label,
-      name: t().stepOption(name, roundedDuration(review.steps[step]?.endMs ?? 0)),
+      name: t().stepOption(name, roundedDuration(review.commands[commandNumber]?.endMs ?? 0)),
     })),
   );
   const start = $derived(steps.findLast(({ label }) => label === (challenge?.from ?? label)));
-  const shownStep = $derived(steps.find(({ step }) => step === editor.currentStep)?.step ?? -1);
+  const shownCommand = $derived(
+    steps.find(({ commandNumber }) => commandNumber === editor.currentCommand)?.commandNumber ?? -1,
+  );
   let from = $state<string | null>(null);
   let rejection = $state.raw<{ frame: number; from: string | null; reason: string } | null>(null);
   let goal = $state<HTMLElement>();
@@ -111,9 +113,13 @@
   </label>
   <label class="field">
     {t().stateLabel}
-    <select bind:value={() => shownStep, (step: number) => void editor.show(step)}>
+    <select
+      bind:value={() => shownCommand, (commandNumber: number) => void editor.show(commandNumber)}
+    >
       <option value={-1} disabled>{t().atPlayhead}</option>
-      {#each steps as { label, name, step } (label)}<option value={step}>{name}</option>{/each}
+      {#each steps as { label, name, commandNumber } (label)}<option value={commandNumber}>
+          {name}
+        </option>{/each}
     </select>
   </label>
 </div>

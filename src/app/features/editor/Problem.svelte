@@ -1,7 +1,7 @@
 <script lang="ts">
   import { discardUnplaced, place, splitAt, withQuestion, without } from '#lessons/edit';
   import type { LessonProblem } from '#lessons/problems';
-  import { stepOfLabel } from '#lessons/check';
+  import { commandNumberOfLabel } from '#lessons/check';
   import type { Scenario } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
   import type { Edit, LessonEditor } from './editor.svelte';
@@ -17,7 +17,7 @@
   const hasAnswer = $derived(
     question !== undefined &&
       (!('sentAt' in question.about) ||
-        stepOfLabel(editor.lesson)(question.about.sentAt) !== undefined),
+        commandNumberOfLabel(editor.lesson)(question.about.sentAt) !== undefined),
   );
 
   async function addRightChoice(lesson: Scenario): Promise<Edit> {
@@ -31,9 +31,9 @@
   async function placeAtPlayhead(lesson: Scenario): Promise<Edit> {
     const { cut } = await editor.cutAtPlayhead();
     const split = splitAt(editor.lesson, cut);
-    const target = split.steps[cut.step - 1];
+    const target = split.steps[cut.commandNumber - 1];
     if (target !== undefined && target.beat === undefined && target.question === undefined) {
-      return { lesson: place(split, index, cut.step), step: cut.step };
+      return { lesson: place(split, index, cut.commandNumber), commandNumber: cut.commandNumber };
     }
     notify(t().momentIsTaken);
     return { lesson };

@@ -7,15 +7,21 @@
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
 
-  const { editor, step, question }: { editor: LessonEditor; step: number; question: Question } =
-    $props();
-  const graded = $derived(editor.review.steps[step]);
+  const {
+    editor,
+    commandNumber,
+    question,
+  }: { editor: LessonEditor; commandNumber: number; question: Question } = $props();
+  const graded = $derived(editor.review.commands[commandNumber]);
   const CHOICES_MIN = 2;
   let isAdding = $state(false);
   let addButton = $state<HTMLElement>();
 
   function type(field: string, changes: Partial<Question>): void {
-    editor.type(`${step} ${field}`, withQuestion(editor.lesson, step, { ...question, ...changes }));
+    editor.type(
+      `${commandNumber} ${field}`,
+      withQuestion(editor.lesson, commandNumber, { ...question, ...changes }),
+    );
   }
 
   /** The typed sentence replaces an `ifOnly`, whose whole sentence can be longer than the limit. */
@@ -29,7 +35,7 @@
   }
 
   function replace(next: Question | null): void {
-    void editor.edit((lesson) => ({ lesson: withQuestion(lesson, step, next) }));
+    void editor.edit((lesson) => ({ lesson: withQuestion(lesson, commandNumber, next) }));
   }
 
   function add(answer?: ProbeValue): void {
@@ -83,7 +89,7 @@
       </li>
     {/each}
   </ul>
-  {#if isAdding}<ChoicePicker {editor} {step} {question} onclose={add} />{/if}
+  {#if isAdding}<ChoicePicker {editor} {commandNumber} {question} onclose={add} />{/if}
   <div class="inline">
     {#if question.choices.length < CHOICES_MAX}
       <button

@@ -13,24 +13,24 @@
 
   interface Props {
     readonly editor: LessonEditor;
-    readonly step: number;
+    readonly commandNumber: number;
     readonly beat: LessonStep | undefined;
     readonly question: Question | undefined;
     readonly problems: readonly LessonProblem[];
   }
-  const { editor, step, beat, question, problems }: Props = $props();
+  const { editor, commandNumber, beat, question, problems }: Props = $props();
   let isPickingTopic = $state(false);
 
   function type(field: 'name' | 'text', value: string): void {
     if (beat === undefined) return;
     const typed =
       field === 'name' && value === '' ? without(beat, field) : { ...beat, [field]: value };
-    editor.type(`${beat.label} ${field}`, withBeat(editor.lesson, step, typed));
+    editor.type(`${beat.label} ${field}`, withBeat(editor.lesson, commandNumber, typed));
   }
 
   function withoutStep(lesson: Scenario): Scenario {
-    const unmarked = unmark(lesson, step);
-    return step === lesson.steps.length ? editor.ended(unmarked) : unmarked;
+    const unmarked = unmark(lesson, commandNumber);
+    return commandNumber === lesson.steps.length ? editor.ended(unmarked) : unmarked;
   }
 </script>
 
@@ -54,14 +54,14 @@
         bind:value={() => beat.name ?? '', type.bind(null, 'name')}
       />
     </label>
-    <SubjectForm {editor} {step} subject={beat.subject} />
+    <SubjectForm {editor} {commandNumber} subject={beat.subject} />
   {/if}
   {#if question !== undefined}
-    <QuestionForm {editor} {step} {question} />
+    <QuestionForm {editor} {commandNumber} {question} />
   {:else if isPickingTopic}
-    <TopicPicker {editor} {step} onclose={() => (isPickingTopic = false)} />
+    <TopicPicker {editor} {commandNumber} onclose={() => (isPickingTopic = false)} />
   {/if}
-  {#if step > 0}
+  {#if commandNumber > 0}
     <div class="inline">
       {#if question === undefined && !isPickingTopic}
         <button type="button" onclick={() => (isPickingTopic = true)}>{t().addPrediction}</button>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { roundedDuration } from '#i18n/words';
-  import { stepOfLabel } from '#lessons/check';
+  import { commandNumberOfLabel } from '#lessons/check';
   import { beatAt, freeLabel, splitAt, withBeat } from '#lessons/edit';
   import type { LessonProblem } from '#lessons/problems';
   import type { LessonEditor } from './editor.svelte';
@@ -15,31 +15,34 @@
   const { editor }: { editor: LessonEditor } = $props();
   const { lesson, review } = $derived(editor);
   const rows = $derived([
-    { step: 0, beat: lesson.start, question: undefined },
+    { commandNumber: 0, beat: lesson.start, question: undefined },
     ...lesson.steps.flatMap(({ beat, question }, index) =>
-      beat === undefined && question === undefined ? [] : { step: index + 1, beat, question },
+      beat === undefined && question === undefined
+        ? []
+        : { commandNumber: index + 1, beat, question },
     ),
   ]);
-  const stepOf = $derived(stepOfLabel(lesson));
+  const commandNumberOf = $derived(commandNumberOfLabel(lesson));
   let list = $state<HTMLElement>();
 
   /** The problems that belong to a step, or (undefined) to none. Saving corrects the declared invariants. */
-  function problemsAt(step: number | undefined): readonly LessonProblem[] {
+  function problemsAt(commandNumber: number | undefined): readonly LessonProblem[] {
     return review.problems.filter(({ kind, index }) => {
-      if (kind === 'question') return step === index + 1;
-      if (kind === 'check') return step === stepOf(lesson.checks[index]?.after ?? '');
-      return kind !== 'invariant' && step === undefined;
+      if (kind === 'question') return commandNumber === index + 1;
+      if (kind === 'check')
+        return commandNumber === commandNumberOf(lesson.checks[index]?.after ?? '');
+      return kind !== 'invariant' && commandNumber === undefined;
     });
   }
 
   async function mark(): Promise<void> {
     await editor.edit(async () => {
       const { cut, sentence, name } = await editor.cutAtPlayhead();
-      const { step } = cut;
+      const { commandNumber } = cut;
       const split = splitAt(editor.lesson, cut);
-      if (beatAt(split, step) !== undefined) return { lesson: split, step };
+      if (beatAt(split, commandNumber) !== undefined) return { lesson: split, commandNumber };
       const beat = { label: freeLabel(split), name, text: sentence };
-      return { lesson: withBeat(split, step, beat), step };
+      return { lesson: withBeat(split, commandNumber, beat), commandNumber };
     });
     await tick();
     const caption = list?.querySelector('textarea');
@@ -50,17 +53,17 @@
 
 {#each problemsAt(undefined) as problem, index (index)}<Problem {editor} {problem} />{/each}
 <ol class="bare" bind:this={list} data-testid="editor-steps">
-  {#each rows as { step, beat, question } (beat?.label ?? step)}
-    {@const problems = problemsAt(step)}
-    {@const isCurrent = step === editor.currentStep}
+  {#each rows as { commandNumber, beat, question } (beat?.label ?? commandNumber)}
+    {@const problems = problemsAt(commandNumber)}
+    {@const isCurrent = commandNumber === editor.currentCommand}
     <li class="entry">
       <button
         type="button"
         class="item"
         aria-current={isCurrent ? 'step' : undefined}
-        onclick={() => editor.show(step)}
+        onclick={() => editor.show(commandNumber)}
       >
-        <span class="time fine">{roundedDuration(review.steps[step]?.endMs ?? 0)}</span>
+        <span class="time fine">{roundedDuration(review.commands[commandNumber]?.endMs ?? 0)}</span>
         <span class="name">{beat?.name ?? beat?.label ?? t().unnamedStep}</span>
         {#if problems.length > 0}
           <span class="badge error">{t().problemTag}</span>
@@ -68,7 +71,7 @@
           <span class="badge">{t().predictionTag}</span>
         {/if}
       </button>
-      {#if isCurrent}<StepForm {editor} {step} {beat} {question} {problems} />{/if}
+      {#if isCurrent}<StepForm {editor} {commandNumber} {beat} {question} {problems} />{/if}
     </li>
   {/each}
 </ol>

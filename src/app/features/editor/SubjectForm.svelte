@@ -10,11 +10,11 @@
 
   interface Props {
     readonly editor: LessonEditor;
-    readonly step: number;
+    readonly commandNumber: number;
     readonly subject: NamedSubject | undefined;
   }
   /** What the picture of a step is about. */
-  const { editor, step, subject }: Props = $props();
+  const { editor, commandNumber, subject }: Props = $props();
   const { topics = [], brokers = [], metrics = [] } = $derived(subject ?? {});
   const model = $derived(modelOf(editor.lesson.modelId));
 
@@ -50,7 +50,10 @@
 
   function change(part: NamedSubject): void {
     const changed = { ...subject, ...part };
-    editor.type(`${step} ${JSON.stringify(changed)}`, withSubject(editor.lesson, step, changed));
+    editor.type(
+      `${commandNumber} ${JSON.stringify(changed)}`,
+      withSubject(editor.lesson, commandNumber, changed),
+    );
   }
 
   function chooseMetric(slot: number, name: string): void {

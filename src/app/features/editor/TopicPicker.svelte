@@ -9,15 +9,18 @@
   import { topicsOf } from './topics';
 
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */
-  const { editor, step, onclose }: { editor: LessonEditor; step: number; onclose: () => void } =
-    $props();
+  const {
+    editor,
+    commandNumber,
+    onclose,
+  }: { editor: LessonEditor; commandNumber: number; onclose: () => void } = $props();
   const { session } = getRunContext();
   let awaited = $state.raw<AwaitedRecord | null>(null);
   const topics = $derived(topicsOf(editor.lesson, awaited, session.run?.partitions));
   let chosen = $state(untrack(() => topics[0]?.name));
 
   onMount(() => {
-    void editor.awaited(step).then((record) => (awaited = record));
+    void editor.awaited(commandNumber).then((record) => (awaited = record));
   });
 
   async function add(): Promise<void> {
@@ -26,8 +29,8 @@
     const { ask, about } = topic;
     onclose();
     await editor.edit(async () => {
-      const choices = (await editor.answers(step, about)).map((answer) => ({ answer }));
-      return { lesson: withQuestion(editor.lesson, step, { ask, about, choices }) };
+      const choices = (await editor.answers(commandNumber, about)).map((answer) => ({ answer }));
+      return { lesson: withQuestion(editor.lesson, commandNumber, { ask, about, choices }) };
     });
     await tick();
     document.getElementById('question-input')?.focus();

@@ -1,5 +1,5 @@
 import type { Command } from '#core/command';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import { insertCommand, type Cut } from '#lessons/edit';
 import { endAtLastStep, playsPastLastStep } from '#lessons/ending';
@@ -14,10 +14,10 @@ import { editor as t } from './messages/editor';
 
 const UNDO_MAX = 200;
 
-/** A changed lesson, and the step to show once its run has been recomputed. */
+/** A changed lesson, and the command to show once its run has been recomputed. */
 export interface Edit {
   readonly lesson: Scenario;
-  readonly step?: StepNumber;
+  readonly commandNumber?: CommandNumber;
 }
 
 /** The editor that was open last. It keeps its undo history while the user presents the lesson or visits the library. */
@@ -49,9 +49,9 @@ export class LessonEditor {
   readonly status = $derived.by(() =>
     this.pending > 0 ? 'saving' : this.saved.isStored ? 'saved' : 'notStored',
   );
-  /** The step that ends at the playhead; -1 in the middle of a step. */
-  readonly currentStep: StepNumber = $derived.by(() =>
-    this.review.steps.findIndex(({ frame }) => frame === this.context.session.index),
+  /** The command that ends at the playhead; -1 in the middle of a command. */
+  readonly currentCommand: CommandNumber = $derived.by(() =>
+    this.review.commands.findIndex(({ frame }) => frame === this.context.session.index),
   );
 
   private constructor(
@@ -85,7 +85,7 @@ export class LessonEditor {
 
   /**
    * Any other change. `make` runs once the earlier changes are saved, so that it sees their review. A change that is
-   * requested while another is being computed is dropped, because its step number may mean another command by then.
+   * requested while another is being computed is dropped, because its command number may mean another command by then.
    */
   async edit(make: (lesson: Scenario) => Edit | Promise<Edit>): Promise<void> {
     if (this.isRecomputing) return;
@@ -93,9 +93,9 @@ export class LessonEditor {
     this.context.player.stop();
     await this.queue;
     await this.context.session.attempt(async () => {
-      const { lesson, step } = await make(this.lesson);
+      const { lesson, commandNumber } = await make(this.lesson);
       if (lesson !== this.lesson) this.change(lesson, null);
-      await this.save(step);
+      await this.save(commandNumber);
     });
     this.isRecomputing = false;
   }
@@ -150,7 +150,10 @@ export class LessonEditor {
   /** The lesson with one more command at the playhead. */
   async withCommandAtPlayhead(command: Command): Promise<Edit> {
     const { cut } = await this.cutAtPlayhead();
-    return { lesson: insertCommand(this.lesson, cut, command), step: cut.step + 1 };
+    return {
+      lesson: insertCommand(this.lesson, cut, command),
+      commandNumber: cut.commandNumber + 1,
+    };
   }
 
   readonly undo = async (): Promise<void> => {
@@ -171,10 +174,10 @@ export class LessonEditor {
     this.restore(next);
   };
 
-  /** Moves the playhead to the end of a step. */
-  async show(step: StepNumber): Promise<void> {
+  /** Moves the playhead to the end of a command. */
+  async show(commandNumber: CommandNumber): Promise<void> {
     this.context.player.stop();
-    await this.save(step);
+    await this.save(commandNumber);
   }
 
   /** Where a step that is marked at the playhead would end, and what has happened since the step before. */
@@ -189,19 +192,20 @@ export class LessonEditor {
     return await session.request({ type: 'lessonCut', frame, from });
   }
 
-  /** The right answer to a question before a step, then plausible wrong ones. */
-  async answers(step: StepNumber, about: Probe): Promise<readonly ProbeValue[]> {
+  /** The right answer to a question before a command, then plausible wrong ones. */
+  async answers(commandNumber: CommandNumber, about: Probe): Promise<readonly ProbeValue[]> {
     const { id } = this.saved.lesson;
-    return (await this.context.session.request({ type: 'lessonAnswers', id, step, about })).answers;
+    return (await this.context.session.request({ type: 'lessonAnswers', id, commandNumber, about }))
+      .answers;
   }
 
-  /** The write whose response a question before a step can ask about; null if there is none. */
-  async awaited(step: StepNumber): Promise<AwaitedRecord | null> {
+  /** The write whose response a question before a command can ask about; null if there is none. */
+  async awaited(commandNumber: CommandNumber): Promise<AwaitedRecord | null> {
     const { session } = this.context;
     const id = await this.savedId();
     let found: AwaitedRecord | null = null;
     await session.attempt(async () => {
-      found = (await session.request({ type: 'lessonAwaited', id, step })).record;
+      found = (await session.request({ type: 'lessonAwaited', id, commandNumber })).record;
     });
     return found;
   }
@@ -221,20 +225,20 @@ export class LessonEditor {
     this.lesson = lesson;
   }
 
-  /** Shows the first step that the undo or redo changes, so that the user sees its effect. */
+  /** Shows the first command that the undo or redo changes, so that the user sees its effect. */
   private restore(lesson: Scenario): void {
     const old = this.lesson;
     this.restores += 1;
-    const changed = lesson.steps.findIndex((step, index) => step !== old.steps[index]) + 1;
+    const changed = lesson.steps.findIndex((entry, index) => entry !== old.steps[index]) + 1;
     this.typedField = null;
     this.lesson = lesson;
     this.context.player.stop();
     void this.save(changed > 0 || lesson.start !== old.start ? changed : undefined);
   }
 
-  private async save(step?: StepNumber): Promise<void> {
+  private async save(commandNumber?: CommandNumber): Promise<void> {
     await this.enqueue(async () => {
-      if (await this.store()) await this.showRun(step);
+      if (await this.store()) await this.showRun(commandNumber);
     });
   }
 
@@ -269,13 +273,17 @@ export class LessonEditor {
   }
 
   /** Opens the lesson's run if its commands have changed, unless the user has left the lesson `shownId`. */
-  private async showRun(step?: StepNumber, shownId = this.saved.lesson.id): Promise<void> {
+  private async showRun(
+    commandNumber?: CommandNumber,
+    shownId = this.saved.lesson.id,
+  ): Promise<void> {
     const { session } = this.context;
     const { lesson, runId, review } = this.saved;
     if (session.run?.isOwn !== false || session.run.scenarioId !== shownId) return;
-    if (session.run.tryIt && lesson.tryIt && step === undefined) return this.showTryIt();
-    const last = review.steps.at(-1)?.frame ?? 0;
-    const frame = step === undefined ? undefined : (review.steps[step]?.frame ?? last);
+    if (session.run.tryIt && lesson.tryIt && commandNumber === undefined) return this.showTryIt();
+    const last = review.commands.at(-1)?.frame ?? 0;
+    const frame =
+      commandNumber === undefined ? undefined : (review.commands[commandNumber]?.frame ?? last);
     if (session.run.runId !== runId) {
       const at = frame ?? Math.min(session.index, last);
       await session.open({ type: 'openScenario', scenarioId: lesson.id, at });

@@ -12,7 +12,9 @@
     readonly isBeforeStep?: boolean;
   }
   const { run, question, answer, isBeforeStep = false }: Props = $props();
-  const caption = $derived(run.beats.find(({ step }) => step === question.step)?.text ?? '');
+  const caption = $derived(
+    run.beats.find(({ commandNumber }) => commandNumber === question.commandNumber)?.text ?? '',
+  );
   const { isRight, headline, correction, reason } = $derived(
     verdictText(question, answer, isBeforeStep ? '' : caption),
   );

@@ -7,7 +7,7 @@ import type { Selection } from '#core/model';
 import { defined } from '#core/testing/defined';
 import type { TrackHandle } from '#engine/track-handle';
 import { nonStandardWording } from '#i18n/testing/dialect';
-import { stepOfLabel } from '#lessons/check';
+import { commandNumberOfLabel } from '#lessons/check';
 import { sampled } from '#testing/sweep';
 import { challengeVerdict } from '#worker/messages/challenge-verdict';
 import type { Obstacle } from '#worker/protocol/index';
@@ -112,7 +112,7 @@ describe.each(COURSE)('the challenge of %s', (id) => {
   /** Each lesson samples other actions. */
   const offset = COURSE.indexOf(id);
   const { track: start, perform } = openFingerprinted(lesson);
-  const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
+  const steps = from === undefined ? undefined : commandNumberOfLabel(lesson)(from);
   for (const { command } of lesson.steps.slice(0, steps)) start.perform(command);
   /** Advice that has ended, by the fingerprint of the attempt before the clock ran. Many actions commute. */
   const ended = new Map<string, Verdicts>();

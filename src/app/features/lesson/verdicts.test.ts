@@ -8,7 +8,7 @@ import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { choose, ENGLISH } from '#i18n/messages';
-import { stepOfLabel } from '#lessons/check';
+import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { kafka } from '#models/kafka/model';
 import { sampled } from '#testing/sweep';
@@ -32,7 +32,7 @@ function startOf(lesson: Scenario): TrackHandle {
   if (known !== undefined) return known;
   const { from } = defined(lesson.conclusion?.challenge);
   const track = openTrackOf(kafka, lesson.config);
-  const steps = from === undefined ? undefined : stepOfLabel(lesson)(from);
+  const steps = from === undefined ? undefined : commandNumberOfLabel(lesson)(from);
   for (const { command } of lesson.steps.slice(0, steps)) track.perform(command);
   starts.set(lesson.id, track);
   return track;

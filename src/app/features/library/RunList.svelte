@@ -23,14 +23,14 @@
           type="button"
           class="item"
           aria-current={session.run?.runId === own.runId ? 'true' : undefined}
-          title={own.problem ?? t().commandCount(own.steps)}
+          title={own.problem ?? t().commandCount(own.commandCount)}
           onclick={() => {
             actions.openRun(own.runId);
           }}
         >
           {#if own.problem !== null}<b class="error" aria-hidden="true">!</b>{/if}
           {own.title}
-          {#if isAlone}<small>{t().commandCount(own.steps)}</small>{/if}
+          {#if isAlone}<small>{t().commandCount(own.commandCount)}</small>{/if}
         </button>
         <button
           type="button"

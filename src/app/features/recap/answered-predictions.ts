@@ -20,8 +20,8 @@ export function answeredPredictions(
   answers: FirstAnswers,
 ): readonly AnsweredPrediction[] {
   return lessons.flatMap((lesson) =>
-    (lesson.recap?.questions ?? []).flatMap(({ step, ask, about, choices }) => {
-      const first = answers.of(lesson.id, step);
+    (lesson.recap?.questions ?? []).flatMap(({ commandNumber, ask, about, choices }) => {
+      const first = answers.of(lesson.id, commandNumber);
       if (first === null) return [];
       const [given, right] = [first.given, first.right].map((value) =>
         choices.find(({ answer }) => JSON.stringify(answer) === value),

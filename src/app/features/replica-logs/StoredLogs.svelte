@@ -33,7 +33,9 @@
     if (logs.kind !== 'stored')
       return logs.kind === 'nothing' ? t().nothingStored : t().storageUnavailable;
     return paragraph([
-      logs.step === 0 ? t().storedEmpty : t().storedUpTo(number(logs.step), logs.frame),
+      logs.commandNumber === 0
+        ? t().storedEmpty
+        : t().storedUpTo(number(logs.commandNumber), logs.frame),
       ...(logs.undone > 0 ? [t().includesUndone(logs.undone)] : []),
       ...(logs.isBehind ? [t().restNotStored] : []),
       ...(run.role === 'reader' ? [t().storedByOtherTab] : []),
@@ -42,7 +44,8 @@
 
   function comparisonText(result: LogComparison): string {
     if ('sentence' in result) return result.sentence;
-    if (result.kind === 'equal') return t().equal(number(result.step), result.logs, result.records);
+    if (result.kind === 'equal')
+      return t().equal(number(result.commandNumber), result.logs, result.records);
     return result.kind === 'nothing' ? t().nothingCompared : t().otherCommands;
   }
 

@@ -75,7 +75,7 @@
     <span role="status">{said}</span>
   </p>
   <div class="flow" data-testid="lines" aria-busy={!isWhole}>
-    {#each parts as { name, step, lines, text }, at (`${step} ${lines[0]?.index ?? at}`)}
+    {#each parts as { name, commandNumber, lines, text }, at (`${commandNumber} ${lines[0]?.index ?? at}`)}
       {#if name !== null}<h2 lang={foreign(run.language)}>{name}</h2>{/if}
       <ol class="bare">
         {#each lines as { index, nowMs, sentence } (index)}

@@ -91,7 +91,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
   const why = { rule: 'test', compared: [] };
   return {
     index: 1,
-    step: 1,
+    commandNumber: 1,
     event: { ...event, why },
     sentence: 'Something happens.',
     summary: null,

@@ -100,7 +100,7 @@
         {#if narrates}<p class="narration">{explanation}</p>{/if}
       </div>
     {/each}
-    {#each asks ? run.questions : [] as question (question.step)}
+    {#each asks ? run.questions : [] as question (question.commandNumber)}
       <div class="ruler" aria-hidden="true"><Question {run} {question} hasStage /></div>
       {#each question.choices as { answer }, choice (choice)}
         <div class="ruler" aria-hidden="true"><GuessVerdict {run} {question} {answer} /></div>

@@ -157,7 +157,10 @@ export class Embedding {
     if (latest === null || latest === this.reportedGuess) return;
     this.reportedGuess = latest;
     const { question, choice, attempts } = latest;
-    const about = { task: this.context.session.run?.scenarioId ?? '', part: String(question.step) };
+    const about = {
+      task: this.context.session.run?.scenarioId ?? '',
+      part: String(question.commandNumber),
+    };
     this.host.tell({ type: 'answer', ...about, answer: String(choice), brokers: [] });
     this.host.tell({
       type: 'verdict',

@@ -172,7 +172,7 @@ test('each answer to a question is reported once, with its verdict', async () =>
   const { embedding, heard } = embedded('&questions=1', '#/kafka/slow-follower', { scenarios });
   const { session, predictions } = embedding.context;
   await embedding.start();
-  const { askedAt, right, step, choices } = defined(session.run?.questions[0]);
+  const { askedAt, right, commandNumber, choices } = defined(session.run?.questions[0]);
   await session.seek(askedAt);
   const wrong = right === 0 ? 1 : 0;
   for (const choice of [wrong, right]) {
@@ -180,7 +180,7 @@ test('each answer to a question is reported once, with its verdict', async () =>
     embedding.reportAnswer();
     embedding.reportAnswer();
   }
-  const about = { task: 'slow-follower', part: String(step) };
+  const about = { task: 'slow-follower', part: String(commandNumber) };
   expect(heard.filter(({ type }) => type === 'answer' || type === 'verdict')).toMatchObject([
     { type: 'answer', ...about, answer: String(wrong) },
     { type: 'verdict', ...about, solved: false, attempts: 1 },

@@ -8,7 +8,7 @@ import type {
   RecordsAppended,
   SimulationEvent,
 } from '#core/event';
-import type { BrokerId, StepNumber } from '#core/ids';
+import type { BrokerId, CommandNumber } from '#core/ids';
 import { batchIndexAbove } from '#core/log';
 import { at } from '#core/vector';
 import { brokerOf, type ClusterView } from '#core/view';
@@ -100,7 +100,7 @@ function isrCount({ why }: SimulationEvent): Record<'size' | 'least', number | s
 }
 
 /** A request that will never get a response. */
-export function abandonedSentence(event: { request: StepNumber }, before: ClusterView): string {
+export function abandonedSentence(event: { request: CommandNumber }, before: ClusterView): string {
   const { request } = event;
   const waiter = before.waiters.find((waiting) => waiting.request === request);
   const broker = waiter?.broker ?? before.partition.leader;
@@ -111,7 +111,7 @@ export function abandonedSentence(event: { request: StepNumber }, before: Cluste
 /** The request, with its values as the leader's log has them; without them when the batch is not there any more. */
 export function pendingRequest(
   before: ClusterView,
-  pending: { broker: BrokerId | null; request: StepNumber },
+  pending: { broker: BrokerId | null; request: CommandNumber },
 ): string {
   const target = before.waiters.find((waiter) => waiter.request === pending.request)?.target;
   const log = brokerOf(before, pending.broker)?.log;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { ClientConfig } from '#core/clients-view';
-import { CLUSTER_STEP_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '#core/limits';
 import { milliseconds, quoted, series } from '#i18n/words';
 import { recordValue, whole } from '#input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
@@ -101,7 +101,7 @@ export const APPLICATION_COMMANDS = [
     schema: v.strictObject({
       type: v.literal('poll'),
       client: clientName,
-      quietMs: v.exactOptional(whole(1, CLUSTER_STEP_MS_MAX)),
+      quietMs: v.exactOptional(whole(1, CLUSTER_COMMAND_MS_MAX)),
     }),
     name: () => t().pollName,
     describe: ({ client, quietMs = POLL_QUIET_MS }) => t().poll(client, milliseconds(quietMs)),

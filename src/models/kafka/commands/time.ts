@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CLUSTER_STEP_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX, RUN_LIMIT_MS, TIMER_NAME_MAX } from '#core/limits';
 import { milliseconds, nodeNamed } from '#i18n/words';
 import * as common from '../../common/commands';
 import { brokerId, duration, nodeId, signed, text, whole } from '#input/schemas';
@@ -44,7 +44,7 @@ export type RunCondition = v.InferOutput<typeof runCondition>;
 export const TIME_COMMANDS = [
   defineCommand({
     ...common.advanceClock,
-    form: () => common.durationInput({ max: CLUSTER_STEP_MS_MAX }),
+    form: () => common.durationInput({ max: CLUSTER_COMMAND_MS_MAX }),
   }),
 
   defineCommand({
@@ -52,7 +52,7 @@ export const TIME_COMMANDS = [
     schema: v.strictObject({
       type: v.literal('runUntil'),
       until: runCondition,
-      limitMs: whole(1, CLUSTER_STEP_MS_MAX),
+      limitMs: whole(1, CLUSTER_COMMAND_MS_MAX),
       ...partitionEntries,
     }),
     name: () => t().runUntilName,

@@ -1,6 +1,6 @@
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { nodeNamed } from '#i18n/words';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import type { Message } from '../protocol';
@@ -15,7 +15,7 @@ import { messagesIn } from '../in-flight';
 import { partitionOf } from '../topics/scope';
 
 /** What a request still waits for. Null when it is over: then the frame of its end answers. */
-export function explainRequest(state: KafkaState, request: StepNumber): Explanation | null {
+export function explainRequest(state: KafkaState, request: CommandNumber): Explanation | null {
   for (const replica of replicasOf(state)) {
     const waiter = findWaiting(replica.leading?.waiters, request);
     if (waiter !== undefined) return explainWaiter(state, replica, waiter);

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { scriptedTrack, type ScriptedFrame } from '#engine/testing/scripted';
 import type { EventData } from '#core/event';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import { oneRecord, registered, type ClusterPicture } from '#core/testing/cluster';
 import { at, slice } from '#core/vector';
 
 const START: ClusterPicture = { logs: { 1: '', 2: '', 3: '' } };
 
-function sent(request: StepNumber, acks = '1', broker = 1): EventData {
+function sent(request: CommandNumber, acks = '1', broker = 1): EventData {
   return { type: 'ProduceSent', request, broker, acks, values: ['a'] };
 }
 
-function appended(request: StepNumber, offset: number, broker = 1, leaderEpoch = 0): EventData {
+function appended(request: CommandNumber, offset: number, broker = 1, leaderEpoch = 0): EventData {
   const batch = oneRecord(offset, 'a', leaderEpoch);
   return { type: 'RecordsAppended', request, broker, acks: '1', batch, requestLeaderEpoch: null };
 }
 
 function acknowledged(
-  request: StepNumber,
+  request: CommandNumber,
   offset: number,
   more: { broker?: number; duplicate?: boolean } = {},
 ): EventData {
@@ -68,7 +68,7 @@ const OPEN: ScriptedFrame = [
   START,
 ];
 
-/** Histories of all frames after the opening; each frame is a step of its own, so its number is the request's. */
+/** Histories of all frames after the opening; each frame is a command of its own, so its number is the request's. */
 function histories(...frames: readonly ScriptedFrame[]) {
   const track = scriptedTrack(START, [[OPEN], ...frames.map((frame) => [frame])]);
   return track.frames({ from: 1, to: track.frameCount }).map(({ after }) => after.history);

@@ -18,7 +18,9 @@ function cluster(minInsyncReplicas: number, commands: readonly Command[], leader
 }
 
 function broken(player: Player): readonly string[] {
-  return player.violations.map(({ step, event, invariant }) => `${step} ${event}: ${invariant}`);
+  return player.violations.map(
+    ({ commandNumber, event, invariant }) => `${commandNumber} ${event}: ${invariant}`,
+  );
 }
 
 describe('the invariants of Kafka', () => {

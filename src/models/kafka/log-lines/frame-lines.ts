@@ -1,7 +1,7 @@
 /** The log lines of a run with several partitions, frame by frame. */
 import type { Ms } from '#core/ids';
 import { viewOfPartition, type Model } from '#core/model';
-import type { StepFrame } from '#core/step';
+import type { CommandFrame } from '#core/execute';
 import { concerns } from '#engine/situations';
 import type { GenerationName } from '../versions';
 import { textOf, type LogLine, type Scene } from './line';
@@ -19,7 +19,7 @@ export interface LoggedRun<State> {
 export function linesOfFrame<State>(
   { model, version, startMs, names }: LoggedRun<State>,
   before: State,
-  { event, state }: StepFrame<State>,
+  { event, state }: CommandFrame<State>,
 ): (Pick<LogLine, 'node' | 'file'> & { readonly text: string })[] {
   const isSilent =
     event.type === 'Routine'

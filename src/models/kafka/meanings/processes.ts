@@ -1,7 +1,7 @@
 import type { EventType } from '#core/event';
 import { topicOfMessage } from '#core/subject';
 import { IMPORTANCE } from '#engine/importance';
-import { type Meanings, previousInStep, byChange } from '#engine/meaning';
+import { type Meanings, previousInCommand, byChange } from '#engine/meaning';
 import { lastKind, lastAbout } from '#engine/search-back';
 import { capitalized, nodeNamed } from '#i18n/words';
 import { SHARED } from '../../common/meanings';
@@ -76,7 +76,9 @@ export const PROCESS_MEANINGS = {
     mark: 'clock',
     subject: [],
     cause: (rows, event, before, effect) =>
-      event.met && event.until.kind !== 'time' ? previousInStep(rows, event, before, effect) : null,
+      event.met && event.until.kind !== 'time'
+        ? previousInCommand(rows, event, before, effect)
+        : null,
     sentence: runEndedSentence,
   },
   Routine: {

@@ -1,5 +1,5 @@
 import type { EventOf, EventType } from '#core/event';
-import { type StepNumber, type FrameIndex, isClientRequest } from '#core/ids';
+import { type CommandNumber, type FrameIndex, isClientRequest } from '#core/ids';
 import { IMPORTANCE } from '#engine/importance';
 import type { Meanings, Effect } from '#engine/meaning';
 import type { ModelRows } from '#engine/rows';
@@ -66,9 +66,9 @@ export const REQUEST_MEANINGS = {
 } satisfies Partial<Meanings<EventType>>;
 
 /** The frame that sent a request. */
-function sendingOf(rows: ModelRows, effect: Effect, request: StepNumber): FrameIndex | null {
+function sendingOf(rows: ModelRows, effect: Effect, request: CommandNumber): FrameIndex | null {
   if (isClientRequest(request)) return null;
-  const sent = effect.startOfStep?.(request);
+  const sent = effect.startOfCommand?.(request);
   return sent !== undefined && sent < effect.index && rows.kinds.at(sent) === 'ProduceSent'
     ? sent
     : null;

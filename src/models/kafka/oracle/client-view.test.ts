@@ -125,7 +125,7 @@ function served(
   api: 'Fetch' | 'ListOffsets',
   asks: { offset: number; leaderEpoch: number | null },
 ): ClientAnswered {
-  const sim = new Sim({ state, step: 1, write: () => undefined, emit: () => undefined });
+  const sim = new Sim({ state, commandNumber: 1, write: () => undefined, emit: () => undefined });
   serveClient(sim, broker, {
     kind: 'ClientRequest',
     request: 1,

@@ -2,7 +2,7 @@ import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Ms } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { kafka } from '../model';
 import type { KafkaState } from '../state';
 
@@ -18,7 +18,7 @@ export interface TimedEvent {
 export class Driver {
   readonly events: TimedEvent[] = [];
   #state: KafkaState;
-  #step = 0;
+  commandNumber = 0;
   #frame = 0;
 
   constructor(private readonly config: ClusterConfig) {
@@ -55,9 +55,9 @@ export class Driver {
   }
 
   #take(command: Command | null): number {
-    const step = this.#step;
-    this.#step += 1;
-    for (const { event, state } of takeStep(kafka, this.#state, step, command)) {
+    const step = this.commandNumber;
+    this.commandNumber += 1;
+    for (const { event, state } of executeCommand(kafka, this.#state, step, command)) {
       kafka.assertWellFormed(state);
       this.events.push({ t: state.nowMs - this.config.startMs, event, frame: this.#frame });
       this.#frame += 1;

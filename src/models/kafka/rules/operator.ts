@@ -8,7 +8,7 @@
 // - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
 
 import type { CommandOf } from '#core/command';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { ErrorCode } from '#core/error-codes';
 import { because, compareKnown, type Comparison, type Why } from '#core/why';
 import {
@@ -79,7 +79,7 @@ function clearElr(sim: Sim): void {
 /** OP-1 and OP-2: the controller handles an ElectLeaders request. */
 export function serveElectLeaders(
   sim: Sim,
-  { request, election }: { request: StepNumber; election: 'preferred' | 'unclean' },
+  { request, election }: { request: CommandNumber; election: 'preferred' | 'unclean' },
 ): void {
   const { error, why } = election === 'preferred' ? electPreferred(sim) : electUnclean(sim);
   const reply = { kind: 'ElectLeadersReply', request, election, error, why } as const;

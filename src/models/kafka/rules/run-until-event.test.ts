@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#core/command';
 import type { BrokerId } from '#core/ids';
-import { takePart, takeStep, type StepFrame } from '#core/step';
+import { executePart, executeCommand, type CommandFrame } from '#core/execute';
 import { openTrackOf } from '#engine/track-handle';
 import { commandSentence } from '../..';
 import { AWAITED_KINDS, type AwaitedKind } from '../commands/awaited-events';
@@ -36,9 +36,9 @@ function ended(run: Run) {
   return event;
 }
 
-/** Takes a step in parts of `size` messages and timers. */
+/** Takes a command in parts of `size` messages and timers. */
 function framesOf(before: KafkaState, command: Command, size = Infinity) {
-  const frames: StepFrame<KafkaState>[] = [];
+  const frames: CommandFrame<KafkaState>[] = [];
   for (let state = before, isFirst = true; ; isFirst = false) {
     const part = {
       start: isFirst ? null : before,
@@ -47,7 +47,7 @@ function framesOf(before: KafkaState, command: Command, size = Infinity) {
       suspend: (): boolean => (part.isSuspended = part.handled >= size),
       count: (): void => void (part.handled += 1),
     };
-    const taken = takePart(kafka, state, { step: 99, command }, part);
+    const taken = executePart(kafka, state, { commandNumber: 99, command }, part);
     frames.push(...taken.frames);
     ({ state } = taken);
     if (!part.isSuspended) return frames;
@@ -238,13 +238,13 @@ describe.each(CASES)('a run until %s %s', (kind, _, setUp, event, brokers, other
 
   it.each([1, 7])('has the same frames in slices of %i', (size) => {
     const { state } = setUp();
-    const plain = (frames: readonly StepFrame<KafkaState>[]) => [
+    const plain = (frames: readonly CommandFrame<KafkaState>[]) => [
       frames.map((frame) => frame.event),
       frames.at(-1)?.state,
     ];
     for (const command of [until(kind), until(kind, other, { limitMs: 3_000 })]) {
       expect(plain(framesOf(state, command, size))).toEqual(
-        plain(takeStep(kafka, state, 99, command)),
+        plain(executeCommand(kafka, state, 99, command)),
       );
     }
   });

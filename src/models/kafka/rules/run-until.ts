@@ -4,7 +4,7 @@
 import type { CommandOf } from '#core/command';
 import type { RunValues } from '../events';
 import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import { because } from '#core/why';
 import { outcomeDeadlines } from '../clients/run';
 import { isAboutPartition, isAwaitedEvent, type AwaitedEvent } from '../commands/awaited-events';
@@ -134,7 +134,7 @@ interface Match {
 
 /**
  * Runs until a message or timer emits the event. The clock then stops before it can be suspended, so a later part of
- * the step needs to know nothing of an earlier one.
+ * the command needs to know nothing of an earlier one.
  */
 function runToEvent(
   sim: Sim,
@@ -159,7 +159,7 @@ function runToEvent(
 
 /** Runs to the last event before an interval with only background traffic. */
 function settle(sim: Sim, lastMs: Ms): End {
-  // The step was suspended on the way to an event that an earlier part had foreseen.
+  // The command was suspended on the way to an event that an earlier part had foreseen.
   let expectsEvent = sim.resumedFrom !== null;
   while (expectsEvent || !staysQuiet(sim, sim.nowMs + lookAheadMs(sim.state))) {
     const { facts } = sim;
@@ -208,5 +208,5 @@ function lookAheadMs(state: KafkaState): Ms {
     Math.ceil(1.5 * config.replicaLagTimeMaxMs),
     Math.ceil(1.125 * settings.brokerSessionTimeoutMs),
   );
-  return Math.min(CLUSTER_STEP_MS_MAX, last - nowMs + check + 1_000);
+  return Math.min(CLUSTER_COMMAND_MS_MAX, last - nowMs + check + 1_000);
 }

@@ -34,7 +34,7 @@ export function sendProduce(sim: Sim, command: CommandOf<'produce'>): void {
   const { acks, values, producer, timeoutMs = REQUEST_TIMEOUT_MS } = command;
   sim.send('client', broker, {
     kind: 'Produce',
-    request: sim.step,
+    request: sim.commandNumber,
     acks: parseAcks(acks),
     acksWord: acks,
     values,
@@ -42,7 +42,13 @@ export function sendProduce(sim: Sim, command: CommandOf<'produce'>): void {
     timeoutMs,
   });
   sim.emit(
-    { type: 'ProduceSent', request: sim.step, broker, acks: parseAcks(acks) ?? acks, values },
+    {
+      type: 'ProduceSent',
+      request: sim.commandNumber,
+      broker,
+      acks: parseAcks(acks) ?? acks,
+      values,
+    },
     because(RULES.network),
   );
 }
@@ -63,7 +69,7 @@ export function sendToBroker(
     lastFetchedEpoch: null,
     ...question,
     kind: 'ClientRequest',
-    request: sim.step,
+    request: sim.commandNumber,
   });
   sent(sim, to, question.api);
 }
@@ -74,7 +80,7 @@ export function sendDeleteRecords(
 ): void {
   const to = broker ?? defaultBroker(sim);
   if (!isKnown(sim, type, to)) return;
-  sim.send('client', to, { kind: 'DeleteRecords', request: sim.step, before });
+  sim.send('client', to, { kind: 'DeleteRecords', request: sim.commandNumber, before });
   sent(sim, to, 'DeleteRecords');
 }
 

@@ -23,7 +23,7 @@ export class Bench {
     const state = create(configOf(options));
     this.sim = new Sim({
       state,
-      step: 1,
+      commandNumber: 1,
       write: () => undefined,
       emit: (event) => this.events.push(event),
     });

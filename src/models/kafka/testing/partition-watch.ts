@@ -1,5 +1,5 @@
 import type { SimulationEvent } from '#core/event';
-import type { PartitionIndex, StepNumber } from '#core/ids';
+import type { PartitionIndex, CommandNumber } from '#core/ids';
 import { textOf } from '#i18n/phrases';
 import type { PartitionChanged } from '../controller-events';
 import type { KafkaSituation } from '../history';
@@ -10,10 +10,10 @@ import { partitionLayout, partitionOf, scopedTo, topicConfigOf } from '../topics
 import { droppedProposal } from '../history/exposure';
 import { CONDITIONAL } from '../invariants/reasons';
 
-/** An invariant that broke: at which step, by which event, with which values. */
+/** An invariant that broke: at which command, by which event, with which values. */
 export interface Violation {
   readonly invariant: string;
-  readonly step: StepNumber;
+  readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent['type'];
   readonly finding: string;
 }
@@ -57,7 +57,7 @@ export class PartitionWatch {
     this.#least = this.#minIsr.effective;
   }
 
-  see(event: SimulationEvent, whole: KafkaState, step: StepNumber): void {
+  see(event: SimulationEvent, whole: KafkaState, commandNumber: CommandNumber): void {
     if ((event.partition ?? this.#partition) !== this.#partition) return;
     const state = scopedTo(whole, this.#partition);
     const before = this.situation;
@@ -67,10 +67,10 @@ export class PartitionWatch {
     this.#excuse(event, state);
     if (droppedProposal(before.view, event) !== null) this.dropped = true;
     if (this.dropped) this.excuse ??= 'dropped proposal';
-    this.#check(before, event, step);
+    this.#check(before, event, commandNumber);
   }
 
-  #check(before: KafkaSituation, event: SimulationEvent, step: StepNumber): void {
+  #check(before: KafkaSituation, event: SimulationEvent, commandNumber: CommandNumber): void {
     for (const invariant of INVARIANTS) {
       const { id } = invariant;
       if (this.violations.some(({ invariant }) => invariant === id)) continue;
@@ -78,7 +78,7 @@ export class PartitionWatch {
       if (finding === null) continue;
       const violation = {
         invariant: id,
-        step,
+        commandNumber,
         event: event.type,
         finding: textOf(finding),
       };

@@ -2,7 +2,7 @@ import type { Command } from '#core/command';
 import type { EventType, SimulationEvent } from '#core/event';
 import type { BrokerId, Ms } from '#core/ids';
 import { recordsBetween } from '#core/log';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import type { Registration } from '#core/controller-view';
 import type { Content, Message } from '../protocol';
 import { kafka } from '../model';
@@ -45,7 +45,7 @@ export class Run {
   state: KafkaState;
   /** All events so far. */
   readonly events: SimulationEvent[] = [];
-  private step = 0;
+  private commandNumber = 0;
 
   constructor(options: RigOptions = {}) {
     this.state = kafka.create(configOf(options));
@@ -109,12 +109,12 @@ export class Run {
   }
 
   private take(command: Command | null): void {
-    const frames = takeStep(kafka, this.state, this.step, command);
+    const frames = executeCommand(kafka, this.state, this.commandNumber, command);
     for (const { event, state } of frames) {
       if (event.type !== 'ClockAdvanced') this.events.push(event);
       assertWellFormed(state);
     }
     this.state = frames.at(-1)?.state ?? this.state;
-    this.step += 1;
+    this.commandNumber += 1;
   }
 }

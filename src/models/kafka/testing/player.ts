@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { defined } from '#core/testing/defined';
 import type { KafkaConfig } from '../config-schema';
 import type { KafkaSituation } from '../history';
@@ -48,12 +48,12 @@ export class Player {
   }
 
   #run(command: Command | null): void {
-    const step = this.commands.length;
-    for (const { event, state } of takeStep(kafka, this.state, step, command)) {
+    const commandNumber = this.commands.length;
+    for (const { event, state } of executeCommand(kafka, this.state, commandNumber, command)) {
       assertWellFormed(state);
       this.state = state;
       this.events.push(event);
-      for (const watch of this.watches) watch.see(event, state, step);
+      for (const watch of this.watches) watch.see(event, state, commandNumber);
     }
   }
 }

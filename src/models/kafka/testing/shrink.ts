@@ -14,7 +14,7 @@ export interface Run {
 }
 
 /** A command; for one about a message also the way and kind of that, since its number changes as a run shrinks. */
-interface Step {
+interface Move {
   readonly command: Command;
   readonly route?: string | undefined;
 }
@@ -32,17 +32,17 @@ export function shrink(target: Target, { config, wishes }: Walk): Run {
     shows(target, walked(some)),
   );
   const found = walked(few);
-  return shrinkSteps(target, found.config, stepsOf(found));
+  return shrinkMoves(target, found.config, movesOf(found));
 }
 
 /** Shrinks commands, and goes on without jitter where the break does not need it. */
-function shrinkSteps(target: Target, config: KafkaConfig, steps: readonly Step[]): Run {
-  const edits = [leaveOut<Step>(1), joinWaits, leaveOutTwo, plainer, moveOverWait];
-  const few = reduce(steps, edits, (some) => shows(target, replay(config, some)));
+function shrinkMoves(target: Target, config: KafkaConfig, moves: readonly Move[]): Run {
+  const edits = [leaveOut<Move>(1), joinWaits, leaveOutTwo, plainer, moveOverWait];
+  const few = reduce(moves, edits, (some) => shows(target, replay(config, some)));
   const settings = settingsOf(config);
   const even = { ...config, kafka: { ...settings, jitterMs: 0 } };
   if (settings.jitterMs > 0 && shows(target, replay(even, few)))
-    return shrinkSteps(target, even, few);
+    return shrinkMoves(target, even, few);
   return { config, commands: replay(config, few).commands };
 }
 
@@ -74,10 +74,10 @@ const QUIETER = (['write', 'action', 'wait'] as const).map((part): Edit<Wish> =>
 });
 
 /** A fault and its repair can only go together. */
-const leaveOutTwo: Edit<Step> = (list, at) =>
-  list.slice(at + 1, at + 7).map((_step, gap) => list.toSpliced(at + 1 + gap, 1).toSpliced(at, 1));
+const leaveOutTwo: Edit<Move> = (list, at) =>
+  list.slice(at + 1, at + 7).map((_move, gap) => list.toSpliced(at + 1 + gap, 1).toSpliced(at, 1));
 
-const joinWaits: Edit<Step> = (list, at) => {
+const joinWaits: Edit<Move> = (list, at) => {
   const [one, other] = [waitMs(list[at]), waitMs(list[at + 1])];
   return one === null || other === null
     ? []
@@ -85,17 +85,17 @@ const joinWaits: Edit<Step> = (list, at) => {
 };
 
 /** An action before the wait that it came after: waits then meet, and can be joined. */
-const moveOverWait: Edit<Step> = (list, at) => {
+const moveOverWait: Edit<Move> = (list, at) => {
   const [one, other] = list.slice(at);
   if (one === undefined || other === undefined) return [];
   return waitMs(one) !== null && waitMs(other) === null ? [list.toSpliced(at, 2, other, one)] : [];
 };
 
-const plainer: Edit<Step> = (list, at) => {
-  const step = list[at];
-  return step === undefined
+const plainer: Edit<Move> = (list, at) => {
+  const move = list[at];
+  return move === undefined
     ? []
-    : plainerThan(step.command).map((command) => list.with(at, { command }));
+    : plainerThan(move.command).map((command) => list.with(at, { command }));
 };
 
 function plainerThan(command: Command): readonly Command[] {
@@ -111,8 +111,8 @@ function plainerThan(command: Command): readonly Command[] {
   return command.type === 'runUntil' ? ROUND_MS.map(wait) : [];
 }
 
-function waitMs(step: Step | undefined): number | null {
-  return step?.command.type === 'advanceClock' ? step.command.ms : null;
+function waitMs(move: Move | undefined): number | null {
+  return move?.command.type === 'advanceClock' ? move.command.ms : null;
 }
 
 /** The messages on their way, each with what tells it from others in a run that is a little different. */
@@ -123,7 +123,7 @@ function routesOf({ state }: Player): readonly { id: number; route: string }[] {
   }));
 }
 
-function stepsOf({ config, commands }: Run): readonly Step[] {
+function movesOf({ config, commands }: Run): readonly Move[] {
   const player = new Player(config);
   return commands.map((command) => {
     const about = routesOf(player).find(({ id }) => 'message' in command && id === command.message);
@@ -133,10 +133,10 @@ function stepsOf({ config, commands }: Run): readonly Step[] {
 }
 
 /** Plays steps; records are called a, b, c in their order. */
-function replay(config: KafkaConfig, steps: readonly Step[]): Player {
+function replay(config: KafkaConfig, moves: readonly Move[]): Player {
   const player = new Player(config);
   let records = 0;
-  for (const { command, route } of steps) {
+  for (const { command, route } of moves) {
     if (command.type === 'produce') {
       player.take({ ...command, values: command.values.map(() => (10 + records++).toString(36)) });
     } else if ('message' in command) {

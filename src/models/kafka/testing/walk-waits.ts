@@ -102,7 +102,7 @@ function sortOf({ content, to }: Message): string | null {
 
 function copyOf(state: KafkaState): Sim {
   const nowhere = (): void => undefined;
-  return new Sim({ state, step: 0, write: nowhere, emit: nowhere });
+  return new Sim({ state, commandNumber: 0, write: nowhere, emit: nowhere });
 }
 
 function untilChange(state: KafkaState, { a }: Dice): Command {

@@ -1,6 +1,6 @@
 import type { SimulationEvent } from '#core/event';
 import { recordsBetween } from '#core/log';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { slice } from '#core/vector';
 import { miniKafka } from '../model';
 import { replicaOf, type MiniKafkaState } from '../state';
@@ -28,7 +28,7 @@ export function replayTrace(text: string): TraceDifference | null {
   let logs: Record<string, unknown> = {};
   for (const [index, raw] of lines.entries()) {
     const line = raw as TraceLine;
-    const frames = takeStep(miniKafka, state, line.n, commandOf(line.cmd));
+    const frames = executeCommand(miniKafka, state, line.n, commandOf(line.cmd));
     const after = frames.at(-1)?.state ?? state;
     logs = { ...logs, ...line.state.logs };
     const expected = {

@@ -9,7 +9,7 @@
 
 import type { CommandOf } from '#core/command';
 import type { Acks, ProduceAcknowledged, ProduceRejected } from '#core/event';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because, compare, type Comparison, type Why } from '#core/why';
 import { assignBatch } from './batch';
 import { advanceHighWatermark } from './high-watermark';
@@ -42,7 +42,7 @@ type Refusal = Pick<ProduceRejected, 'error'> & {
  * ISR size for acks=all; a failed check changes nothing. It then appends, checks the high watermark and responds. It
  * never refreshes the ISR.
  */
-export function produce(turn: StepContext<MiniKafkaState>, command: CommandOf<'produce'>): void {
+export function produce(turn: CommandContext<MiniKafkaState>, command: CommandOf<'produce'>): void {
   const acks = parseAcks(command.acks);
   if (command.values.length === 0) {
     const why = because(RULES.emptyBatch, compare('records', 0, '>', 'none', 0));
@@ -98,13 +98,13 @@ function checkIsrSize(state: MiniKafkaState, request: ProduceRequest): Refusal |
 }
 
 function reject(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: CommandOf<'produce'>,
   refusal: Refusal,
 ): void {
   turn.emit({
     type: 'ProduceRejected',
-    request: turn.step,
+    request: turn.commandNumber,
     broker: turn.state.leader,
     acks: parseAcks(command.acks) ?? command.acks,
     values: command.values,
@@ -117,13 +117,13 @@ function reject(
 
 /** Acknowledges the request at once. */
 function acknowledge(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   request: ProduceRequest,
   answer: Pick<ProduceAcknowledged, 'baseOffset' | 'nextOffset' | 'duplicate'> & { why: Why },
 ): void {
   turn.emit({
     type: 'ProduceAcknowledged',
-    request: turn.step,
+    request: turn.commandNumber,
     broker: turn.state.leader,
     acks: request.acks,
     values: request.values,
@@ -134,7 +134,7 @@ function acknowledge(
   });
 }
 
-function appendAndAnswer(turn: StepContext<MiniKafkaState>, request: ProduceRequest): void {
+function appendAndAnswer(turn: CommandContext<MiniKafkaState>, request: ProduceRequest): void {
   const { log, stampEpoch } = leaderReplica(turn.state);
   const batch = assignBatch(request, { baseOffset: log.endOffset, leaderEpoch: stampEpoch });
   const { isr, config, leaderEpoch } = turn.state;
@@ -148,7 +148,7 @@ function appendAndAnswer(turn: StepContext<MiniKafkaState>, request: ProduceRequ
   }
   turn.emit({
     type: 'RecordsAppended',
-    request: turn.step,
+    request: turn.commandNumber,
     broker: turn.state.leader,
     acks: request.acks,
     batch,
@@ -161,7 +161,7 @@ function appendAndAnswer(turn: StepContext<MiniKafkaState>, request: ProduceRequ
     const why = because(RULES.waiter);
     turn.emit({
       type: 'ProduceWaiting',
-      request: turn.step,
+      request: turn.commandNumber,
       values: request.values,
       baseOffset: batch.baseOffset,
       target: batch.nextOffset,

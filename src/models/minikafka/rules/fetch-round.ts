@@ -9,7 +9,7 @@ import type { CommandOf } from '#core/command';
 import type { FetchRejected } from '../events';
 import type { BrokerId, Offset } from '#core/ids';
 import { batchIndexAbove, isBatchBoundary, recordsBetween, type Batch, type Log } from '#core/log';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { at } from '#core/vector';
 import { because, compare, type Comparison } from '#core/why';
 import { refreshIsr } from './refresh-isr';
@@ -22,7 +22,7 @@ import { leaderReplica, replicaOf, type MiniKafkaState, type Replica } from '../
  * refresh. `only` restricts the round to some followers, as some recordings do.
  */
 export function fetchFollowers(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: CommandOf<'fetchFollowers'>,
 ): void {
   const { only } = command;
@@ -38,7 +38,7 @@ export function fetchFollowers(
 }
 
 function fetch(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   visit: { follower: BrokerId; notVisited: readonly BrokerId[] },
 ): boolean {
   const refused = cutIfLonger(turn, visit.follower);
@@ -104,7 +104,7 @@ function replicaIn(state: MiniKafkaState, brokerId: BrokerId): Replica {
 
 /** Truncates a follower that is longer than the leader to the high watermark. Returns the rejection, if any. */
 function cutIfLonger(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   broker: BrokerId,
 ): (FetchRejected & { why: ReturnType<typeof because> }) | null {
   const { leader, highWatermark } = turn.state;

@@ -1,7 +1,7 @@
 // Rules in this file, stated in docs/reference/rules.md:
 // - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
 
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { about, because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
@@ -18,7 +18,7 @@ export function lowestIsrEnd(state: MiniKafkaState): number {
  * MK-5: advances the high watermark, then checks the waiting requests. It runs after an append, a refresh and a
  * removal, but not after a promotion, a rejoin or a failed round.
  */
-export function advanceHighWatermark(turn: StepContext<MiniKafkaState>): void {
+export function advanceHighWatermark(turn: CommandContext<MiniKafkaState>): void {
   const { highWatermark, isr } = turn.state;
   const lowest = lowestIsrEnd(turn.state);
   if (lowest > highWatermark) {

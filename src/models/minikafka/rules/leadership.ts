@@ -8,7 +8,7 @@
 // - MK-7.3 Rejoining as a follower (PartitionReplicaSet.rejoin)
 
 import type { Command, CommandOf } from '#core/command';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { isBatchBoundary, recordsBetween } from '#core/log';
 import { because, compare, condition } from '#core/why';
 import { boundaryReason } from './fetch-round';
@@ -20,7 +20,7 @@ import { itemsOf } from '#core/summary-list';
  * Makes an ISR member the leader, which may be the current leader. Followers are not truncated, fetch times stay, and
  * the high watermark is not recomputed. With `persist: false`, the change is not saved.
  */
-export function promote(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
+export function promote(turn: CommandContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
   const { broker } = command;
   const before = turn.state;
   const candidate = replicaOf(before, broker);
@@ -53,7 +53,7 @@ export function promote(turn: StepContext<MiniKafkaState>, command: CommandOf<'p
   takeOver(turn, command);
 }
 
-function takeOver(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
+function takeOver(turn: CommandContext<MiniKafkaState>, command: CommandOf<'promote'>): void {
   const { leader, leaderEpoch, isr, waiters, highWatermark } = turn.state;
   const { broker } = command;
   turn.emit({
@@ -97,7 +97,7 @@ function takeOver(turn: StepContext<MiniKafkaState>, command: CommandOf<'promote
  * checks waiting requests.
  */
 export function rejoin(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'rejoin' }>,
 ): void {
   const { broker } = command;
@@ -147,7 +147,7 @@ export function rejoin(
 
 /** Rejects a command that names the leader (VALUE_ERROR) or an unknown broker (KEY_ERROR). */
 export function rejectBroker(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: { readonly type: 'rejoin' | 'removeFromIsr'; readonly broker: number },
 ): void {
   const isLeader = command.broker === turn.state.leader;

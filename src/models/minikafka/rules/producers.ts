@@ -9,7 +9,7 @@ import type { Command } from '#core/command';
 import type { ProduceRejected } from '#core/event';
 import { slice } from '#core/vector';
 import type { Batch, Log } from '#core/log';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because, compare, type Why } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import type { MiniKafkaState, ProducerState, ProduceRequest } from '../state';
@@ -134,7 +134,7 @@ function withProducer(
 
 /** MK-8.5: registers a producer epoch with the partition, rejecting an epoch older than the highest one known. */
 export function registerProducer(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: CommandOf<'registerProducer'>,
 ): void {
   const { producerId, producerEpoch } = command;
@@ -161,7 +161,7 @@ export function registerProducer(
  * saved at once, then announced. MiniKafka: BrokerCluster.producer, ProducerIdentityStore.
  */
 export function openProducer(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: CommandOf<'openProducer'>,
 ): void {
   const { identities } = turn.state.saved;

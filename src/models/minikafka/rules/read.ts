@@ -3,7 +3,7 @@
 
 import type { CommandOf } from '#core/command';
 import { recordsBetween } from '#core/log';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
@@ -12,7 +12,7 @@ import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
  * MK-5.1: a consumer's read. The saved leader differs from the current one only after an unsaved promotion. A read
  * between the high watermark and the log end offset is empty.
  */
-export function read(turn: StepContext<MiniKafkaState>, command: CommandOf<'read'>): void {
+export function read(turn: CommandContext<MiniKafkaState>, command: CommandOf<'read'>): void {
   const { saved, highWatermark } = turn.state;
   const end = logEndOffset(turn.state, saved.leader);
   const log = replicaOf(turn.state, saved.leader)?.log;

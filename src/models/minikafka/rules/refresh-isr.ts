@@ -3,7 +3,7 @@
 
 import type { IsrCause } from '../events';
 import type { BrokerId } from '#core/ids';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { about, because, compare, type Comparison } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
 import { RULES } from '../rule-catalogue';
@@ -36,7 +36,7 @@ function qualifies(state: MiniKafkaState, follower: Replica, leaderEnd: number):
 
 /** MK-4.1: recomputes the ISR, using the high watermark from before the refresh, then checks the high watermark. */
 export function refreshIsr(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   cause: Extract<IsrCause, 'refresh' | 'fetch'>,
 ): void {
   const { state } = turn;

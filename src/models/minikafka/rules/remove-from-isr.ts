@@ -2,7 +2,7 @@
 // - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
 
 import type { Command } from '#core/command';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
 import { rejectBroker } from './leadership';
@@ -15,7 +15,7 @@ import { replicaOf, type MiniKafkaState } from '../state';
  * request fails.
  */
 export function removeFromIsr(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'removeFromIsr' }>,
 ): void {
   const { broker } = command;

@@ -3,7 +3,7 @@
 // - MK-7.5 Closing the cluster (BrokerCluster.close)
 
 import type { Command } from '#core/command';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { about, because, compare } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
@@ -13,7 +13,7 @@ import { itemsOf } from '#core/summary-list';
  * MK-1.1: opens the cluster. It also sets every fetch time to now and rebuilds the producer state from the leader's
  * log.
  */
-export function openCluster(turn: StepContext<MiniKafkaState>, first: boolean): void {
+export function openCluster(turn: CommandContext<MiniKafkaState>, first: boolean): void {
   const { state } = turn;
   const { leader, leaderEpoch } = state.saved;
   const leaderEnd = logEndOffset(state, leader);
@@ -44,7 +44,7 @@ export function openCluster(turn: StepContext<MiniKafkaState>, first: boolean): 
  * closing a file flushes its buffer.
  */
 export function restartCluster(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'restartCluster' }>,
 ): void {
   turn.emit({ type: 'ClusterClosed', how: command.how, why: because(RULES.close) });

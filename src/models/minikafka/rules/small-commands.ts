@@ -6,7 +6,7 @@
 import { miniKafkaRejections } from '../messages/minikafka-rejections';
 import type { Command, CommandType } from '#core/command';
 import { isBatchBoundary, recordsBetween } from '#core/log';
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { because, compare } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { boundaryReason } from './fetch-round';
@@ -17,7 +17,7 @@ const reasons = phrasesOf(miniKafkaRejections);
 
 /** MK-1.5: advances the clock. */
 export function advanceClock(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'advanceClock' }>,
 ): void {
   const why = because(RULES.clock, compare('ms', command.ms, '>=', 'least', 0));
@@ -39,7 +39,7 @@ export function advanceClock(
 
 /** MK-7.6: truncates one replica's log by hand, bypassing replication. */
 export function truncateReplica(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'truncateReplica' }>,
 ): void {
   const { broker, to } = command;
@@ -67,7 +67,7 @@ export function truncateReplica(
 
 /** Handles a command for processes, links or a controller, none of which MiniKafka has. */
 export function notApplicable(
-  turn: StepContext<MiniKafkaState>,
+  turn: CommandContext<MiniKafkaState>,
   { type }: Command,
   reason = INSTEAD[type] ?? 'noSuchCommand',
 ): void {

@@ -3,7 +3,7 @@
 // - MK-3.2 ISR too small after the append (PartitionReplicaSet._resolve_ack_waiters)
 // - MK-3.3 Completing an acks=all request (PartitionReplicaSet._resolve_ack_waiters)
 
-import type { StepContext } from '#core/model';
+import type { CommandContext } from '#core/model';
 import { about, because, compare, type Comparison } from '#core/why';
 import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
@@ -33,7 +33,7 @@ export function captureComparisons(
  * MK-3.2 and MK-3.3: checks the waiting acks=all requests, oldest first. A request fails below the minimum ISR even if
  * every copy exists.
  */
-export function settleWaiters(turn: StepContext<MiniKafkaState>): void {
+export function settleWaiters(turn: CommandContext<MiniKafkaState>): void {
   const { state } = turn;
   if (state.waiters.size === 0) return;
   const over =
@@ -43,7 +43,7 @@ export function settleWaiters(turn: StepContext<MiniKafkaState>): void {
   for (const waiter of over) settle(turn, waiter);
 }
 
-function settle(turn: StepContext<MiniKafkaState>, waiter: AckWaiter): void {
+function settle(turn: CommandContext<MiniKafkaState>, waiter: AckWaiter): void {
   const { isr, leader, config } = turn.state;
   const enough = compare(
     'ISR size',

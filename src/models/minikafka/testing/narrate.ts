@@ -1,5 +1,5 @@
 import { miniKafka } from '../model';
-import { appendStep, createTrack, frameCount, framesBetween } from '#engine/track';
+import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
 import type { Command } from '#core/command';
 import type { MiniKafkaConfig } from '../config-schema';
 
@@ -32,8 +32,8 @@ export function narrate(
   ...commands: readonly Command[]
 ): readonly string[] {
   const track = createTrack(miniKafka, config);
-  for (const command of commands) appendStep(track, miniKafka, command);
+  for (const command of commands) appendCommand(track, miniKafka, command);
   return framesBetween(track, miniKafka, { from: 0, to: frameCount(track) })
-    .filter(({ step }) => step === commands.length)
+    .filter(({ commandNumber }) => commandNumber === commands.length)
     .map(({ event, before, after }) => miniKafka.sentenceOf(event, before.view, after.view));
 }

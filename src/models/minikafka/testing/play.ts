@@ -2,7 +2,7 @@ import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import { recordsBetween } from '#core/log';
 import type { MiniKafkaConfig } from '../config-schema';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { miniKafka } from '../model';
 import type { MiniKafkaState } from '../state';
 import { assertLogs, assertWellFormed } from '../well-formed';
@@ -57,12 +57,12 @@ export function numbered(value: string, producer: { id?: number; epoch?: number;
   return { type: 'produce', acks: '1', values: [value], producer: stamp } as const;
 }
 
-/** A run on MiniKafka; what is asserted after every step needs no test of its own. */
+/** A run on MiniKafka; what is asserted after every command needs no test of its own. */
 export class Run {
   state: MiniKafkaState;
   /** Events of the last command. */
   events: readonly SimulationEvent[] = [];
-  private step = 0;
+  private commandNumber = 0;
 
   constructor(config: Partial<MiniKafkaConfig> = {}) {
     this.state = miniKafka.create({ ...CONFIG, ...config });
@@ -106,16 +106,16 @@ export class Run {
     return `${logs.join(' | ')} | ISR ${isr.join(',')} | HW ${highWatermark}`;
   }
 
-  /** Steps of the requests that wait. */
+  /** Commands of the requests that wait. */
   get waiting(): readonly number[] {
     return itemsOf(this.state.waiters).map(({ request }) => request);
   }
 
   private take(command: Command | null): void {
-    const frames = takeStep(miniKafka, this.state, this.step, command);
+    const frames = executeCommand(miniKafka, this.state, this.commandNumber, command);
     this.events = frames.map(({ event }) => event);
     this.state = frames.at(-1)?.state ?? this.state;
-    this.step += 1;
+    this.commandNumber += 1;
     assertWellFormed(this.state);
     assertLogs(this.state);
   }

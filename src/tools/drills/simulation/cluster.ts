@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { Ms } from '#core/ids';
 import { viewOfPartition } from '#core/model';
-import { takeStep, type StepFrame } from '#core/step';
+import { executeCommand, type CommandFrame } from '#core/execute';
 import type { ClusterView } from '#core/view';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { SETTLE_MS } from '#models/kafka/create';
@@ -14,7 +14,7 @@ import type { Timed } from '../drill';
 import { SAMPLE_MS } from '../metrics';
 
 export interface Observer {
-  frame?(before: KafkaState, frame: StepFrame<KafkaState>, nowMs: Ms): void;
+  frame?(before: KafkaState, frame: CommandFrame<KafkaState>, nowMs: Ms): void;
   /** Called every {@link SAMPLE_MS}, with a view of each partition. */
   sample(views: readonly ClusterView[], nowMs: Ms): void;
 }
@@ -83,7 +83,7 @@ export class DrillCluster {
   private take(command: Command | null): SimulationEvent[] {
     const { step, schedule } = this.checkpoint;
     let { state } = this.checkpoint;
-    const frames = takeStep(kafka, state, step, command);
+    const frames = executeCommand(kafka, state, step, command);
     for (const frame of frames) {
       this.observer.frame?.(state, frame, Math.max(0, frame.state.nowMs - this.originMs));
       ({ state } = frame);

@@ -13,7 +13,7 @@ import {
   type Submission,
   type Work,
 } from '../homework/homework-format';
-import { stepOfLabel } from '#lessons/check';
+import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { commandSentence } from '#models/index';
@@ -138,7 +138,9 @@ async function gradeChallenge(scenarios: Scenarios, work: Of<'challenge'>): Prom
 /** How many of a lesson's commands come before its challenge. */
 export function startOfChallenge(lesson: Scenario): number {
   const from = lesson.conclusion?.challenge?.from;
-  return (from === undefined ? undefined : stepOfLabel(lesson)(from)) ?? lesson.steps.length;
+  return (
+    (from === undefined ? undefined : commandNumberOfLabel(lesson)(from)) ?? lesson.steps.length
+  );
 }
 
 export async function replayChallenge(

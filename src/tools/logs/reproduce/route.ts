@@ -1,7 +1,7 @@
 // Chooses the moves that lead from one state to the next. Where there is a choice, an approach decides.
 
 import type { BrokerId } from '#core/ids';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
 import { without } from '#models/kafka/assignment';
 import { sameSet } from '#models/kafka/state';
 import { NO_LEADER, type Brokers } from '../evidence';
@@ -97,7 +97,7 @@ class Route {
   /** Removes those followers that the controller removed, one by one, and the others in one shrink. */
   private remove(leader: BrokerId, followers: Brokers): boolean {
     const { trial } = this;
-    const canLag = 1.5 * trial.state.config.replicaLagTimeMaxMs < CLUSTER_STEP_MS_MAX;
+    const canLag = 1.5 * trial.state.config.replicaLagTimeMaxMs < CLUSTER_COMMAND_MS_MAX;
     const lagging = followers.filter(
       (broker) =>
         canLag &&

@@ -1,8 +1,8 @@
 import type { Command } from '#core/command';
 import type { Registration } from '#core/controller-view';
 import type { BrokerId, Ms } from '#core/ids';
-import { CLUSTER_STEP_MS_MAX } from '#core/limits';
-import { takeStep } from '#core/step';
+import { CLUSTER_COMMAND_MS_MAX } from '#core/limits';
+import { executeCommand } from '#core/execute';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import type { PartitionChanged } from '#models/kafka/controller-events';
 import { isActive } from '#models/kafka/metadata-image';
@@ -23,7 +23,7 @@ export class Trial {
   /** Throws InputError for a configuration that the model rejects. */
   static open(config: KafkaConfig): Trial {
     const created = kafka.create(config);
-    return new Trial(takeStep(kafka, created, 0, null).at(-1)?.state ?? created, 0);
+    return new Trial(executeCommand(kafka, created, 0, null).at(-1)?.state ?? created, 0);
   }
 
   /** An empty trial that starts where this one ends. */
@@ -49,7 +49,7 @@ export class Trial {
   give(command: Command): void {
     this.step += 1;
     this.commands.push(command);
-    for (const { event, state } of takeStep(kafka, this.state, this.step, command)) {
+    for (const { event, state } of executeCommand(kafka, this.state, this.step, command)) {
       this.state = state;
       if (event.type === 'PartitionChanged') this.changes.push(event);
     }
@@ -63,7 +63,7 @@ export class Trial {
   awaitChange(kind: 'isrChange' | 'leaderChange'): boolean {
     const { config, settings } = this.state;
     const slowestMs = Math.max(config.replicaLagTimeMaxMs, settings.requestTimeoutMs);
-    const limitMs = Math.min(CLUSTER_STEP_MS_MAX, 4 * slowestMs);
+    const limitMs = Math.min(CLUSTER_COMMAND_MS_MAX, 4 * slowestMs);
     const { nowMs } = this.state;
     this.give({ type: 'runUntil', until: { kind }, limitMs });
     return this.state.nowMs < nowMs + limitMs;

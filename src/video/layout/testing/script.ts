@@ -5,7 +5,7 @@ import { IMPORTANCE } from '#engine/importance';
 const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
   name: label,
-  step: frame,
+  commandNumber: frame,
   firstFrame,
   frame,
   nowMs: frame * 100,
@@ -13,7 +13,7 @@ const beat = (label: string, firstFrame: number, frame: number, text: string | n
 });
 
 const QUESTION: QuestionInfo = {
-  step: 4,
+  commandNumber: 4,
   askedAt: 3,
   answeredAt: 5,
   ask: 'Does it count?',
@@ -41,7 +41,7 @@ export const SCRIPT: VideoScript = {
   modelTitle: 'Apache Kafka 4.4',
   frames: Array.from({ length: 8 }, (_, index) => ({
     index,
-    step: index,
+    commandNumber: index,
     nowMs: index * 100,
     kind: index === 7 ? ('ClockAdvanced' as const) : ('RecordsAppended' as const),
     importance: index === 7 ? IMPORTANCE.idle : IMPORTANCE.write,

@@ -66,10 +66,16 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   const steps = [
     scenario.start,
     ...scenario.steps.slice(0, shared).map(({ beat }) => beat),
-  ].flatMap((beat, step) => {
+  ].flatMap((beat, commandNumber) => {
     if (beat === undefined) return [];
     const named: NamedSubject = { metrics: metricNamesIn(beat.text), ...beat.subject };
-    const found = { firstFrame, frame: track.lastFrameOf(step), named, step, text: beat.text };
+    const found = {
+      firstFrame,
+      frame: track.lastFrameOf(commandNumber),
+      named,
+      commandNumber,
+      text: beat.text,
+    };
     firstFrame = found.frame + 1;
     return found;
   });
@@ -129,7 +135,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     if (own === undefined || !isBuiltIn || scenario.internals === undefined) return {};
     // A question on the way to the step, or right after it, needs what it asks about.
     const asked = scenario.steps
-      .slice(steps[at - 1]?.step ?? 0, own.step + 1)
+      .slice(steps[at - 1]?.commandNumber ?? 0, own.commandNumber + 1)
       .map(({ question }) => question?.ask ?? '');
     return { internals: internalsNamedBy([own.text, ...asked].join(' '), own.named.topics ?? []) };
   };
@@ -197,10 +203,10 @@ function solutionEndingAt(
   track: TrackHandle,
 ): EndingStep | undefined {
   if (scenario.conclusion?.challenge?.goal.at(-1)?.of !== 'event') return undefined;
-  const { step } = track.frame(frame);
-  if (track.lastFrameOf(step) !== frame) return undefined;
+  const { commandNumber } = track.frame(frame);
+  if (track.lastFrameOf(commandNumber) !== frame) return undefined;
   const solvedAt = progressOf(scenario, track)?.solvedAt ?? null;
-  if (solvedAt === null || track.frame(solvedAt).step !== step) return undefined;
+  if (solvedAt === null || track.frame(solvedAt).commandNumber !== commandNumber) return undefined;
   return { firstFrame: solvedAt, named: {}, isAboutFirstFrame: true };
 }
 

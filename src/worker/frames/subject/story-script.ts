@@ -94,8 +94,8 @@ export function withStory(
     const after = Math.max(authoredTo, previous?.to ?? 0);
     if (step !== undefined) return { after, to: step.to, mayKeepPace: false };
     // After the last step, only a long run of the clock is hurried, so that users see their own writes.
-    const command = track.stepOf(frame);
-    const [from, to] = [track.stepStarts[command] ?? 0, track.lastFrameOf(command)];
+    const command = track.commandNumberOf(frame);
+    const [from, to] = [track.commandStarts[command] ?? 0, track.lastFrameOf(command)];
     const isLong = to - Math.max(after, from) > MEASURED_FRAMES_MAX;
     return isLong ? { after: Math.max(after, from - 1), to, mayKeepPace: false } : null;
   }

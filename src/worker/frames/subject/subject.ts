@@ -105,7 +105,7 @@ function firstRelevant(
   step: EndingStep | undefined,
 ): FrameIndex {
   if (step !== undefined) return step.firstFrame;
-  const endsCommand = track.lastFrameOf(track.stepOf(index)) === index;
+  const endsCommand = track.lastFrameOf(track.commandNumberOf(index)) === index;
   const isIdle = track.rows.importances[index] === IMPORTANCE.idle;
   return endsCommand || isIdle ? stretchTo(track, index).from : index;
 }

@@ -59,8 +59,8 @@ test('no heading changes while a healthy cluster takes writes @full', async () =
     await framesOf('leader-imbalance'),
   ];
   const frames = [
-    ...spread.filter(({ step }) => step <= 15),
-    ...piled.filter(({ step }) => step === 12),
+    ...spread.filter(({ commandNumber }) => commandNumber <= 15),
+    ...piled.filter(({ commandNumber }) => commandNumber === 12),
   ];
   const states = frames.flatMap(({ cluster }) =>
     defined(cluster).partitions.map(({ experience }) => experience),
@@ -95,8 +95,8 @@ describe('in a failover', () => {
   });
 
   test('no heading says that writes wait before the reader has predicted it', () => {
-    const headingAfter = (step: number) => {
-      const last = frames.findLast((frame) => frame.step <= step);
+    const headingAfter = (commandNumber: number) => {
+      const last = frames.findLast((frame) => frame.commandNumber <= commandNumber);
       return clusterPictureOf(momentAt(frames, (frame) => frame === last)).columns[0]?.heading[1]
         ?.text;
     };

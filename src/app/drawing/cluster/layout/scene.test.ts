@@ -163,12 +163,17 @@ beforeAll(async () => {
 });
 const end = () => momentAt(frames, ({ index }) => index === frames.length - 1);
 const fencing = () => momentAt(frames, ({ cluster }) => cluster?.partitions[1]?.leader === 3);
-const afterStep = (step: number) =>
-  momentAt(frames, (frame) => frame.step === step && frames[frame.index + 1]?.step !== step);
+const afterCommand = (commandNumber: number) =>
+  momentAt(
+    frames,
+    (frame) =>
+      frame.commandNumber === commandNumber &&
+      frames[frame.index + 1]?.commandNumber !== commandNumber,
+  );
 
 describe('a still', () => {
   test('has a replica with its role wherever a broker holds one, and each state in words', () => {
-    const { columns, rows } = clusterPictureOf(afterStep(6));
+    const { columns, rows } = clusterPictureOf(afterCommand(6));
     expect(columns.map(({ heading }) => heading.map(({ text }) => text).join(' '))).toEqual([
       'orders-0 under-replicated',
       'orders-1 under-replicated',
@@ -191,7 +196,7 @@ describe('a still', () => {
   });
 
   test('counts partitions on the controller, and a session that runs out', () => {
-    expect(linesOf(clusterPictureOf(afterStep(5)).cards, 'controller').join()).toMatch(
+    expect(linesOf(clusterPictureOf(afterCommand(5)).cards, 'controller').join()).toMatch(
       /Broker 2: no\sheartbeat/,
     );
     expect(linesOf(clusterPictureOf(fencing()).cards, 'controller')).toEqual([
@@ -204,7 +209,7 @@ describe('a still', () => {
   });
 
   test('lists the newest records of all partitions in the order of their sending', () => {
-    expect(linesOf(clusterPictureOf(afterStep(12)).cards, 'producer')).toEqual([
+    expect(linesOf(clusterPictureOf(afterCommand(12)).cards, 'producer')).toEqual([
       'b ✓ orders-0',
       'c ✓ orders-0',
       'd ✓ orders-0',
@@ -270,7 +275,7 @@ describe('a still', () => {
     ];
     const run = await clusterFrames({ brokers: [1, 2], topics, commands });
     const pictures = run
-      .filter(({ step }) => step >= 5)
+      .filter(({ commandNumber }) => commandNumber >= 5)
       .flatMap((frame) =>
         [0.1, 0.5, 1].map((progress) =>
           clusterPictureOf(momentAt(run, (each) => each === frame, progress)),
@@ -310,10 +315,10 @@ describe('a still', () => {
 
   test('at a step of a lesson, leaves out what the producer’s metadata requests did @full', async () => {
     const restart = await framesOf('restarting-a-cluster');
-    const rejected = defined(restart.findLast(({ step }) => step === 15));
+    const rejected = defined(restart.findLast(({ commandNumber }) => commandNumber === 15));
     expect(rejected.cluster?.changed).toEqual([1]);
     const crash = await framesOf('one-crash-many-partitions');
-    const recovered = crash.findLast(({ step }) => step === 11);
+    const recovered = crash.findLast(({ commandNumber }) => commandNumber === 11);
     const { requests, cards } = clusterPictureOf(momentAt(crash, (each) => each === recovered));
     expect(requests).toEqual([]);
     expect(linesOf(cards, 'controller')).toContain('Under-replicated 3 including 1 offline');
@@ -386,7 +391,7 @@ describe('a still', () => {
   });
 
   test('keeps the controller’s words clear of the Legend button beside an open inspector', () => {
-    const { cards, grid } = clusterPictureOf(afterStep(3), { width: 652, height: 420 });
+    const { cards, grid } = clusterPictureOf(afterCommand(3), { width: 652, height: 420 });
     const button = { x: 564, y: 378, width: 72, height: 30 };
     const texts = cards.flatMap(({ rows }) => rows.flatMap((row) => row.texts));
     expect(grid).toMatchObject({ arrangement: 'stacked', scale: 1 });
@@ -410,7 +415,7 @@ describe('a still', () => {
   });
 
   test('is described in sentences', () => {
-    expect(describeCluster(afterStep(6).frame)).toContain('Partition audit-0: rejects writes.');
+    expect(describeCluster(afterCommand(6).frame)).toContain('Partition audit-0: rejects writes.');
     const { columns, rows } = clusterPictureOf(fencing());
     expect(columns[1]?.description).toContain('Broker 3 is the leader in epoch 1.');
     expect(rows[2]?.description).toContain('Leader of: orders-1, orders-2.');
@@ -503,7 +508,7 @@ describe('nothing covers or crosses text', () => {
     test('with six partitions and with twelve @full', async () => {
       const twelve = await clusterFrames(crowded([1, 2, 3, 4, 5, 6], [7, 4, 1]));
       expect([...problemsIn([defined(frames[0])]), ...problemsIn(twelve)]).toEqual([]);
-      expect(clusterPictureOf(afterStep(6)).columns[0]?.heading[1]?.text).toBe('副本不足');
+      expect(clusterPictureOf(afterCommand(6)).columns[0]?.heading[1]?.text).toBe('副本不足');
     });
   });
 
@@ -538,7 +543,9 @@ describe('an open partition', () => {
   });
 
   test('has its name, only its own records, and no log where a broker holds no replica', () => {
-    const { bar, cards, lanes } = pictureOf(momentAt(open, ({ step }) => step === 1));
+    const { bar, cards, lanes } = pictureOf(
+      momentAt(open, ({ commandNumber }) => commandNumber === 1),
+    );
     expect(bar?.name.text).toBe('orders-2');
     expect(lanes[1]).toMatchObject({ role: 'noReplica', slot: null, inIsr: false });
     expect(linesOf(cards, 'producer')).toEqual(['No recent records']);
@@ -562,9 +569,11 @@ describe('an open partition', () => {
   });
 
   test('has nothing that covers text', () => {
-    expect(problemsIn(open.filter(({ index, step }) => open[index + 1]?.step !== step))).toEqual(
-      [],
-    );
+    expect(
+      problemsIn(
+        open.filter(({ index, commandNumber }) => open[index + 1]?.commandNumber !== commandNumber),
+      ),
+    ).toEqual([]);
   });
 });
 

@@ -304,7 +304,7 @@ describe.each([2, 3])('the ISR and broker %i', (id) => {
 
   test('it takes back', async () => {
     const frames = await kafka(...cutOff, { type: 'reconnect', node: id, peer: 1 }, wait(100));
-    const pictures = played(frames.filter(({ step }) => step > cutOff.length));
+    const pictures = played(frames.filter(({ commandNumber }) => commandNumber > cutOff.length));
     expectChain(pictures, {
       bar: (each) => barOf(each, id).box.width,
       proposal: way(pictures, 'out'),
@@ -385,7 +385,7 @@ test('a record that makes the log scroll moves along with the others', async () 
     produce('z'),
     wait(2),
   );
-  const pictures = played(frames.filter(({ step }) => step > 2)).filter((each) =>
+  const pictures = played(frames.filter(({ commandNumber }) => commandNumber > 2)).filter((each) =>
     laneOf(each, 1).cells.some(({ text }) => text === 'z'),
   );
   const distances = pictures.map((each) => {

@@ -379,8 +379,8 @@ test('a long log shows its end, tells similar values apart, and has a mini-map',
 
 test('a step that truncates ends with the removed records in view', async () => {
   const frames = await framesOf('log-truncation');
-  const { step } = momentAt(frames, is('LogTruncated')).frame;
-  const last = defined(frames.findLast((frame) => frame.step === step));
+  const { commandNumber } = momentAt(frames, is('LogTruncated')).frame;
+  const last = defined(frames.findLast((frame) => frame.commandNumber === commandNumber));
   const showsRemoved = (index: number) =>
     pictureOf(momentAt(frames, (frame) => frame.index === index)).lanes.some(({ cells }) =>
       cells.some(({ truncated }) => truncated),

@@ -14,9 +14,9 @@ import { errorsIn } from './testing/problems';
 /** The moment at which a step of a scenario ends. */
 async function stepOf(id: string, label: string, progress = 1) {
   const { steps } = defined(scenarios.find((scenario) => scenario.id === id));
-  const step = steps.findIndex(({ beat }) => beat?.label === label) + 1;
+  const commandNumber = steps.findIndex(({ beat }) => beat?.label === label) + 1;
   const frames = await framesOf(id);
-  const last = frames.findLast((frame) => frame.step === step);
+  const last = frames.findLast((frame) => frame.commandNumber === commandNumber);
   return momentAt(frames, (frame) => frame === last, progress);
 }
 
@@ -101,7 +101,7 @@ describe('a still has one subject', () => {
   test('the message that a question asks about is in its picture', async () => {
     const { frame } = await stepOf('how-a-record-is-committed', 'all stored');
     const frames = await framesOf('how-a-record-is-committed');
-    const asked = frames.findLast(({ step }) => step === frame.step + 1);
+    const asked = frames.findLast(({ commandNumber }) => commandNumber === frame.commandNumber + 1);
     expect(messagesIn(pictureOf(momentAt(frames, (each) => each === asked)))).toEqual([
       'Fetch offset 2',
       'Fetch waits for records',
@@ -140,8 +140,11 @@ describe('a still has one subject', () => {
 
   test('after a wait, it is the most telling event of that wait', async () => {
     const frames = await framesOf('leader-failover', { isFreePlay: true });
-    const { step } = momentAt(frames, ({ event }) => event.type === 'PartitionChanged').frame;
-    const last = frames.findLast((frame) => frame.step === step);
+    const { commandNumber } = momentAt(
+      frames,
+      ({ event }) => event.type === 'PartitionChanged',
+    ).frame;
+    const last = frames.findLast((frame) => frame.commandNumber === commandNumber);
     expect(last?.event.type).toBe('ClockAdvanced');
     expect(notesIn(pictureOf(momentAt(frames, (frame) => frame === last)))[2]).toBe(
       'Elected in epoch 1 not told yet',

@@ -1,5 +1,5 @@
 import { brokersNamed, inQuotes } from '#i18n/words';
-import type { BrokerId, StepNumber } from '#core/ids';
+import type { BrokerId, CommandNumber } from '#core/ids';
 import type { TrackedProduce } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import { clientError } from './errors';
@@ -7,7 +7,7 @@ import { client as t } from '../messages/client';
 
 /** A produce request as its client sees it, and what the client cannot know. */
 export interface ProduceLine {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly title: string;
   /** The answer: an error's name, or words. */
   readonly answer: string;

@@ -1,4 +1,4 @@
-import type { FrameIndex, StepNumber } from '#core/ids';
+import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { SpaceTime } from '#engine/space-time';
 import type { Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
@@ -9,7 +9,7 @@ type Span = SpaceTime['promises'][number];
 
 /** A produce request along time, from its sending to its outcome. */
 export interface ProduceMark {
-  readonly request: StepNumber;
+  readonly request: CommandNumber;
   readonly sentFrame: FrameIndex;
   readonly settledFrame: FrameIndex | null;
   readonly turnFrames: readonly FrameIndex[];

@@ -6,7 +6,7 @@ import { IMPORTANCE } from '#engine/importance';
 const line = (index: number, nowMs = 0): FrameSentence => ({
   index,
   importance: IMPORTANCE.idle,
-  step: index,
+  commandNumber: index,
   nowMs,
   kind: 'ClockAdvanced',
   sentence: `Sentence ${index}.`,
@@ -15,7 +15,7 @@ const line = (index: number, nowMs = 0): FrameSentence => ({
 const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
   name: label,
-  step: firstFrame,
+  commandNumber: firstFrame,
   firstFrame,
   frame,
   nowMs: 0,

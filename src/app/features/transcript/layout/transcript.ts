@@ -7,7 +7,7 @@ export interface TranscriptPart {
   /** Null for frames outside any step. */
   readonly name: string | null;
   /** The index of the step; -1 for frames outside any step. */
-  readonly step: number;
+  readonly commandNumber: number;
   readonly lines: readonly FrameSentence[];
   /** The narration, which describes the end of the step. */
   readonly text: string | null;
@@ -31,7 +31,7 @@ export function transcriptParts(
   }
   return parts.map(({ beat, lines }) => ({
     name: beat?.name ?? null,
-    step: beat?.step ?? -1,
+    commandNumber: beat?.commandNumber ?? -1,
     lines,
     text: lines.at(-1)?.index === beat?.frame ? (beat?.text ?? null) : null,
   }));

@@ -87,7 +87,7 @@ export function updateConnection(
   updateClient(sim, name, { connections });
 }
 
-/** An id for a client's request. It is negative, because hand-made requests are named by their step. */
+/** An id for a client's request. It is negative, because hand-made requests are named by their command. */
 export function nextRequestId(sim: Sim): number {
   return -sim.nextId();
 }

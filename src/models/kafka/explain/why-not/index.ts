@@ -1,5 +1,5 @@
 import type { Registration } from '#core/controller-view';
-import type { StepNumber } from '#core/ids';
+import type { CommandNumber } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Aim, WhyNot } from '#core/why-not';
 import { oldestBuffered } from '../../clients/producer/delivery-timeout';
@@ -133,7 +133,7 @@ function withRisk(found: WhyNot | null, state: KafkaState, partition: Registrati
 function whyRequestWaits(
   state: KafkaState,
   partition: Registration,
-  request: StepNumber,
+  request: CommandNumber,
 ): WhyNot | null {
   const holder = replicasOf(state).find(
     ({ leading }) => findWaiting(leading?.waiters, request) !== undefined,

@@ -1,7 +1,7 @@
 import type { Command } from '#core/command';
 import type { Registration } from '#core/controller-view';
 import { viewOfPartition } from '#core/model';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { defined } from '#core/testing/defined';
 import { concerns } from '#engine/situations';
 import type { KafkaConfig } from '../../config-schema';
@@ -33,8 +33,8 @@ export function runLog(
   const [version, startMs] = [versionOfRun(config), config.startMs + SETTLE_MS];
   let state = kafka.create(config);
   let before = kafka.view(state);
-  for (const [step, command] of [null, ...commands].entries()) {
-    for (const frame of takeStep(kafka, state, step, command)) {
+  for (const [commandNumber, command] of [null, ...commands].entries()) {
+    for (const frame of executeCommand(kafka, state, commandNumber, command)) {
       const { event } = frame;
       ({ state } = frame);
       if (!concerns(event, 0)) continue;

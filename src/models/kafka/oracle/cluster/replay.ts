@@ -38,7 +38,7 @@ function eventsBeforeOpening(config: KafkaConfig): readonly SimulationEvent[] {
   settle(
     new Sim({
       state: create(config),
-      step: 0,
+      commandNumber: 0,
       write: () => undefined,
       emit: (event) => void events.push(event),
     }),

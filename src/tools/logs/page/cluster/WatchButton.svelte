@@ -35,7 +35,9 @@
     isOpening = false;
     if (!isOpen) return;
     const { session, player } = context;
-    const beforeStop = session.run?.commands.find(({ step }) => step === sample.stopStep);
+    const beforeStop = session.run?.commands.find(
+      ({ commandNumber }) => commandNumber === sample.stopStep,
+    );
     await session.seek((beforeStop?.frame ?? 0) + 1);
     if (!prefersReducedMotion.current) player.playOn();
   }

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { Registration } from '#core/controller-view';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { defined } from '#core/testing/defined';
 import { readAs } from '#files/read-file';
 import { kafka } from '#models/kafka/model';
@@ -64,7 +64,7 @@ export function expectToAgree(sample: Sample, cluster: Cluster, stopped: Brokers
   let state = kafka.create(config);
   const states: KafkaState[] = [];
   const events = [null, ...commands].map((command, step) => {
-    const frames = takeStep(kafka, state, step, command);
+    const frames = executeCommand(kafka, state, step, command);
     state = frames.at(-1)?.state ?? state;
     states.push(state);
     return frames.map(({ event }) => event);

@@ -1,6 +1,6 @@
 /** A seeded run of the Kafka model with known faults, as the files that its operator would have. */
 import type { Command } from '#core/command';
-import { takeStep, type StepFrame } from '#core/step';
+import { executeCommand, type CommandFrame } from '#core/execute';
 import { defined } from '#core/testing/defined';
 import { concerns } from '#engine/situations';
 import type { KafkaConfig } from '#models/kafka/config-schema';
@@ -176,7 +176,7 @@ class Recorder {
   }
 
   run(command: Command | null): void {
-    for (const frame of takeStep(kafka, this.state, this.step++, command)) {
+    for (const frame of executeCommand(kafka, this.state, this.step++, command)) {
       const { version, startMs } = this;
       const run = { model: kafka, version, startMs, names: PARTITIONS.map(({ name }) => name) };
       for (const { node, file, text } of linesOfFrame(run, this.state, frame))
@@ -230,7 +230,7 @@ class Recorder {
     };
   }
 
-  private record({ event, state }: StepFrame<KafkaState>, index: number): void {
+  private record({ event, state }: CommandFrame<KafkaState>, index: number): void {
     const time = this.timeOf(state.nowMs);
     if (event.type === 'ClusterOpened' || event.type === 'PartitionChanged') {
       const { leader, isr } =

@@ -12,7 +12,7 @@ import type { Placement } from '#models/kafka/zones/placement';
 import { openTrack } from '#models/load';
 import { framesWithPassages } from '#worker/frames/passages';
 import { scriptOf } from '#worker/frames/subject/script';
-import { sharedSteps } from '#worker/scenarios/lesson';
+import { sharedCommands } from '#worker/scenarios/lesson';
 import { subjectOf } from '#worker/frames/subject/subject';
 import type { FrameData, Subject } from '#worker/protocol/index';
 import type { Moment } from '../../../../run/moment';
@@ -59,9 +59,9 @@ export async function framesOf(
     };
   }
   let track = await openTrack(scenario.modelId, config);
-  for (const command of commands ?? scenario.steps.map((step) => step.command))
+  for (const command of commands ?? scenario.steps.map((entry) => entry.command))
     track.perform(command);
-  const script = scriptOf(isFreePlay ? null : scenario, track, sharedSteps(scenario, track));
+  const script = scriptOf(isFreePlay ? null : scenario, track, sharedCommands(scenario, track));
   if (partition !== undefined && track.partitionNames.length > 0)
     track = track.inPartition(partition);
   const all = track.frames({ from: 0, to: track.frameCount });

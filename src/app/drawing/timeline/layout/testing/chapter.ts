@@ -68,7 +68,7 @@ export function stepsAt(beats: Readonly<Record<string, number>>): readonly StepI
   return Object.entries(beats).map(([label, frame], step) => ({
     label,
     name: label,
-    step,
+    commandNumber: step,
     firstFrame: frame,
     frame,
     nowMs: 0,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { kafkaLoad } from '#bench/long-run';
 import type { Command } from '#core/command';
 import { MESSAGES_LISTED, PREVIEW_EVENTS_MAX } from '#core/limits';
-import { takeStep } from '#core/step';
+import { executeCommand } from '#core/execute';
 import { waiterCount } from '#core/view';
 import { kafkaDefaults } from '#models/kafka/defaults';
 import { kafka } from '#models/kafka/model';
@@ -38,10 +38,10 @@ const CLOCKS: readonly Command[] = [
 describe.each(CLOCKS)('a long %j', (clock) => {
   const commands = [PAUSE, PRODUCE, clock, PRODUCE];
 
-  test('is split, and has the events of the whole step', () => {
+  test('is split, and has the events of the whole command', () => {
     let state = kafka.create(busyConfig());
-    const whole = [null, ...commands].flatMap((command, step) =>
-      takeStep(kafka, state, step, command).map((frame) => {
+    const whole = [null, ...commands].flatMap((command, commandNumber) =>
+      executeCommand(kafka, state, commandNumber, command).map((frame) => {
         ({ state } = frame);
         return frame.event;
       }),
@@ -93,7 +93,7 @@ describe.each(CLOCKS)('a long %j', (clock) => {
   });
 });
 
-test('a preview of a step with very many events ends early @full', () => {
+test('a preview of a command with very many events ends early @full', () => {
   const track = trackOf([], busyConfig(true));
   expect(track.preview(0, { type: 'advanceClock', ms: 600_000 })).toHaveLength(PREVIEW_EVENTS_MAX);
 });
