@@ -23,7 +23,7 @@ test.each(released)(
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
     expect(run).toMatchObject({ modelId, frames, runId });
     // A lesson may gain steps, and the released ones keep their order.
-    const kept = run.beats.filter(({ label }) => beats.some(([released]) => released === label));
+    const kept = run.steps.filter(({ label }) => beats.some(([released]) => released === label));
     expect(kept.map(({ label, frame }) => [label, frame])).toEqual(beats);
     for (const [at, frame] of [...beats, [frames - 1, frames - 1] as const]) {
       const route = parseRoute(`#/${modelId}/${id}/${encodeURIComponent(at)}`);

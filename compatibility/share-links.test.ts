@@ -76,7 +76,7 @@ describe.each([
     const { run, frame } = await open('lesson');
     expect(run).toMatchObject({ title: lesson.title, frames: lesson.frames });
     expect(frame).toBe(lessonFrame);
-    expect(run.beats).toContainEqual(
+    expect(run.steps).toContainEqual(
       expect.objectContaining({
         frame: lesson.captionFrame,
         text: captionOf(release),

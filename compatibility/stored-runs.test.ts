@@ -137,7 +137,7 @@ describe.each(RELEASES_SINCE_0_2)('the database of $commit', (release) => {
     });
     const { run } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 0 });
     expect(run).toMatchObject({ frames: lesson.frames, storage: { trouble: null } });
-    expect(run.beats).toContainEqual(
+    expect(run.steps).toContainEqual(
       expect.objectContaining({
         frame: lesson.captionFrame,
         text: captionOf(release),

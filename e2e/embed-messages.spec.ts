@@ -118,7 +118,7 @@ test('a page under another path embeds a scenario with the HTML from Share', asy
   await dialog.getByLabel('Why').check();
   await dialog.getByLabel('Theme').selectOption('dark');
   await dialog.getByLabel('Language').selectOption('zh');
-  await dialog.getByLabel('Start at').selectOption('beat');
+  await dialog.getByLabel('Start at').selectOption('step');
   // An invalid origin hides the HTML until it is corrected.
   await dialog.getByLabel('Your page’s origin').fill(`${origin}/`);
   await expect(dialog.getByLabel('Embed code')).toBeHidden();

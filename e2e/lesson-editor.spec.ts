@@ -90,7 +90,7 @@ test('the text of a lesson file stays text in the page, the captions and the gal
   const { page } = simulator;
   const markup = '<u>x</u>';
   const file = testInfo.outputPath('markup.lesson.json');
-  const beat = { name: markup, text: `${markup} --> & more.` };
+  const step = { name: markup, text: `${markup} --> & more.` };
   const command = { type: 'produce', acks: '1', values: [markup] };
   writeFileSync(
     file,
@@ -98,15 +98,15 @@ test('the text of a lesson file stays text in the page, the captions and the gal
       title: markup,
       summary: markup,
       modelId: 'minikafka',
-      start: { label: 'start', ...beat },
-      steps: [{ command, beat: { label: 'write', ...beat } }],
+      start: { label: 'start', ...step },
+      steps: [{ command, beat: { label: 'write', ...step } }],
     }),
   );
   await simulator.open('#/library');
   await page.locator('input[type=file]').first().setInputFiles(file);
   await expect(simulator.title).toHaveText(markup);
   await simulator.press('End');
-  await expect(simulator.captionText).toContainText(beat.text);
+  await expect(simulator.captionText).toContainText(step.text);
   await expect(page.locator('u')).toHaveCount(0);
 
   const folder = testInfo.outputPath('videos');

@@ -43,7 +43,7 @@ test('the audience view and the presenter window follow a playlist across scenar
   await page.getByRole('button', { name: 'Present', exact: true }).click();
   await expect(currentStep(page)).toHaveText(APPEND);
   const presenter = await openPresenterWindow(simulator);
-  const number = presenter.page.getByTestId('beat-number');
+  const number = presenter.page.getByTestId('step-number');
   const list = presenter.page.getByTestId('playlist');
   await expect(number).toHaveText(/^step 1 of 5$/i);
   await presenter.page.getByRole('button', { name: 'Menu' }).click();
@@ -97,7 +97,7 @@ test('the audience view and the presenter window follow a playlist across scenar
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     await expect(currentStep(page)).toHaveText(APPEND);
     const again = await openPresenterWindow(simulator);
-    await expect(again.page.getByTestId('beat-number')).toHaveText(/^step 1 of 4$/i);
+    await expect(again.page.getByTestId('step-number')).toHaveText(/^step 1 of 4$/i);
     await again.idle();
     await again.page.getByRole('button', { name: 'Menu' }).click();
     await again.page.getByTestId('playlist').getByRole('button', { name: REJECT }).click();

@@ -31,14 +31,14 @@ test('the next step is played in both windows', async ({ simulator }) => {
   await presenter.page.keyboard.press('PageDown');
   await Promise.all(flights);
   await expect(currentStep(page)).toHaveText('“a” is committed');
-  await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 2 of');
+  await expect(presenter.page.getByTestId('step-number')).toContainText('Step 2 of');
 });
 
 test('either window drives both, and one goes on without the other', async ({ simulator }) => {
   const { page } = simulator;
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
-  const number = presenter.page.getByTestId('beat-number');
+  const number = presenter.page.getByTestId('step-number');
   await expect(number).toHaveText('Step 2 of 8');
   await expect(presenter.page.getByText('The next press asks it')).toBeVisible();
   await expect(presenter.page.getByText('✓ correct')).toBeVisible();
@@ -206,7 +206,7 @@ test('an animated presentation follows the clicker and the pointer', async ({
 test('the presenter window is accessible, and works alone', async ({ simulator, page }) => {
   await present(simulator, `${EXPERIMENT}/append`);
   const presenter = await openPresenterWindow(simulator);
-  await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
+  await expect(presenter.page.getByTestId('step-number')).toHaveText('Step 2 of 8');
   await presenter.idle();
 
   await test.step('axe finds nothing in either window', async () => {
@@ -239,13 +239,13 @@ test('the presenter window is accessible, and works alone', async ({ simulator, 
   });
 
   await test.step('the presenter window continues after the audience view closes', async () => {
-    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
+    await expect(presenter.page.getByTestId('step-number')).toHaveText('Step 2 of 8');
     // Wait until the presenter window has reached the end of the step.
     await presenter.idle();
     await simulator.page.close();
     await expect(presenter.page.getByTestId('room-state')).toContainText('No audience view');
     await presenter.press('PageDown', 2);
-    await expect(presenter.page.getByTestId('beat-number')).toHaveText('Step 3 of 8');
+    await expect(presenter.page.getByTestId('step-number')).toHaveText('Step 3 of 8');
   });
 
   await test.step('at 200 % the presenter’s window is one column that scrolls', async () => {

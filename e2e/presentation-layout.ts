@@ -5,7 +5,7 @@ import { currentStep, present } from './presentation';
 
 /** What a walk through one scenario found. */
 interface Walked {
-  readonly beats: number;
+  readonly steps: number;
   readonly questions: number;
   readonly problems: readonly string[];
 }
@@ -33,9 +33,9 @@ export async function presentationProblems(
     await expect(simulator.stage.locator('svg text').first()).toBeVisible();
     const walked = await walk(page, { least: minFontPx, small, brokers: config.brokers });
     // No step or question was left out. The opening counts as a step, and so do a lesson's takeaway and its Try it.
-    expect({ id, beats: walked.beats, questions: walked.questions }).toEqual({
+    expect({ id, steps: walked.steps, questions: walked.questions }).toEqual({
       id,
-      beats:
+      steps:
         1 +
         [conclusion, tryIt].filter(Boolean).length +
         steps.filter(({ beat }) => beat !== undefined).length,
@@ -194,13 +194,13 @@ async function walk(
       readonly name: string;
     } => {
       const question = document.querySelector('[data-testid="room-question"] h1');
-      const beat = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
+      const step = document.querySelector('[aria-label="Steps"] [aria-current="step"]');
       const tried = document.querySelector('[data-testid="try-it"]');
       const controls = [
         ...(tried?.querySelectorAll('.value, [aria-pressed="true"], [data-testid="try-result"]') ??
           []),
       ];
-      const shown = [question ?? beat ?? document.querySelector('h1'), ...controls];
+      const shown = [question ?? step ?? document.querySelector('h1'), ...controls];
       return {
         asks: question !== null,
         isTried: tried !== null,
@@ -215,7 +215,7 @@ async function walk(
     let tried = 0;
     for (;;) {
       const { asks, isTried, name } = stopNow();
-      const stop = `${asks ? 'question' : 'beat'} “${name}”`;
+      const stop = `${asks ? 'question' : 'step'} “${name}”`;
       if (stop === stops.at(-1)) break;
       stops.push(stop);
       if (isTried) tried += 1;
@@ -224,6 +224,6 @@ async function walk(
       await press('PageDown');
     }
     // All positions of a Try it are one step.
-    return { beats: stops.length - questions - Math.max(0, tried - 1), questions, problems };
+    return { steps: stops.length - questions - Math.max(0, tried - 1), questions, problems };
   }, options);
 }

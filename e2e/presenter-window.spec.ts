@@ -15,7 +15,7 @@ test('two presentations in two tabs are independent, each with its own presenter
   expect(new URL(one.page.url()).searchParams.get('presenter')).toMatch(/^\d+-\d+$/);
   await present(other, '#/kafka/slow-follower/cut');
   const two = await openPresenterWindow(other);
-  await expect(one.page.getByTestId('beat-number')).toHaveText('Step 2 of 8');
+  await expect(one.page.getByTestId('step-number')).toHaveText('Step 2 of 8');
   await expect(two.page.getByTestId('now-sentence')).not.toBeEmpty();
   await two.press('PageDown');
   await expect(currentStep(other.page)).toHaveText('Producer sends “b”');
@@ -81,11 +81,11 @@ test('the presenter window names the step and previews the next caption', async 
 
   await test.step('the presenter window previews the next caption, once', async () => {
     await simulator.open('#/kafka/slow-follower/0');
-    await expect(presenter.page.getByTestId('beat-number')).toContainText('Step 1 of');
+    await expect(presenter.page.getByTestId('step-number')).toContainText('Step 1 of');
     await presenter.idle();
     const next = presenter.page.getByTestId('next-sentence');
     const asked = page.getByTestId('room-question');
-    for (let beat = 2; beat < 6; beat += 1) {
+    for (let number = 2; number < 6; number += 1) {
       await presenter.idle();
       const nextText = await next.innerText();
       // The narration below the caption does not repeat it.
@@ -93,7 +93,7 @@ test('the presenter window names the step and previews the next caption', async 
       await presenter.press('PageDown');
       await simulator.idle();
       if (await asked.isVisible()) await presenter.press('PageDown');
-      await expect(presenter.page.getByTestId('beat-number')).toContainText(`Step ${beat} of`);
+      await expect(presenter.page.getByTestId('step-number')).toContainText(`Step ${number} of`);
       await expect(audienceCaption(page)).toHaveText(nextText);
       // What comes next follows the frame.
       await expect(next).not.toHaveText(nextText);

@@ -284,14 +284,14 @@ test('--update adds a reference for a scenario that has none, and a difference i
 test('a comparison and a lesson file are recorded, and the lesson’s text stays text', async () => {
   const markup = '<u>x</u>';
   const file = join(folder, 'markup.lesson.json');
-  const beat = { name: `${markup}\u001b[31m`, text: `${markup} --> & more.` };
+  const step = { name: `${markup}\u001b[31m`, text: `${markup} --> & more.` };
   const entries = [
     {
       command: { type: 'produce', acks: '1', values: [markup] },
-      beat: { label: 'write', ...beat },
+      beat: { label: 'write', ...step },
     },
   ];
-  const start = { label: 'start', ...beat };
+  const start = { label: 'start', ...step };
   writeFileSync(
     file,
     JSON.stringify({ title: markup, summary: markup, modelId: 'minikafka', start, steps: entries }),

@@ -5,7 +5,7 @@ import { expect, test, type SimulatorPage } from './simulator-page';
 
 test.beforeEach(preventFirefoxFullscreen);
 
-const stepNumber = (page: Page) => page.getByTestId('beat-number');
+const stepNumber = (page: Page) => page.getByTestId('step-number');
 
 async function presentTalk(simulator: SimulatorPage, id: string, from = /^Present$/) {
   await simulator.open(`#/playlists/${id}`);

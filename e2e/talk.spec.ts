@@ -74,7 +74,7 @@ test('a whole talk has complete notes, a next picture, and nothing but its slide
   await simulator.idle();
   const presenter = await openPresenterWindow(simulator);
   await presenter.page.setViewportSize({ width: 1280, height: 720 });
-  const number = presenter.page.getByTestId('beat-number');
+  const number = presenter.page.getByTestId('step-number');
   await expect(presenter.page.getByTestId('slide').first()).toContainText('The ISR');
   while (!/Step (\d+) of \1$/.test(await number.innerText())) {
     await expect(presenter.page.getByTestId('next-picture')).toBeVisible();
@@ -115,7 +115,7 @@ test('the audience decides, and either window scrubs and replays the consequence
   await page.keyboard.press('1');
   await expect(presenter.getByTestId('notes')).toContainText('We lose the three old orders');
   await page.keyboard.press('End');
-  await expect(presenter.getByTestId('beat-number')).toHaveText(/Step (\d+) of \1$/);
+  await expect(presenter.getByTestId('step-number')).toHaveText(/Step (\d+) of \1$/);
 });
 
 test('a Try it waits for a guess, has its cards, and leaves the arrow keys to the clicker @rest', async ({

@@ -66,7 +66,7 @@ function lessonBlocks(): readonly string[] {
     '### `steps`',
     lesson.fields(schemaAt(lessonSchema, 'steps'), 'lessonCommand'),
     '### `start` and `beat`',
-    lesson.fields(beat, 'beat'),
+    lesson.fields(beat, 'step'),
     '### `subject`',
     fieldTable(schemaAt(beat, 'subject'), subject('NamedSubject')),
     meanings('Highlight', subject('TOPICS')),

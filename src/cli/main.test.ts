@@ -226,10 +226,10 @@ test('record takes a Try it by its link, by its position and from a playlist', a
   const sweep = { id: `${lesson}.try-20000`, lesson, tryAt };
   for (const prefix of ['', 'kafka/', 'https://tools.example/#/kafka/'])
     expect(await recorded(`${prefix}${lesson}/${tryAt}`)).toMatchObject({ subjects: [sweep] });
-  const items = [tryAt, 'start', 'try-5000-20000'].map((beat) => ({
+  const items = [tryAt, 'start', 'try-5000-20000'].map((label) => ({
     modelId: 'kafka',
     scenarioId: lesson,
-    beat,
+    beat: label,
   }));
   expect(await recorded(file('try.json', JSON.stringify({ items })))).toMatchObject({
     subjects: [sweep, lesson],

@@ -119,7 +119,7 @@ function warnAboutItems(
     .map(({ id, modelId, start, steps, tryIt }) => ({
       id,
       modelId,
-      beats: [
+      steps: [
         start,
         ...steps.flatMap(({ beat }) => beat ?? []),
         ...(tryIt ? [{ label: TRY_LABEL }] : []),

@@ -32,7 +32,7 @@ describe.each([
 
     const caption = election.steps.find(({ beat }) => beat?.label === 'offline')?.beat?.text;
     expect(caption).toMatch(/waits for both.*last leader, even if.*lost records/);
-    expect(electionZh.beats['offline']?.text).toMatch(/都回来.*最后一任 leader，即使.*丢了记录/);
+    expect(electionZh.steps['offline']?.text).toMatch(/都回来.*最后一任 leader，即使.*丢了记录/);
   });
 
   test('waiting loses an acknowledged record, which the takeaway of lesson 9 saves', () => {

@@ -77,7 +77,7 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   'scenario %s',
   (_id, scenario) => {
     const { breaks, frames, sentenceOf } = play(scenario);
-    const beats = lessonStepsOf(scenario);
+    const steps = lessonStepsOf(scenario);
     const commandNumberOf = commandNumberOfLabel(scenario);
 
     it('meets every one of its checks', () => {
@@ -85,9 +85,9 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       expect(scenario.checks.length).toBeGreaterThan(0);
     });
 
-    it('breaks exactly the invariants it declares, at the beats it declares', () => {
+    it('breaks exactly the invariants it declares, at the steps it declares', () => {
       const labelOf = (commandNumber: number) =>
-        beats.find((beat) => beat.commandNumber === commandNumber)?.beat.label;
+        steps.find((step) => step.commandNumber === commandNumber)?.step.label;
       const broken = breaks.map(({ invariant, frame }) => ({
         invariant,
         at: labelOf(frames[frame]?.commandNumber ?? -1),
@@ -135,8 +135,8 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
       });
     });
 
-    it('has beats with short, different labels and texts that are neither empty nor too long', () => {
-      const labels = beats.map(({ beat }) => beat.label);
+    it('has steps with short, different labels and texts that are neither empty nor too long', () => {
+      const labels = steps.map(({ step }) => step.label);
       expect(new Set(labels).size).toBe(labels.length);
       for (const label of labels) expect(label.length, label).toBeLessThanOrEqual(LABEL_MAX);
       expect(labels).toContain(scenario.opensAt);
@@ -152,7 +152,7 @@ describe.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
               ...question.choices.flatMap(({ ifOnly, feedback }) => [ifOnly, feedback]),
             ],
       );
-      const texts = [...beats.map(({ beat }) => beat.text), scenario.title, scenario.summary];
+      const texts = [...steps.map(({ step }) => step.text), scenario.title, scenario.summary];
       for (const text of [...texts, ...questions.filter((text) => text !== undefined)]) {
         expect(text.trim()).not.toBe('');
         expect(text.length, text).toBeLessThanOrEqual(TEXT_MAX);
@@ -268,7 +268,7 @@ function withoutLimit(command: object | null): object | null {
 }
 
 describe('failedChecks', () => {
-  it('names beat, field, expected and got of a check that does not hold', () => {
+  it('names step, field, expected and got of a check that does not hold', () => {
     const wrong: Scenario = {
       ...experiment,
       checks: [

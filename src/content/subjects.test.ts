@@ -16,7 +16,7 @@ const TERMS = {
 const TOPICS_MAX = 3;
 
 const steps = scenarios.flatMap((scenario) =>
-  lessonStepsOf(scenario).map(({ beat: { label, text, subject = {} } }) => ({
+  lessonStepsOf(scenario).map(({ step: { label, text, subject = {} } }) => ({
     place: `${scenario.id}/${label}`,
     modelId: scenario.modelId,
     text,

@@ -13,7 +13,7 @@ test.each([...COURSE, ...CHAPTER_LESSONS.map(({ id }) => id)])(
   async (id) => {
     const lesson = defined(scenarios.find((each) => each.id === id));
     const { commandNumber } = defined(
-      lessonStepsOf(lesson).find(({ beat }) => beat.label === symptomOf(id)),
+      lessonStepsOf(lesson).find(({ step }) => step.label === symptomOf(id)),
     );
     const played = lesson.steps.slice(0, commandNumber);
     const track = await openTrack(lesson.modelId, lesson.config);

@@ -15,7 +15,7 @@ const wordsIn = (text: string) => text.split(/\s+/).filter(Boolean).length;
 describe.each(
   scenarios.map((scenario) => [`${scenario.number} ${scenario.id}`, scenario] as const),
 )('the wording of %s', (_name, scenario) => {
-  const steps = lessonStepsOf(scenario).map(({ beat }) => beat);
+  const steps = lessonStepsOf(scenario).map(({ step }) => step);
 
   it('fits the library and the list of steps', () => {
     expect(scenario.title.length, scenario.title).toBeLessThanOrEqual(TITLE_CHARACTERS);

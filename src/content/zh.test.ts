@@ -22,17 +22,17 @@ afterEach(() => {
   choose(ENGLISH);
 });
 
-/** A scenario's texts in the language chosen, in one order: title, summary, then beat for beat. */
+/** A scenario's texts in the language chosen, in one order: title, summary, then step for step. */
 function textsOf(scenario: (typeof scenarios)[number]): readonly string[] {
   const localized = localizeScenario(scenario);
-  const beats = [{ beat: scenario.start, question: undefined }, ...scenario.steps];
+  const entries = [{ beat: scenario.start, question: undefined }, ...scenario.steps];
   return [
     localized.title,
     localized.summary,
-    ...beats.flatMap(({ beat, question }) => {
-      const asked = question === undefined ? null : localized.question(question, beat);
+    ...entries.flatMap(({ beat: step, question }) => {
+      const asked = question === undefined ? null : localized.question(question, step);
       return [
-        ...(beat === undefined ? [] : [localized.beat(beat).name, localized.beat(beat).text]),
+        ...(step === undefined ? [] : [localized.step(step).name, localized.step(step).text]),
         ...(asked === null ? [] : [asked.ask]),
         ...(asked?.choices.map(({ ifOnly }) => ifOnly ?? '') ?? []),
       ];
@@ -53,13 +53,13 @@ describe.each(translated)('Chinese of $number $id', (scenario) => {
     }
   });
 
-  test('has as many reasons as choices, a name for each beat, and no other beat', () => {
+  test('has as many reasons as choices, a name for each step, and no other step', () => {
     const texts = lessons.scenarios[scenario.id];
-    const beats = [{ beat: scenario.start, question: undefined }, ...scenario.steps];
-    const labels = beats.flatMap(({ beat }) => (beat === undefined ? [] : [beat.label]));
-    expect(Object.keys(texts?.beats ?? {}).toSorted()).toEqual(labels.toSorted());
-    for (const { beat, question } of beats) {
-      const localized = beat === undefined ? undefined : texts?.beats[beat.label];
+    const entries = [{ beat: scenario.start, question: undefined }, ...scenario.steps];
+    const labels = entries.flatMap(({ beat: step }) => (step === undefined ? [] : [step.label]));
+    expect(Object.keys(texts?.steps ?? {}).toSorted()).toEqual(labels.toSorted());
+    for (const { beat: step, question } of entries) {
+      const localized = step === undefined ? undefined : texts?.steps[step.label];
       const reasons = question?.choices.map(({ ifOnly }) => ifOnly !== undefined);
       expect(localized?.question?.ifOnly.map((reason) => reason !== null)).toEqual(reasons);
     }

@@ -64,7 +64,7 @@ describe('a track handle', () => {
 
   test.each([5, 16, 17, 40])(
     'a branch at command %i gets no frame of the other future',
-    (command) => {
+    (commandNumber) => {
       const track = run(40);
       allFrames(track);
       const [branch, fresh] = [track.upTo(commandNumber), run(commandNumber)];

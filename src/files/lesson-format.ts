@@ -107,11 +107,11 @@ function checkUnique({ start, steps, unplaced = [] }: Scenario): void {
 /** A subject can name only the brokers of the lesson's cluster and the metrics of its model. */
 function checkSubjects({ modelId, config, start, steps, unplaced = [] }: Scenario): void {
   const known = jmxNamesOf(modelOf(modelId).metrics);
-  const beats = Object.entries({ steps, unplaced }).flatMap(([list, items]) =>
-    items.map(({ beat }, index) => ({ path: `${list}[${index}].beat`, beat })),
+  const captioned = Object.entries({ steps, unplaced }).flatMap(([list, items]) =>
+    items.map(({ beat }, index) => ({ path: `${list}[${index}].beat`, step: beat })),
   );
-  for (const { path, beat } of [{ path: 'start', beat: start }, ...beats]) {
-    const { brokers = [], metrics = [] } = beat?.subject ?? {};
+  for (const { path, step } of [{ path: 'start', step: start }, ...captioned]) {
+    const { brokers = [], metrics = [] } = step?.subject ?? {};
     for (const [index, broker] of brokers.entries()) {
       if (config.brokers.includes(broker)) continue;
       const reason = t().unknownBroker(broker, series(config.brokers));

@@ -20,7 +20,7 @@ interface Problem {
 interface KnownScenario {
   readonly id: string;
   readonly modelId: string;
-  readonly beats: readonly { readonly label: string }[];
+  readonly steps: readonly { readonly label: string }[];
 }
 
 /** What is wrong with an item for this version of the scenarios; null: nothing. Names the item's field. */
@@ -34,7 +34,7 @@ export function problemOf(item: PlaylistItem, known: readonly KnownScenario[]): 
   if (scenario.modelId !== modelId) {
     return { field: 'modelId', reason: t().notItsModel(modelId, scenarioId) };
   }
-  if (!scenario.beats.some(({ label }) => label === beat)) {
+  if (!scenario.steps.some(({ label }) => label === beat)) {
     return { field: 'beat', reason: t().unknownStep(beat, scenarioId) };
   }
   return null;

@@ -1,10 +1,10 @@
-/** What a beat says in another language than English. */
-export interface BeatTexts {
+/** What a step says in another language than English. */
+export interface StepTexts {
   /** What stands for its label; the label itself stays, since addresses and files name it. */
   readonly name: string;
   /** The narration. */
   readonly text: string;
-  /** Of the question of the beat's step, where it has one. */
+  /** Of the question of the step's command, where it has one. */
   readonly question?: {
     readonly ask: string;
     /** For each choice in its order; null where the scenario says nothing. */
@@ -19,7 +19,7 @@ export interface ScenarioTexts {
   readonly title: string;
   /** One sentence: what one will see. */
   readonly summary: string;
-  readonly beats: Readonly<Record<string, BeatTexts>>;
+  readonly steps: Readonly<Record<string, StepTexts>>;
   readonly tryIt?: TryItTexts;
   readonly conclusion?: ConclusionTexts | Pick<ConclusionTexts, 'takeaway'>;
   /** In the course, the words for each part of the challenge's goal. */

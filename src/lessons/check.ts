@@ -3,7 +3,7 @@ import type { LessonFrame } from './lesson-frame';
 import type { CommandNumberOfLabel } from './probe';
 import type { LessonStep, Expectation, Scenario } from './scenario';
 
-/** A check that does not hold: which beat, which field, and both values as text. */
+/** A check that does not hold: which step, which field, and both values as text. */
 export interface CheckFailure {
   readonly after: string;
   readonly field: string;
@@ -33,20 +33,20 @@ export function failedChecks(
   });
 }
 
-/** The beats of a scenario with their steps; the opening is step 0. */
+/** The steps of a scenario with their commands; the opening is command 0. */
 export function lessonStepsOf(
   scenario: Scenario,
-): readonly { readonly commandNumber: number; readonly beat: LessonStep }[] {
+): readonly { readonly commandNumber: number; readonly step: LessonStep }[] {
   const later = scenario.steps.flatMap(({ beat }, index) =>
-    beat === undefined ? [] : [{ commandNumber: index + 1, beat }],
+    beat === undefined ? [] : [{ commandNumber: index + 1, step: beat }],
   );
-  return [{ commandNumber: 0, beat: scenario.start }, ...later];
+  return [{ commandNumber: 0, step: scenario.start }, ...later];
 }
 
-/** The step of each beat of a scenario. */
+/** The command of each step of a scenario. */
 export function commandNumberOfLabel(scenario: Scenario): CommandNumberOfLabel {
   const numbers = new Map(
-    lessonStepsOf(scenario).map(({ commandNumber, beat }) => [beat.label, commandNumber]),
+    lessonStepsOf(scenario).map(({ commandNumber, step }) => [step.label, commandNumber]),
   );
   return (label) => numbers.get(label);
 }

@@ -40,10 +40,12 @@ export function usesClusterFields({
     ...checks.map(({ expect }) => expect),
     ...goal.flatMap((milestone) => (milestone.of === 'state' ? milestone.expect : [])),
   ];
-  const beats = [start, ...[...steps, ...unplaced].flatMap(({ beat }) => beat ?? [])];
+  const lessonSteps = [start, ...[...steps, ...unplaced].flatMap(({ beat }) => beat ?? [])];
   return (
     avoid !== undefined ||
-    beats.some(({ subject }) => subject?.topics?.some((topic) => NEWER_TOPICS.includes(topic))) ||
+    lessonSteps.some(({ subject }) =>
+      subject?.topics?.some((topic) => NEWER_TOPICS.includes(topic)),
+    ) ||
     [...probes, ...goal].some(
       (part) => NEWER_KINDS.includes(part.of) || partitionNamedBy(part) !== undefined,
     ) ||

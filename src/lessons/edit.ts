@@ -16,7 +16,7 @@ export interface Cut {
   readonly inside: { readonly ms: Ms; readonly stopAfter?: number } | null;
 }
 
-export function beatAt(lesson: Scenario, commandNumber: CommandNumber): LessonStep | undefined {
+export function stepAt(lesson: Scenario, commandNumber: CommandNumber): LessonStep | undefined {
   return commandNumber === 0 ? lesson.start : lesson.steps[commandNumber - 1]?.beat;
 }
 
@@ -53,14 +53,14 @@ export function freeLabel(lesson: Scenario): string {
   return `step-${Math.max(0, ...used.map(([, number]) => Number(number))) + 1}`;
 }
 
-export function withBeat(
+export function withStep(
   lesson: Scenario,
   commandNumber: CommandNumber,
-  beat: LessonStep,
+  step: LessonStep,
 ): Scenario {
   return commandNumber === 0
-    ? { ...lesson, start: beat }
-    : change(lesson, commandNumber, (old) => ({ ...old, beat }));
+    ? { ...lesson, start: step }
+    : change(lesson, commandNumber, (old) => ({ ...old, beat: step }));
 }
 
 /** An empty list makes that part of the subject automatic. */
@@ -69,14 +69,14 @@ export function withSubject(
   commandNumber: CommandNumber,
   { topics = [], brokers = [], metrics = [] }: NamedSubject,
 ): Scenario {
-  const beat = beatAt(lesson, commandNumber);
-  if (beat === undefined) return lesson;
+  const step = stepAt(lesson, commandNumber);
+  if (step === undefined) return lesson;
   const named = Object.entries({ topics, brokers, metrics }).filter(([, list]) => list.length > 0);
   const subject: NamedSubject = Object.fromEntries(named);
-  return withBeat(
+  return withStep(
     lesson,
     commandNumber,
-    named.length === 0 ? without(beat, 'subject') : { ...beat, subject },
+    named.length === 0 ? without(step, 'subject') : { ...step, subject },
   );
 }
 

@@ -16,7 +16,7 @@ import { question } from './schema/question';
 import { tryIt } from './schema/try-it';
 import { SITUATIONS } from './situations';
 
-const beat = v.strictObject({
+const step = v.strictObject({
   /** Identifies the step in URLs and files, so it never changes. It is unique, and is not only digits. */
   label,
   /** What people read in the list of steps and on the timeline. The built-in ones have at most 28 characters. */
@@ -45,7 +45,7 @@ const lessonCommand = v.strictObject({
   /** A command of the model. */
   command: anyCommand,
   /** A caption at the end of the command. */
-  beat: optional(beat),
+  beat: optional(step),
   /** Asked before the command runs. */
   question: optional(question),
 });
@@ -57,7 +57,7 @@ const narration = v.strictObject({
 
 /** The parts that the JSON Schema defines once and refers to. */
 export const LESSON_PARTS = {
-  beat,
+  beat: step,
   question,
   expectation,
   partitionExpectation,
@@ -95,7 +95,7 @@ export function lessonEntries(config: Schema<ClusterConfig>) {
     /** The label of the step that a URL without a position shows. From Learn, a scenario opens at its start. */
     opensAt: optional(label, 'start'),
     /** The caption of the first frame. */
-    start: beat,
+    start: step,
     /** The commands, each with its caption and its question. */
     steps: list(lessonCommand, LESSON_COMMANDS_MAX),
     /** Captions and questions whose command was removed in the editor. They are kept, but not played. */

@@ -1,9 +1,9 @@
-import type { BeatTexts, ConclusionTexts, ExerciseTexts } from '#i18n/lesson-texts';
+import type { StepTexts, ConclusionTexts, ExerciseTexts } from '#i18n/lesson-texts';
 import { chosen, type Language } from '#i18n/messages';
 import type { Exercise } from './exercise';
 import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 
-/** A beat in the language that is chosen. */
+/** A step in the language that is chosen. */
 interface LocalizedStep extends LessonStep {
   /** What is read instead of the label, which names it. */
   readonly name: string;
@@ -15,9 +15,9 @@ export interface Localized {
   readonly language: Language;
   readonly title: string;
   readonly summary: string;
-  beat(beat: LessonStep): LocalizedStep;
-  /** The words of a question; `beat` is the one of its step. */
-  question(question: Question, beat: LessonStep | undefined): Question;
+  step(step: LessonStep): LocalizedStep;
+  /** The words of a question; `step` is the one of its command. */
+  question(question: Question, step: LessonStep | undefined): Question;
 }
 
 /** A scenario's texts in the chosen language. */
@@ -30,24 +30,24 @@ export function localizeScenario({ id, title, summary, start }: Scenario): Local
       language: /\p{Script=Han}/u.test(title + start.text) ? 'zh' : 'en',
       title,
       summary,
-      beat: (beat) => ({ ...beat, name: beat.name ?? beat.label }),
+      step: (step) => ({ ...step, name: step.name ?? step.label }),
       question: (question) => question,
     };
   }
-  const of = (label: string | undefined): BeatTexts | undefined =>
-    label === undefined ? undefined : texts.beats[label];
+  const of = (label: string | undefined): StepTexts | undefined =>
+    label === undefined ? undefined : texts.steps[label];
   return {
     language,
     title: texts.title,
     summary: texts.summary,
-    beat: ({ label, name, text, ...untranslated }) => ({
+    step: ({ label, name, text, ...untranslated }) => ({
       label,
       name: of(label)?.name ?? name ?? label,
       text: of(label)?.text ?? text,
       ...untranslated,
     }),
-    question: (question, beat) => {
-      const said = of(beat?.label)?.question;
+    question: (question, step) => {
+      const said = of(step?.label)?.question;
       if (said === undefined) return question;
       const choices = question.choices.map((choice, at) => {
         const ifOnly = said.ifOnly[at] ?? null;

@@ -16,7 +16,7 @@ import {
 } from './partitions';
 import type { Probe, ProbeValue, RequestStatus } from './scenario';
 
-/** Command of a beat by its label; undefined for a label that no beat has. */
+/** Command of a step by its label; undefined for a label that no step has. */
 export type CommandNumberOfLabel = (label: string) => CommandNumber | undefined;
 
 /**

@@ -45,7 +45,7 @@ export function breaksOf(lesson: Scenario, { violations }: Replay): Scenario['br
   const labelled = lessonStepsOf(lesson);
   return violations.map(({ invariant, commandNumber }) => {
     const next = labelled.find((each) => each.commandNumber >= commandNumber) ?? labelled.at(-1);
-    return { invariant, at: (next?.beat ?? lesson.start).label };
+    return { invariant, at: (next?.step ?? lesson.start).label };
   });
 }
 
@@ -69,7 +69,7 @@ function questionProblems(lesson: Scenario, replay: Replay): readonly LessonProb
 
 function checkProblems(lesson: Scenario, replay: Replay): readonly LessonProblem[] {
   const labelled = lessonStepsOf(lesson);
-  const find = (label: string) => labelled.find(({ beat }) => beat.label === label);
+  const find = (label: string) => labelled.find(({ step }) => step.label === label);
   return lesson.checks.flatMap((check, index): LessonProblem[] => {
     const problem = { kind: 'check', index, field: `checks[${index}]` } as const;
     const { requests, offsets, answers } = check.expect;
@@ -82,7 +82,7 @@ function checkProblems(lesson: Scenario, replay: Replay): readonly LessonProblem
     return failedChecks({ ...lesson, checks: [check] }, replay.framesOf(after.commandNumber)).map(
       ({ field, expected, got }) => ({
         ...problem,
-        sentence: t().checkFails(after.beat.name ?? check.after, field, got, expected),
+        sentence: t().checkFails(after.step.name ?? check.after, field, got, expected),
       }),
     );
   });

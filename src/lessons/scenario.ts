@@ -5,7 +5,7 @@ import type { Output } from './schema/common';
 export { CHAPTERS, PARTITION_COUNTS, WITHHOLDABLE } from './lesson-names';
 
 /**
- * A lesson: a configuration, commands, and captions at its beats ({@link LessonStep}). What it expects is checked when it runs; the
+ * A lesson: a configuration, commands, and captions at its steps ({@link LessonStep}). What it expects is checked when it runs; the
  * right answers of its questions are computed by the model and never written down.
  */
 export type Scenario = Output<typeof lessonSchema>;
@@ -15,8 +15,7 @@ export type Level = NonNullable<Scenario['level']>;
 export type Source = NonNullable<Scenario['sources']>[number];
 
 /**
- * A step of a lesson: a named moment with a caption. URLs, files and embed messages call it a **beat**, and so does the
- * code, where a plain `step` is one command of a run with its frames.
+ * A step of a lesson: a named moment with a caption. URLs, files and embed messages call it a **beat**.
  */
 export type LessonStep = Scenario['start'];
 

@@ -192,7 +192,7 @@
             isQuiet={notes !== null}
           />
           {#snippet steps()}<ProgressBar
-              beats={withoutAnswers(navigation.beats, navigation.askedFor ?? navigation.at + 1)}
+              steps={withoutAnswers(navigation.steps, navigation.askedFor ?? navigation.at + 1)}
               at={navigation.at}
               askedFor={navigation.askedFor}
               most={small.current ? 1 : 9}

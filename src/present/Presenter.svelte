@@ -38,7 +38,7 @@
   const small = new SmallScreen();
 
   const plan = $derived(
-    whatIf === null ? plannedTimes(navigation.beats, presentation.targetMinutes) : [],
+    whatIf === null ? plannedTimes(navigation.steps, presentation.targetMinutes) : [],
   );
   const until = $derived(
     whatIf === null ? (plan[navigation.at + 1] ?? presentation.targetMinutes * 60_000) : Infinity,
@@ -93,8 +93,8 @@
 >
   <header class="inline">
     <div class="title">
-      <h1 data-testid="beat-number">
-        {whatIf ?? positionText(navigation.at, navigation.beats.length)}
+      <h1 data-testid="step-number">
+        {whatIf ?? positionText(navigation.at, navigation.steps.length)}
       </h1>
       <small>{(presentation.slide && navigation.playlist?.title) ?? session.run?.title}</small>
     </div>

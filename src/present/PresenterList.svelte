@@ -22,9 +22,9 @@
 
 <PresenterPane label={t().stepsName}>
   {#snippet head()}{navigation.playlist?.title ?? t().stepsName}{/snippet}
-  {#snippet aside()}<span>{t().stepCount(navigation.beats.length)}</span>{/snippet}
+  {#snippet aside()}<span>{t().stepCount(navigation.steps.length)}</span>{/snippet}
   <ol class="bare" data-testid="playlist">
-    {#each navigation.beats as { key, name, begins }, at (key)}
+    {#each navigation.steps as { key, name, begins }, at (key)}
       {#if begins !== null}
         <li class="begins fine">{begins}</li>
       {/if}

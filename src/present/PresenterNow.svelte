@@ -22,7 +22,7 @@
 
 <PresenterPane label={t().now}>
   {#snippet head()}<b>{t().nowHeading}</b>
-    {navigation.question === null ? navigation.beats[navigation.at]?.name : t().question}{/snippet}
+    {navigation.question === null ? navigation.steps[navigation.at]?.name : t().question}{/snippet}
   {#snippet aside()}<span data-testid="room-state">{room}</span><LegendButton />{/snippet}
   <Miniature isSlide={presentation.slide !== null}>
     {#if presentation.slide === null}

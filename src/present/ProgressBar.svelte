@@ -9,29 +9,29 @@
    * scenario. Long presentations show only some of their steps.
    */
   const {
-    beats,
+    steps,
     at,
     askedFor,
     most = 9,
     onjump,
   }: {
-    beats: readonly AgendaStep[];
+    steps: readonly AgendaStep[];
     /** The index of the current step. */
     at: number;
     /** The step whose question is on screen, or null. */
     askedFor: number | null;
     /** The maximum number of steps shown. */
     most?: number;
-    onjump: (beat: number, to: 'beat' | 'question') => void;
+    onjump: (at: number, to: 'step' | 'question') => void;
   } = $props();
 
-  const names = $derived(beats.map(({ name }) => name));
+  const names = $derived(steps.map(({ name }) => name));
   const room = $derived(Math.min(most, progressBarSpace(names)));
-  const part = $derived(progressBarWindow({ total: beats.length, current: at, room }));
+  const part = $derived(progressBarWindow({ total: steps.length, current: at, room }));
   const shown = $derived(
-    beats
+    steps
       .slice(part.from, part.to)
-      .map((beat, place) => ({ ...beat, index: part.from + place, number: part.from + place + 1 })),
+      .map((step, place) => ({ ...step, index: part.from + place, number: part.from + place + 1 })),
   );
 
   /** Whether a step has been shown to its end. */
@@ -43,7 +43,7 @@
 <ol
   class="bare"
   aria-label={t().stepsName}
-  class:more={part.to < beats.length}
+  class:more={part.to < steps.length}
   class:before={part.from > 0}
 >
   {#each shown as { key, index, number, name, isAsked, begins, isHidden = false } (key)}
@@ -66,13 +66,13 @@
       {/if}
       <button
         type="button"
-        class="beat"
+        class="step"
         class:passed={isPassed(index)}
         aria-current={index === at && askedFor === null ? 'step' : undefined}
         aria-label={isHidden && !isAsked ? name : undefined}
         title={begins ?? undefined}
         onclick={() => {
-          onjump(index, 'beat');
+          onjump(index, 'step');
         }}
       >
         <i></i><span>
@@ -136,7 +136,7 @@
     font-size: max(var(--progress-min-font, 0px), 20 * var(--u));
     line-height: 1.2;
   }
-  .beat {
+  .step {
     position: relative;
     z-index: 1;
     display: flex;
@@ -145,10 +145,10 @@
     width: 100%;
     white-space: nowrap;
   }
-  li:only-child .beat {
+  li:only-child .step {
     white-space: normal;
   }
-  .beat i {
+  .step i {
     width: var(--dot);
     height: var(--dot);
     margin: calc(9 * var(--u)) 0;
@@ -156,18 +156,18 @@
     border-radius: 50%;
     background: var(--surface);
   }
-  .beat.passed i {
+  .step.passed i {
     border-color: var(--accent);
     background: var(--accent);
   }
-  .beat[aria-current] i {
+  .step[aria-current] i {
     width: calc(26 * var(--u));
     height: calc(26 * var(--u));
     margin: calc(4 * var(--u)) 0;
     border: calc(5 * var(--u)) solid var(--accent);
     background: radial-gradient(var(--accent) 38%, var(--surface) 42%);
   }
-  .beat[aria-current] span {
+  .step[aria-current] span {
     color: var(--accent);
     font-weight: 700;
   }

@@ -18,7 +18,7 @@ const catalogue: Catalogue = {
         summary: '',
         language: 'en' as const,
         modelId: 'm',
-        beats: [
+        steps: [
           { label: 'start', name: 'Start', letters: 10, isAsked: false },
           { label: 'crash', name: 'Crash', letters: 50, isAsked: true },
         ],
@@ -35,7 +35,7 @@ test('a step with long narration gets more time than a step with none', () => {
 });
 
 test('the spoken text of a step is its narration and the question that it answers', () => {
-  const beat = {
+  const step = {
     commandNumber: 0,
     firstFrame: 0,
     frame: 0,
@@ -50,11 +50,11 @@ test('the spoken text of a step is its narration and the question that it answer
     leadUp: null,
     corrects: null,
   };
-  const beats = [
-    beat,
-    { ...beat, commandNumber: 1, firstFrame: 1, frame: 3, label: 'next', name: 'Next', text: null },
+  const steps = [
+    step,
+    { ...step, commandNumber: 1, firstFrame: 1, frame: 3, label: 'next', name: 'Next', text: null },
   ];
-  expect(agendaOfStops(stopsOf({ beats, questions: [question] }))).toMatchObject([
+  expect(agendaOfStops(stopsOf({ steps, questions: [question] }))).toMatchObject([
     { name: 'Start', letters: 4, isAsked: false },
     { name: 'Next', letters: 6, isAsked: true },
   ]);

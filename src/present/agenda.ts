@@ -36,9 +36,9 @@ export function agendaOfStops(stops: readonly Stop[]): readonly AgendaStep[] {
     .filter(({ asks }) => asks === null)
     .map((stop) => ({
       key: String(positionOf(stop).frame),
-      name: stop.beat?.name ?? t().answer,
+      name: stop.step?.name ?? t().answer,
       isAsked: stop.answers !== null,
-      letters: charactersOf(`${stop.beat?.text ?? ''}${stop.answers?.ask ?? ''}`),
+      letters: charactersOf(`${stop.step?.text ?? ''}${stop.answers?.ask ?? ''}`),
       begins: null,
     }));
 }
@@ -75,7 +75,7 @@ export function agendaOfPlaylist(
     const goesOn =
       previous !== undefined && (isSlide(previous) || previous.scenarioId === scenarioId);
     const scenario = scenarioOf(catalogue, scenarioId);
-    const known = scenario?.beats.find(({ label }) => label === beat);
+    const known = scenario?.steps.find(({ label }) => label === beat);
     const choice = choiceOf(items, at);
     return {
       key: String(at),
@@ -112,10 +112,10 @@ export function withoutAnswers(steps: readonly AgendaStep[], next: number): read
 
 /** The start time of each step in ms. Time is allotted by narration length, plus a fixed share for viewing. */
 export function plannedTimes(
-  beats: readonly { readonly letters: number }[],
+  steps: readonly { readonly letters: number }[],
   targetMinutes: number,
 ): readonly number[] {
-  const weights = beats.map(({ letters }) => LOOK_LETTERS + letters);
+  const weights = steps.map(({ letters }) => LOOK_LETTERS + letters);
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let passed = 0;
   return weights.map((weight) => {

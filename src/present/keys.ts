@@ -69,6 +69,6 @@ export function presentActionOf(press: KeyPress, onStage: boolean): PresentActio
 export function talkActionOf(press: KeyPress): PresentAction | null {
   const action = actionOf(press);
   if (action?.do === 'end') return action;
-  if (action?.do === 'beat') return { do: 'scrub', direction: action.direction };
+  if (action?.do === 'step') return { do: 'scrub', direction: action.direction };
   return action?.do === 'play' ? { do: 'play' } : null;
 }

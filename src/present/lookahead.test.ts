@@ -9,7 +9,9 @@ test('a scenario is opened once for all its steps, and is released at the end', 
   const ahead = new Lookahead(
     new Session(realSimulator(({ type }) => void requests.push(type)).simulator),
   );
-  await ahead.prepare(['append', 'refuse'].map((beat) => ({ scenarioId: lesson.id, beat })));
+  await ahead.prepare(
+    ['append', 'refuse'].map((label) => ({ scenarioId: lesson.id, beat: label })),
+  );
   expect(requests).toEqual(['openScenario']);
   ahead.end();
   await expect.poll(() => requests).toEqual(['openScenario', 'closeRun']);

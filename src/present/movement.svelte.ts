@@ -138,7 +138,7 @@ export class Movement {
   private play(state: MovementState, start = state.start ?? state.from): void {
     const { session, player, opening } = this.context;
     const { run, catalogue } = session;
-    const steps = run?.beats.map(({ frame }) => frame) ?? [];
+    const steps = run?.steps.map(({ frame }) => frame) ?? [];
     const isPaced =
       !run?.whatIf && !run?.tryIt && !catalogue?.unlisted.some(({ id }) => id === run?.scenarioId);
     const segments = segmentsOf({ ...state, start }, steps, {

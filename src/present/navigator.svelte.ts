@@ -36,7 +36,7 @@ export type UpcomingStep = { readonly name: string } & (
 );
 
 /** How an item is reached: by playing to its first stop, or by a jump to its question or its step. */
-type Arrival = 'play' | 'question' | 'beat';
+type Arrival = 'play' | 'question' | 'step';
 
 /** The position in a presentation, which moves through the steps of one run or the items of a playlist. */
 export class PresentationNavigator {
@@ -125,7 +125,7 @@ export class PresentationNavigator {
     stopFrom(this.stops, { ...this.place, frame: this.captioned }, 1),
   );
   /** The whole presentation, in its order. */
-  readonly beats: readonly AgendaStep[] = $derived.by(() => {
+  readonly steps: readonly AgendaStep[] = $derived.by(() => {
     const { run, catalogue } = this.context.session;
     if (this.following !== null) return agendaOfPlaylist(this.following.playlist, catalogue);
     const ending = { isWhatIf: Boolean(run?.whatIf), hasTryIt: this.endsWithTryIt };
@@ -146,11 +146,11 @@ export class PresentationNavigator {
   readonly nextStep: UpcomingStep | null = $derived.by(() => {
     const { run } = this.context.session;
     if (this.isGuessing) return { name: t().tryResult, frame: run?.tryIt?.frame ?? 0 };
-    if (this.choice !== null && this.next?.beat)
-      return { name: this.next.beat.name, frame: this.next.frame };
+    if (this.choice !== null && this.next?.step)
+      return { name: this.next.step.name, frame: this.next.frame };
     const at =
       this.askedFor ?? (this.following === null ? this.at + 1 : itemFrom(this.following, 1));
-    const { name, key } = this.beats[at] ?? {};
+    const { name, key } = this.steps[at] ?? {};
     if (name === undefined) return null;
     if (key === TRY_LABEL) return { name, scenarioId: run?.scenarioId ?? '', beat: TRY_LABEL };
     const stop = this.following === null ? this.ownStops[at] : undefined;
@@ -284,7 +284,7 @@ export class PresentationNavigator {
       return;
     }
     const stop = this.stopFrom(direction);
-    const arrival = direction === 1 ? 'play' : 'beat';
+    const arrival = direction === 1 ? 'play' : 'step';
     if (stop !== null) this.goTo(stop, arrival);
     else if (this.following !== null)
       this.toItem(itemFrom(this.following, direction), arrival, { isNext: true });
@@ -316,7 +316,7 @@ export class PresentationNavigator {
   }
 
   /** Goes to a step, or to the question before it. */
-  jump(at: number, to: 'beat' | 'question' = 'beat'): void {
+  jump(at: number, to: 'step' | 'question' = 'step'): void {
     if (this.following !== null) this.toItem(at, to);
     else this.jumpInRun(at, to);
   }
@@ -327,7 +327,7 @@ export class PresentationNavigator {
     else move();
   }
 
-  private jumpInRun(at: number, to: 'beat' | 'question'): void {
+  private jumpInRun(at: number, to: 'step' | 'question'): void {
     const stop = this.ownStops[at];
     if (at > this.ownStops.length) this.openTryIt();
     else if (stop === undefined) this.conclude();
@@ -353,11 +353,11 @@ export class PresentationNavigator {
     void this.hold(() => this.openForGuess(this.context.session.run?.scenarioId ?? ''));
   }
 
-  private async openForGuess(scenarioId: string, beat: string = TRY_LABEL): Promise<boolean> {
+  private async openForGuess(scenarioId: string, label: string = TRY_LABEL): Promise<boolean> {
     const { session } = this.context;
-    const run = await this.lookahead.runOf({ scenarioId, beat }).catch(() => null);
+    const run = await this.lookahead.runOf({ scenarioId, beat: label }).catch(() => null);
     // A lesson without a Try it can have an ordinary step with that label.
-    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: beat });
+    if (!run?.tryIt) return session.open({ type: 'openScenario', scenarioId, at: label });
     this.guessing = run.runId;
     return session.open({ type: 'openRun', runId: run.runId, frame: 0 });
   }
@@ -410,15 +410,15 @@ export class PresentationNavigator {
       return;
     }
     const arrive = (skipsOpening: boolean): void => {
-      const stop = arrival === 'beat' ? this.stops.at(-1) : this.stops[0];
+      const stop = arrival === 'step' ? this.stops.at(-1) : this.stops[0];
       if (stop !== undefined && this.item === item) this.goTo(stop, arrival, skipsOpening);
     };
     if (item.beat === TRY_LABEL && (arrival === 'play' || !isNext))
       void this.open(() => this.openForGuess(item.scenarioId));
     else if (goesOn && shows(run, item)) arrive(false);
     else {
-      const beat = arrival === 'beat' ? item.beat : startOf(next, item, catalogue);
-      this.show({ ...item, beat }, arrive.bind(null, true));
+      const label = arrival === 'step' ? item.beat : startOf(next, item, catalogue);
+      this.show({ ...item, beat: label }, arrive.bind(null, true));
     }
   }
 
@@ -432,10 +432,10 @@ export class PresentationNavigator {
     const next = items.slice(position.item).find(isStep);
     const step = next ?? items.findLast(isStep);
     if (step === undefined) return;
-    const first = scenarioOf(catalogue, step.scenarioId)?.beats[0]?.label ?? step.beat;
+    const first = scenarioOf(catalogue, step.scenarioId)?.steps[0]?.label ?? step.beat;
     // A Try it would open at its result.
-    const beat = next && next.beat !== TRY_LABEL ? startOf(position, next, catalogue) : first;
-    this.show({ ...step, beat });
+    const label = next && next.beat !== TRY_LABEL ? startOf(position, next, catalogue) : first;
+    this.show({ ...step, beat: label });
   }
 
   /** Jumps to a step. `onshown` is called before that step is painted. */
@@ -443,7 +443,7 @@ export class PresentationNavigator {
     const { session } = this.context;
     const { scenarioId, beat: at } = step;
     if (shows(session.run, step)) {
-      this.movement.jumpTo(session.run?.beats.find(({ label }) => label === at)?.frame ?? 0);
+      this.movement.jumpTo(session.run?.steps.find(({ label }) => label === at)?.frame ?? 0);
       onshown();
       return;
     }

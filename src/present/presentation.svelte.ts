@@ -184,7 +184,7 @@ export class Presentation {
   };
 
   /** Jumps to a step or to the question before it. */
-  readonly jump = (at: number, to: 'beat' | 'question' = 'beat'): void => {
+  readonly jump = (at: number, to: 'step' | 'question' = 'step'): void => {
     this.move(() => {
       this.zoom = null;
       this.navigation.jump(at, to);
@@ -274,7 +274,7 @@ export class Presentation {
         this.go(action.direction);
         return true;
       case 'end':
-        this.jump(action.which === 'start' ? 0 : this.navigation.beats.length - 1);
+        this.jump(action.which === 'start' ? 0 : this.navigation.steps.length - 1);
         return true;
       case 'play':
         if (this.context.player.playing) this.movement.pause();

@@ -66,7 +66,7 @@ test('the next stop is played to, and a press on the way counts from that stop',
   onTestFinished(() => void vi.unstubAllGlobals());
   const { context, presentation, notice } = await room({ reducedMotion: false });
   const { session, player } = context;
-  const [first, second] = session.run?.beats ?? [];
+  const [first, second] = session.run?.steps ?? [];
   presentation.jump(0);
   await settled(presentation);
   expect(player.playing).toBe(false);
@@ -112,7 +112,7 @@ test('what is pressed while a fault is tried comes after it, in its order', asyn
   slow.add('openRun');
   slow.add('openScenario');
   presentation.ask({ fault: 'crash', target: 'cluster' });
-  presentation.go(-1); // Back to the beat.
+  presentation.go(-1); // Back to the step.
   presentation.go(1); // The question of the next.
   expect(context.session.run?.isOwn).toBe(false);
   await settled(presentation);
@@ -204,7 +204,7 @@ test('a talk shows each of its slides, and each step with its whole narration, i
       if (navigation.question !== null || navigation.isGuessing) await go(direction);
       if (isSlide(item)) expect(presentation.slide).toBe(item);
       else {
-        const step = session.run?.beats.find(({ label }) => label === item.beat);
+        const step = session.run?.steps.find(({ label }) => label === item.beat);
         expect([presentation.slide, session.run?.scenarioId, presentation.sentence]).toEqual([
           null,
           item.scenarioId,
@@ -230,13 +230,13 @@ test('a press during the last step of a run completes its movement', async () =>
   await go(1);
   presentation.go(1);
   presentation.go(1);
-  expect(session.wanted).toBe(session.run?.beats.at(-1)?.frame);
+  expect(session.wanted).toBe(session.run?.steps.at(-1)?.frame);
 });
 
 test('a lesson’s takeaway is a slide after its last step, in both windows', async () => {
   const { session, presentation, go } = await course(null);
-  presentation.jump((session.run?.beats.length ?? 0) - 1);
-  await expect.poll(() => presentation.sentence).toBe(session.run?.beats.at(-1)?.text);
+  presentation.jump((session.run?.steps.length ?? 0) - 1);
+  await expect.poll(() => presentation.sentence).toBe(session.run?.steps.at(-1)?.text);
   const before = presentation.state();
   await go(1);
   expect(presentation.slide?.text).toBe(session.run?.conclusion?.takeaway);
@@ -261,8 +261,8 @@ test('a lesson’s takeaway is a slide after its last step, in both windows', as
   expect(presentation.slide).toBeNull();
 });
 
-function stepsOf(scenarioId: string, ...beats: string[]) {
-  return beats.map((beat) => ({ modelId: 'kafka', scenarioId, beat, note: '' }));
+function stepsOf(scenarioId: string, ...labels: string[]) {
+  return labels.map((label) => ({ modelId: 'kafka', scenarioId, beat: label, note: '' }));
 }
 
 test('a clicker moves a Try it through every region, and the presenter sees each caption ahead', async () => {
@@ -283,7 +283,7 @@ test('a clicker moves a Try it through every region, and the presenter sees each
   const seen = [];
   for (const direction of [-1, -1] as const) {
     await go(direction);
-    seen.push(session.run?.beats.find(({ text }) => text === presentation.sentence)?.label);
+    seen.push(session.run?.steps.find(({ text }) => text === presentation.sentence)?.label);
   }
   expect(seen).toEqual(['try', 'metrics']);
 });
@@ -329,7 +329,7 @@ test('a what-if plays to its outcome and its causes in both windows, and then th
   await arrived();
   expect(presentation.spoken).toMatch(/^No write has succeeded[^]*min.insync.replicas is 2/);
   // No press waits for the one before it.
-  presentation.navigation.beats.forEach(() => {
+  presentation.navigation.steps.forEach(() => {
     presentation.go(1);
   });
   await arrived();

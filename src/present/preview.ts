@@ -37,16 +37,16 @@ export async function previewOf(
   if (next === null || 'slide' in next) return next;
   const run = 'frame' in next ? open : await lookahead.runOf(next);
   const stops = stopsOf(run);
-  const at = stops.findIndex(({ asks, frame, beat }) =>
+  const at = stops.findIndex(({ asks, frame, step }) =>
     'frame' in next
       ? asks === null && frame === next.frame
-      : run?.tryIt !== null || beat?.label === next.beat,
+      : run?.tryIt !== null || step?.label === next.beat,
   );
   const step = stops[at];
   if (run === null || step === undefined) throw new Error('The next step does not exist.');
   const size = { ...PROJECTOR_STAGE, scale: presentationScale(PROJECTOR_STAGE) };
   const columns = stageColumns({ ...size, brokers: run.config.brokers });
   const moment = await new Moments(session, columns, run.runId).at(step.frame);
-  const caption = step.beat?.text ?? (moment.frame.summary ?? moment.frame).sentence;
+  const caption = step.step?.text ?? (moment.frame.summary ?? moment.frame).sentence;
   return { name: next.name, scenarioId: run.scenarioId, moment, caption, question: step.answers };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
 import { letterOf, positionOf, stopFrom, stopsOf, stopsTo } from './stops';
 
-const beat = (label: string, firstFrame: number, frame: number): StepInfo => ({
+const step = (label: string, firstFrame: number, frame: number): StepInfo => ({
   label,
   name: label,
   commandNumber: frame,
@@ -25,18 +25,18 @@ const question = (askedAt: number, answeredAt: number): QuestionInfo => ({
 });
 
 const run = {
-  beats: [beat('start', 0, 0), beat('append', 1, 2), beat('shrink', 3, 5)],
+  steps: [step('start', 0, 0), step('append', 1, 2), step('shrink', 3, 5)],
   questions: [question(2, 5)],
 };
 
 test('a question is its own stop between two steps, in both directions', () => {
   const stops = stopsOf(run);
-  const names = stops.map(({ beat: at }) => at?.label ?? '?');
+  const names = stops.map(({ step: at }) => at?.label ?? '?');
   expect(names).toEqual(['start', 'append', '?', 'shrink']);
   const walk = (place: { frame: number; asking: boolean }, direction: -1 | 1): string[] => {
     const stop = stopFrom(stops, place, direction);
     if (stop === null) return [];
-    return [stop.beat?.label ?? '?', ...walk(positionOf(stop), direction)];
+    return [stop.step?.label ?? '?', ...walk(positionOf(stop), direction)];
   };
   expect(walk({ frame: 0, asking: false }, 1)).toEqual(['append', '?', 'shrink']);
   expect(walk({ frame: 5, asking: false }, -1)).toEqual(['?', 'append', 'start']);
@@ -46,7 +46,7 @@ test('a question is its own stop between two steps, in both directions', () => {
 });
 
 test('the step after a question answers it, even if that step has no label', () => {
-  expect(stopsOf(run).find(({ answers }) => answers !== null)?.beat?.label).toBe('shrink');
+  expect(stopsOf(run).find(({ answers }) => answers !== null)?.step?.label).toBe('shrink');
   const bare = stopsOf({ ...run, questions: [question(2, 4)] });
   expect(bare.map(({ frame }) => frame)).toEqual([0, 2, 2, 4, 5]);
   expect(bare[3]?.answers?.answeredAt).toBe(4);
@@ -54,11 +54,11 @@ test('the step after a question answers it, even if that step has no label', () 
 
 test('a playlist step includes the question before it and nothing else', () => {
   const stops = stopsOf(run);
-  const names = (label: string) => stopsTo(stops, label).map(({ beat: at }) => at?.label ?? '?');
+  const names = (label: string) => stopsTo(stops, label).map(({ step: at }) => at?.label ?? '?');
   expect(names('start')).toEqual(['start']);
   expect(names('append')).toEqual(['append']);
   expect(names('shrink')).toEqual(['?', 'shrink']);
-  expect(names('no such beat')).toEqual([]);
+  expect(names('no such step')).toEqual([]);
 });
 
 test('choices are lettered from A', () => {

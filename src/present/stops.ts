@@ -6,7 +6,7 @@ import type { StepInfo, QuestionInfo, RunInfo } from '#worker/protocol/index';
 export interface Stop {
   readonly frame: FrameIndex;
   /** Null at a question, and where a question is answered by a step without a label. */
-  readonly beat: StepInfo | null;
+  readonly step: StepInfo | null;
   /** The question that takes the caption's place here. */
   readonly asks: QuestionInfo | null;
   /** The question that this step answers. */
@@ -20,26 +20,26 @@ export interface PresentationPosition {
 }
 
 /** The stops of a run in order: its steps, with each question one key press before the step that answers it. */
-export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): readonly Stop[] {
+export function stopsOf(run: Pick<RunInfo, 'steps' | 'questions'> | null): readonly Stop[] {
   if (run === null) return [];
-  const { beats, questions } = run;
+  const { steps, questions } = run;
   const answered = (frame: FrameIndex): QuestionInfo | null =>
     questions.find(({ answeredAt }) => answeredAt === frame) ?? null;
-  const narrated = beats.map((beat) => ({
-    frame: beat.frame,
-    beat,
+  const narrated = steps.map((step) => ({
+    frame: step.frame,
+    step,
     asks: null,
-    answers: answered(beat.frame),
+    answers: answered(step.frame),
   }));
   const asked = questions.map((asks) => ({
     frame: asks.askedAt,
-    beat: null,
+    step: null,
     asks,
     answers: null,
   }));
   const bare = questions
-    .filter(({ answeredAt }) => !beats.some(({ frame }) => frame === answeredAt))
-    .map((answers) => ({ frame: answers.answeredAt, beat: null, asks: null, answers }));
+    .filter(({ answeredAt }) => !steps.some(({ frame }) => frame === answeredAt))
+    .map((answers) => ({ frame: answers.answeredAt, step: null, asks: null, answers }));
   return [...narrated, ...asked, ...bare].sort(
     (a, b) => orderOf(positionOf(a)) - orderOf(positionOf(b)),
   );
@@ -47,8 +47,8 @@ export function stopsOf(run: Pick<RunInfo, 'beats' | 'questions'> | null): reado
 
 /** The stops that lead to the step with this label: any questions since the previous step, then the step itself. */
 export function stopsTo(stops: readonly Stop[], label: string): readonly Stop[] {
-  const end = stops.findIndex(({ beat }) => beat?.label === label);
-  const before = stops.slice(0, Math.max(0, end)).findLastIndex(({ beat }) => beat !== null);
+  const end = stops.findIndex(({ step }) => step?.label === label);
+  const before = stops.slice(0, Math.max(0, end)).findLastIndex(({ step }) => step !== null);
   return stops.slice(before + 1, end + 1);
 }
 

@@ -43,7 +43,7 @@ export function startOf(
     .filter((_, at) => at < item && choiceOf(items, at) === null)
     .filter(isStep)
     .findLast((step) => step.scenarioId === scenarioId && step.beat !== TRY_LABEL);
-  return seen?.beat ?? scenarioOf(catalogue, scenarioId)?.beats[0]?.label ?? beat;
+  return seen?.beat ?? scenarioOf(catalogue, scenarioId)?.steps[0]?.label ?? beat;
 }
 
 /** Where an item stops: at its question and its step. A consequence also stops at every step on the way. */
@@ -56,7 +56,7 @@ export function stopsOfItem(
   if (item === null || !isStep(item) || !shows(run, item)) return [];
   const stops = stopsOf(run);
   const [first = 0, last = 0] = [startOf(position, item, catalogue), item.beat].map((label) =>
-    stops.findIndex(({ beat }) => beat?.label === label),
+    stops.findIndex(({ step }) => step?.label === label),
   );
   const isConsequence = choiceOf(position.playlist.items, position.item) !== null;
   return isConsequence && first < last

@@ -41,8 +41,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function step(beat: string, scenarioId = LESSON): PlaylistItem {
-  return { modelId: 'kafka', scenarioId, beat, note: '' };
+function step(label: string, scenarioId = LESSON): PlaylistItem {
+  return { modelId: 'kafka', scenarioId, beat: label, note: '' };
 }
 
 async function talk(items: readonly PlaylistItem[], item = 0) {
@@ -127,7 +127,7 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
       else expect([position, discovery.isWhole], where).toEqual([0, false]);
       continue;
     }
-    const first = navigation.choice === null ? 0 : run.beats[1]?.frame;
+    const first = navigation.choice === null ? 0 : run.steps[1]?.frame;
     const from = left.get(run.runId) ?? first ?? NaN;
     left.set(run.runId, position);
     // Frames without a movement take no time.
@@ -135,7 +135,7 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
     expect(skipped.to, where).toBeGreaterThanOrEqual(skipped.from);
     const { durations } = await session.request({ type: 'durations', ...skipped });
     expect(durations.filter(Boolean), where).toEqual([]);
-    for (const { frame, text } of run.beats.filter(
+    for (const { frame, text } of run.steps.filter(
       (each) => from < each.frame && each.frame <= position,
     )) {
       const pace = frame < position ? 'fast-forward' : 'normal';
@@ -146,12 +146,12 @@ async function expectRules(items: readonly PlaylistItem[]): Promise<void> {
       });
     }
     if (navigation.question !== null) {
-      const names = withoutAnswers(navigation.beats, navigation.askedFor ?? NaN);
+      const names = withoutAnswers(navigation.steps, navigation.askedFor ?? NaN);
       expect(
         names.findIndex(({ isHidden }) => isHidden),
         where,
       ).toBe(navigation.at);
-    } else if (navigation.beats[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
+    } else if (navigation.steps[navigation.at]?.isAsked) expect(isNewItem, where).toBe(false);
   }
   expect(visited.size).toBe(items.length);
 }
@@ -166,7 +166,7 @@ test('so does a talk with any steps of two lessons, in any order and between sli
   );
   const talks = fc.subarray(lessons, { minLength: 1, maxLength: 2 }).chain((chosen) => {
     const steps = chosen.flatMap((lesson) =>
-      lessonStepsOf(lesson).map(({ beat }) => step(beat.label, lesson.id)),
+      lessonStepsOf(lesson).map(({ step: { label } }) => step(label, lesson.id)),
     );
     return fc.array(fc.constantFrom(SLIDE, SLIDE, ...steps), { minLength: 3, maxLength: 8 });
   });
@@ -252,7 +252,7 @@ test('a choice plays only its consequence, and going back returns to the decisio
     presentation.act({ do: 'broker', broker });
     await watch();
     expect(presentation.sentence).toMatch(/^The shop hears/);
-    const named = withoutAnswers(navigation.beats, navigation.at + 1).flatMap(({ isHidden }, at) =>
+    const named = withoutAnswers(navigation.steps, navigation.at + 1).flatMap(({ isHidden }, at) =>
       at > decision && isHidden !== true ? at : [],
     );
     expect(named).toEqual([decision + broker]);

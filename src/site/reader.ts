@@ -85,7 +85,7 @@ export class Reader {
   async article(scenarioId: string): Promise<ArticleContent> {
     const { run } = await this.open(scenarioId, 0);
     const steps: ArticleStep[] = [];
-    for (const step of run.beats) {
+    for (const step of run.steps) {
       const before = steps.at(-1);
       const questions = run.questions.filter(
         (question) =>
@@ -139,7 +139,7 @@ export class Reader {
     const moment = await this.momentAt(run, frame);
     const chart = this.charts.get(scenarioId) ?? (await chartOf(scenarioId));
     this.charts.set(scenarioId, chart);
-    const caption = run.beats.find((step) => step.frame === frame)?.text ?? '';
+    const caption = run.steps.find((step) => step.frame === frame)?.text ?? '';
     const explanation = caption.replace(info.result.headline, '').trim();
     return { run, info, moment, chart, explanation };
   }

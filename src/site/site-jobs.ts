@@ -137,11 +137,11 @@ async function questionPages(
 ): Promise<readonly Page[]> {
   const pages: Page[] = [];
   for (const question of questionGroups.flatMap(({ questions }) => questions)) {
-    const step = question.shown.find((place) => place.of === 'beat');
+    const step = question.shown.find((place) => place.of === 'step');
     if (question.sections === undefined || step?.scenarioId !== scenarioId) continue;
     const isTranslated = question.isTranslated === true;
     if (!isTranslated && chosen().language !== 'en') continue;
-    const excerpt = excerptAt(step.beat);
+    const excerpt = excerptAt(step.label);
     const heading = {
       path: questionPath(question.id),
       title: question.ask,

@@ -39,10 +39,10 @@ test('check takes the settings of a link, and rejects one that it cannot read', 
 });
 
 test('a playlist with an unknown step is replayed with a warning', async () => {
-  const withStep = (beat: string) =>
+  const withStep = (label: string) =>
     cli(
       ['run', '-'],
-      JSON.stringify({ items: [{ modelId: 'kafka', scenarioId: 'slow-follower', beat }] }),
+      JSON.stringify({ items: [{ modelId: 'kafka', scenarioId: 'slow-follower', beat: label }] }),
     );
   const [known, unknown] = [await withStep('waits'), await withStep('nope')];
   expect(known.stderr).toBe('');

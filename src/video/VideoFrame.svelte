@@ -46,7 +46,7 @@
   const PANEL_WIDTH = FIGURE.width - FIGURE_STAGE.width;
   const index = $derived(moment?.frame.index ?? 0);
   const stops = $derived(stopsOf(run).filter(({ asks }) => asks === null));
-  const beats = $derived(agendaOfStops(stops));
+  const agenda = $derived(agendaOfStops(stops));
   // The progress bar names the step whose caption is shown, also on the way to it.
   const at = $derived(
     reachedStep(stops, Math.max(index, words.kind === 'text' ? words.at : 0)) ?? 0,
@@ -159,7 +159,7 @@
             {#if charted === undefined && !isSpoken}
               <!-- The names of later steps could give an answer away. -->
               <ProgressBar
-                {beats}
+                steps={agenda}
                 {at}
                 most={room.phone ? 1 : 3}
                 askedFor={null}

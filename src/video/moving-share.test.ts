@@ -51,7 +51,7 @@ test.each(LESSONS)(
     expect(frozenShareOf(spokenShots(script))).toBeLessThanOrEqual(0.35);
     for (const [frame, ms] of script.durations.entries())
       expect(videoMs(script.spans?.[frame] ?? [])).toBeCloseTo(ms);
-    for (const { frame, text: whole } of script.beats) {
+    for (const { frame, text: whole } of script.steps) {
       const text = frame === 0 ? whole?.slice(script.problem?.length).trim() : whole;
       const step = all.filter(({ words }) => words.kind === 'text' && words.text === text);
       expect(Math.ceil(videoMs(step))).toBeGreaterThanOrEqual(readingMs(text ?? ''));
@@ -136,7 +136,7 @@ test('without a comparison or a truncation, the camera stays', async () => {
 test('a lesson’s title stands below the picture of its problem', async () => {
   const script = await sharedScriptOf('leader-failover');
   expect(stillsOf(shotsOf(script, 1), 1)[0]?.shown.position).toBe(
-    script.beats.find(({ label }) => label === 'unavailable')?.frame,
+    script.steps.find(({ label }) => label === 'unavailable')?.frame,
   );
 });
 
@@ -150,7 +150,7 @@ test.each(
   const script = await sharedScriptOf(id);
   const shots = shotsOf(script, 1);
   const authored = [
-    ...script.beats.map(({ text, name }) => text ?? name),
+    ...script.steps.map(({ text, name }) => text ?? name),
     ...script.questions.map(({ choices, right }) => choices[right]?.label),
   ].join('\n');
   for (const { words } of shots) if (words.kind === 'text') expect(authored).toContain(words.text);
@@ -171,8 +171,8 @@ test('a figure of the essay leads back to the essay', async () => {
 });
 
 test('a wait counts as motion only while its countdown is on the stage', async () => {
-  const { beats, spans = [] } = await scriptOf('leader-failover');
-  const step = spans[beats.find(({ label }) => label === 'unavailable')?.frame ?? 0];
+  const { steps, spans = [] } = await scriptOf('leader-failover');
+  const step = spans[steps.find(({ label }) => label === 'unavailable')?.frame ?? 0];
   const slowdownOf = (wanted: string) => step?.find(({ kind }) => kind === wanted)?.slowdownMax;
   expect(slowdownOf('wait')).toBe(0);
   expect(slowdownOf('countdown')).toBeGreaterThan(1);
@@ -209,7 +209,7 @@ test('the video of a run tells each step from its event on, and hurries through 
   });
   const script = (await scriptOfRun(session)) ?? expect.unreachable();
   const shots = shotsOf(script, 1);
-  const steps = script.beats.filter(({ automatic }) => automatic !== undefined);
+  const steps = script.steps.filter(({ automatic }) => automatic !== undefined);
   expect(steps.map(({ name }) => name)).toContain('Broker 2 is elected');
   for (const { text, eventAt } of steps)
     expect(shots.find(({ words }) => words.kind === 'text' && words.text === text)?.frame).toBe(

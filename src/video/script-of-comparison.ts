@@ -67,7 +67,7 @@ export async function scriptOfComparison(
     modelTitle: series(info.sides.map(({ name }) => name)),
     frames,
     durations,
-    beats: stepsOf(info, frames),
+    steps: stepsOf(info, frames),
     questions: [],
     faults: [],
   };

@@ -40,8 +40,8 @@ export async function scriptOfRun(
   );
   const { overview } = await session.request({ type: 'overview', columns: EVERY_FRAME });
   const scenario = known === null || run.isOwn ? own : known;
-  const isLesson = !run.isOwn && run.beats.some(({ frame }) => frame > 0);
-  const opening = run.beats.find(({ frame }) => frame === 0)?.text ?? null;
+  const isLesson = !run.isOwn && run.steps.some(({ frame }) => frame > 0);
+  const opening = run.steps.find(({ frame }) => frame === 0)?.text ?? null;
   // A built-in scenario opens on its problem, and its summary would give the outcome away.
   const opensOnProblem = !isUserLessonId(scenario.id) || scenario.summary.trim() === '';
   const problem =
@@ -62,7 +62,7 @@ export async function scriptOfRun(
     frames: sentences,
     durations,
     spans,
-    beats: run.beats,
+    steps: run.steps,
     questions: run.questions,
     faults: overview.marks.filter(({ mark }) => GLYPHS[mark].isFault).map(({ frame }) => frame),
   };

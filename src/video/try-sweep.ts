@@ -66,7 +66,7 @@ export async function sweepOf(
     modelTitle: shown.modelTitle,
     frames: stills.map(sentenceOf),
     durations: [],
-    beats: stepsOf(stills),
+    steps: stepsOf(stills),
     questions: [],
     faults: [],
   };
@@ -92,7 +92,7 @@ function stepsOf(stills: readonly SweepStill[]): readonly StepInfo[] {
   const steps: StepInfo[] = [];
   for (const [frame, { run, charted }] of stills.entries()) {
     const { slider, value, result } = charted.tryIt;
-    const [step] = run.beats;
+    const [step] = run.steps;
     if (step === undefined || stills[frame + 1]?.charted.tryIt.result.region === result.region)
       continue;
     const firstFrame = (steps.at(-1)?.frame ?? -1) + 1;

@@ -10,9 +10,9 @@ describe('opening', () => {
     const { catalogue } = await openTab().ask({ type: 'catalogue' });
     expect(catalogue.chapters.map(({ title }) => title)).toEqual(['MiniKafka: ISR and fencing']);
     expect(catalogue.chapters[0]?.scenarios.map(({ number }) => number)).toEqual(['6.1', '6.2']);
-    const beats = catalogue.chapters[0]?.scenarios[0]?.beats ?? [];
-    expect(beats.map(({ label }) => label)).toEqual(['start', 'append', 'refuse', 'recover']);
-    expect(beats.map(({ isAsked }) => isAsked)).toEqual([false, false, true, false]);
+    const steps = catalogue.chapters[0]?.scenarios[0]?.steps ?? [];
+    expect(steps.map(({ label }) => label)).toEqual(['start', 'append', 'refuse', 'recover']);
+    expect(steps.map(({ isAsked }) => isAsked)).toEqual([false, false, true, false]);
     expect(catalogue.exercises[0]).toMatchObject({ id: 'acknowledge-all', solvedBy: null });
     expect(catalogue.runs).toEqual([]);
   });
@@ -31,7 +31,7 @@ describe('opening', () => {
     expect(run.family).toHaveLength(1);
   });
 
-  test('a scenario opens at a frame or a beat; others are refused with what is wrong', async () => {
+  test('a scenario opens at a frame or a step; others are refused with what is wrong', async () => {
     const tab = openTab();
     const open = { type: 'openScenario', scenarioId: 'lesson' } as const;
     expect((await tab.ask({ ...open, at: 3 })).frame).toBe(3);
@@ -59,10 +59,10 @@ describe('opening', () => {
 });
 
 describe('what a run tells about itself', () => {
-  test('beats, and questions whose right answer the model gives', async () => {
+  test('steps, and questions whose right answer the model gives', async () => {
     const { run } = await openTab().ask({ type: 'openLast' });
     expect(
-      run.beats.map(({ label, commandNumber, firstFrame, frame }) => [
+      run.steps.map(({ label, commandNumber, firstFrame, frame }) => [
         label,
         commandNumber,
         firstFrame,

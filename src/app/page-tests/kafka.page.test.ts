@@ -35,8 +35,8 @@ beforeEach(stayPausedAfterActions);
 
 const SANDBOX = /^Sandbox, Apache Kafka$/;
 
-async function atStep(scenario: string, beat: string): Promise<void> {
-  await open(`#/kafka/${scenario}/${encodeURIComponent(beat)}`);
+async function atStep(scenario: string, label: string): Promise<void> {
+  await open(`#/kafka/${scenario}/${encodeURIComponent(label)}`);
   await tab('Metrics');
 }
 

@@ -132,16 +132,16 @@ test('the assumption of a wrong choice becomes its feedback only when the author
 
 test('the text of a lesson file stays text', async () => {
   const markup = '<u>x</u>';
-  const beat = { name: markup, text: `${markup} --> & more.` };
+  const step = { name: markup, text: `${markup} --> & more.` };
   const lesson = {
     title: markup,
     summary: markup,
     modelId: 'minikafka',
-    start: { label: 'start', ...beat },
+    start: { label: 'start', ...step },
     steps: [
       {
         command: { type: 'produce', acks: '1', values: [markup] },
-        beat: { label: 'write', ...beat },
+        beat: { label: 'write', ...step },
       },
     ],
   };
@@ -149,7 +149,7 @@ test('the text of a lesson file stays text', async () => {
   await upload(field('Open a file'), 'markup.lesson.json', JSON.stringify(lesson));
   await expectText('title', markup);
   await press('End');
-  await expectText('caption-text', beat.text);
+  await expectText('caption-text', step.text);
   expect(document.querySelector('u')).toBeNull();
 });
 

@@ -49,7 +49,7 @@ test('a screen reader hears a step’s caption once, without its last event', as
 test.each([
   ['#/minikafka/no-such-lesson/3', 'no-such-lesson', 'Leader and followers'],
   [`${EXPERIMENT}/999`, '999', 'ISR shrink'],
-  [`${EXPERIMENT}/no-beat`, 'no-beat', 'ISR shrink'],
+  [`${EXPERIMENT}/no-step`, 'no-step', 'ISR shrink'],
   ['#/run/nobody/3', 'only in the browser that made the run', 'Leader and followers'],
   ['#/kafka9/shrink-recover-fence/1', 'kafka9', 'ISR shrink'],
   ['#/a/b/c/d', 'not expected after the model, scenario and frame', 'Leader and followers'],

@@ -133,10 +133,10 @@ test('a link opens a playlist in another browser; a damaged link says what is wr
 });
 
 test('an item that this version does not have is named, and is not presented', async () => {
-  const items = ['waits', 'gone'].map((beat) => ({
+  const items = ['waits', 'gone'].map((label) => ({
     modelId: 'kafka',
     scenarioId: 'slow-follower',
-    beat,
+    beat: label,
   }));
   const text = JSON.stringify({ format: 'isrscope-playlist/1', title: 'Old', items });
   localStorage.setItem('isrscope.playlist/1/p-old', text);

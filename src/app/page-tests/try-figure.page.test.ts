@@ -23,10 +23,10 @@ test('the picture of a Try it has its question, its regions and its values', asy
 });
 
 test('a playlist’s handout shows a Try it among the lesson’s steps', async () => {
-  const items = ['start', 'try', 'start'].map((beat) => ({
+  const items = ['start', 'try', 'start'].map((label) => ({
     modelId: 'kafka',
     scenarioId,
-    beat,
+    beat: label,
   }));
   await open('#/playlists');
   await upload(field('Open a talk file'), 'talk.json', JSON.stringify({ items }));

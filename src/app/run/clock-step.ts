@@ -8,9 +8,9 @@ export function endsClock({ event }: FrameData): boolean {
 }
 
 /** The first frame of the step, if `frame` ends a clock advance in which something happened; otherwise null. */
-export function clockStepFrom(frame: FrameData, beat: StepInfo | null): FrameIndex | null {
-  return beat !== null && endsClock(frame) && beat.firstFrame < frame.index
-    ? beat.firstFrame
+export function clockStepFrom(frame: FrameData, step: StepInfo | null): FrameIndex | null {
+  return step !== null && endsClock(frame) && step.firstFrame < frame.index
+    ? step.firstFrame
     : null;
 }
 

@@ -14,11 +14,11 @@ export class Narrative {
   /** The last step whose final frame the playhead has reached. */
   readonly reachedStep: StepInfo | null = $derived.by(() => {
     const { run, index } = this.session;
-    return run?.beats[reachedStep(run.beats, index) ?? -1] ?? null;
+    return run?.steps[reachedStep(run.steps, index) ?? -1] ?? null;
   });
   /** The step that contains the frame. */
   readonly step: StepInfo | null = $derived.by(() => {
-    const steps = this.session.run?.beats ?? [];
+    const steps = this.session.run?.steps ?? [];
     const step = steps[lastUpTo(steps, this.index, ({ firstFrame }) => firstFrame)] ?? null;
     return step === null || step.frame < this.index ? null : step;
   });

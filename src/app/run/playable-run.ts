@@ -55,7 +55,7 @@ export class PlayableRun implements Playable {
 
   holdMs(frame: number, playedMs: number): number {
     if (this.questions.includes(frame)) return Infinity;
-    const step = this.session.run?.beats.find((beat) => beat.frame === frame);
+    const step = this.session.run?.steps.find((step) => step.frame === frame);
     if (step === undefined || step.text === null) return 0;
     // A caption that waits for its event has not been read on the way, unless it stays on the way to the next.
     const isUnread = step.eventAt !== undefined && step.keepsPrevious !== true;

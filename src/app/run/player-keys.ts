@@ -3,8 +3,8 @@ import type { Player } from './player.svelte';
 
 /** Performs a keyboard shortcut if it is one of playback, and returns whether it is. */
 export function performPlayerKey(player: Player, action: KeyAction): boolean {
-  if (action.do === 'step') player.step(action.direction);
-  else if (action.do === 'beat') player.jump(action.direction);
+  if (action.do === 'frame') player.step(action.direction);
+  else if (action.do === 'step') player.jump(action.direction);
   else if (action.do === 'end') player.end(action.which);
   else if (action.do === 'play') player.toggle();
   else if (action.do === 'speed') player.setSpeed(action.speed);

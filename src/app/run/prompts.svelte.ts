@@ -41,7 +41,7 @@ export class Prompts {
 
   private readonly isNarrated: boolean = $derived.by(() => {
     const { run, restsAt } = this.session;
-    return run?.beats.some(({ frame, text }) => frame === restsAt && text !== null) === true;
+    return run?.steps.some(({ frame, text }) => frame === restsAt && text !== null) === true;
   });
 
   constructor(

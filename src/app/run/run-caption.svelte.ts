@@ -63,7 +63,7 @@ export class RunCaption {
     if (passed !== undefined) return { text: passed.ask, step: null };
     if (playing || isBetweenFrames) return this.wordsOnTheWay(run, this.isLeadingIn ? 0 : index);
     return narrationOf(
-      run.beats.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
+      run.steps.find(({ frame, text }) => frame === this.pictured?.index && text !== null),
     );
   });
   private readonly aboutMessage: Words | null = $derived.by(() => {
@@ -158,8 +158,8 @@ export class RunCaption {
   }
 
   /** The narration while playing to a frame; null if its step has none yet. A question that comes first has its own. */
-  private wordsOnTheWay({ beats, questions }: RunInfo, index: number): Words | null {
-    const next = beats.find(({ frame }) => frame >= index);
+  private wordsOnTheWay({ steps, questions }: RunInfo, index: number): Words | null {
+    const next = steps.find(({ frame }) => frame >= index);
     const question = questions.find(
       ({ askedAt }) => index <= askedAt && askedAt < (next?.frame ?? -1),
     );
@@ -167,7 +167,7 @@ export class RunCaption {
       return question.leadUp === null ? null : { text: question.leadUp, step: null };
     if ((this.pictured?.index ?? 0) >= (next?.eventAt ?? 0)) return narrationOf(next);
     return next?.keepsPrevious === true
-      ? narrationOf(beats.findLast(({ frame }) => frame < index))
+      ? narrationOf(steps.findLast(({ frame }) => frame < index))
       : null;
   }
 }

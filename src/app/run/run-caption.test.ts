@@ -54,7 +54,7 @@ test.each([false, true])(
       const leadIn = session.position === 0 && !reducedMotion ? [context.caption.text] : [];
       player.playToNextStop();
       const seen = await watch(context, () => player.playing);
-      const step = run.beats.find(({ frame }) => frame === session.position);
+      const step = run.steps.find(({ frame }) => frame === session.position);
       if (step !== undefined) expect(seen.map(({ text }) => text)).toEqual([...leadIn, step.text]);
     }
   },
@@ -66,7 +66,7 @@ test('a pause on the way keeps the step’s caption, and a scrub to the same pla
   await pass(300);
   expect(caption.isAhead).toBe(true);
   player.toggle();
-  expect(caption.text).toBe(run.beats.find(({ frame }) => frame > 16)?.text);
+  expect(caption.text).toBe(run.steps.find(({ frame }) => frame > 16)?.text);
   expect(caption.isAhead).toBe(true);
   player.seek(session.index);
   expect(caption.isAhead).toBe(false);
@@ -80,9 +80,9 @@ test('the way to a question shows neither the last caption nor the one that answ
   const context = await open(scenario?.id ?? '');
   const { player, run, predictions } = context;
   const question = run.questions.find(
-    ({ askedAt }) => !run.beats.some(({ frame }) => frame === askedAt),
+    ({ askedAt }) => !run.steps.some(({ frame }) => frame === askedAt),
   );
-  const before = run.beats.findLast(({ frame }) => frame < (question?.askedAt ?? 0));
+  const before = run.steps.findLast(({ frame }) => frame < (question?.askedAt ?? 0));
   player.seek(before?.frame ?? 0);
   await pass(PAINT_MS);
   player.playToNextStop();
@@ -91,7 +91,7 @@ test('the way to a question shows neither the last caption nor the one that answ
   expect(seen).not.toEqual([]);
   for (const { text } of seen) {
     expect(text).not.toBe('');
-    expect(run.beats.map((step) => step.text)).not.toContain(text);
+    expect(run.steps.map((step) => step.text)).not.toContain(text);
   }
 });
 
@@ -107,7 +107,7 @@ test('the arrow keys name every event before its movement, and keep that caption
       await pass(100);
       expect(caption.text).toBe(first);
     }
-    const step = run.beats.find((beat) => beat.frame === frame);
+    const step = run.steps.find((step) => step.frame === frame);
     expect(caption.text).toBe(step?.text ?? session.moment?.frame.sentence);
   }
   expect(ahead).toBeGreaterThan(0);
@@ -131,7 +131,7 @@ test.each([2, 5] as const)(
       ),
     );
     expect(seen.length).toBeGreaterThan(2);
-    const steps = session.run?.beats.filter(({ automatic }) => automatic) ?? [];
+    const steps = session.run?.steps.filter(({ automatic }) => automatic) ?? [];
     seen.slice(1).forEach(({ text, at, pictured }, before) => {
       const step = steps.find((each) => each.text === text);
       // Only a step cuts another caption short, and only a step names a record.
@@ -193,7 +193,7 @@ test.each([false, true])(
     const text = JSON.stringify({ config: newSandbox().config, commands });
     await session.open({ type: 'importRun', text });
     await session.seek(0);
-    const steps = session.run?.beats.slice(1) ?? [];
+    const steps = session.run?.steps.slice(1) ?? [];
     expect(steps.map(({ name }) => name)).toEqual(
       expect.arrayContaining(['Broker 1 is paused', 'Broker 2 is elected', 'Request is fenced']),
     );

@@ -221,7 +221,7 @@ export class RunPlayer extends Player {
 
   private async holdForReading(): Promise<void> {
     const { run, restsAt } = this.session;
-    const text = run?.beats.find(({ frame }) => frame === restsAt)?.text ?? null;
+    const text = run?.steps.find(({ frame }) => frame === restsAt)?.text ?? null;
     if (text !== null) await this.hold(readingHoldMs(text, 0));
   }
 

@@ -18,7 +18,7 @@ async function open({ reducedMotion = false, asks = false } = {}) {
   const { durations } = await session.request({ type: 'durations', from: 0, to: run.frames });
   fakeClock();
   const player = new RunPlayer(session, { reducedMotion: () => reducedMotion, asks: () => asks });
-  const step = run.beats.find(({ frame }) => frame > 0)?.frame ?? 0;
+  const step = run.steps.find(({ frame }) => frame > 0)?.frame ?? 0;
   const stepMs = durations.slice(0, step + 1).reduce((sum, ms) => sum + ms, 0);
   return { session, player, run, durations, step, stepMs };
 }

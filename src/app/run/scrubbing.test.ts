@@ -55,7 +55,7 @@ describe.each([LESSON, 'leader-failover', 'deposed-leader-is-fenced'])(
       expect(Math.min(...skips)).toBeGreaterThanOrEqual(0);
       expect(Math.max(...skips)).toBeLessThanOrEqual(clock() / 10);
       const captions = [
-        ...run.beats.map(({ text }) => text),
+        ...run.steps.map(({ text }) => text),
         ...run.questions.map(({ leadUp }) => leadUp),
       ];
       expect(seen.filter(({ text }) => !captions.includes(text))).toEqual([]);

@@ -241,7 +241,7 @@ export class Session {
       const opened = await this.request({ type: 'perform', command, after: this.index, ...how });
       const { run, frame } = opened;
       const firstNew =
-        [...run.commands, ...run.beats].find((step) => step.frame === frame)?.firstFrame ?? frame;
+        [...run.commands, ...run.steps].find((step) => step.frame === frame)?.firstFrame ?? frame;
       await this.adopt({ ...opened, frame: Math.min(firstNew, frame) }, { goesOn: true, onshown });
     });
     if (done) await this.refreshCatalogue();

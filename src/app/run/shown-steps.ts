@@ -6,7 +6,7 @@ export function shownSteps({
   run,
   partition,
 }: Pick<Session, 'run' | 'partition'>): readonly StepInfo[] {
-  const steps = run?.beats ?? [];
+  const steps = run?.steps ?? [];
   if (partition === null) return steps;
   return steps.flatMap((step) => {
     const names = step.automatic?.nameByPartition;

@@ -30,7 +30,7 @@ export class StoryPlayer {
   /** The step at which live play waits, also while that step is replayed. A command ends the wait. */
   readonly awaited: StepInfo | null = $derived.by(() => {
     const { stop, session } = this;
-    const step = session.run?.beats.find(({ label }) => label === stop?.label);
+    const step = session.run?.steps.find(({ label }) => label === stop?.label);
     if (step === undefined || stop?.generation !== session.generation) return null;
     if (stop.commandedAt !== this.commandedAt) return null;
     // On the way there, Next has to lead to the step, and not past it.
@@ -85,7 +85,7 @@ export class StoryPlayer {
     const { session } = this;
     this.player().stop();
     await session.settled();
-    const step = session.run?.beats.find((each) => each.firstFrame <= frame && frame <= each.frame);
+    const step = session.run?.steps.find((each) => each.firstFrame <= frame && frame <= each.frame);
     // Only the newest steps are listed.
     if (step === undefined) {
       this.player().seek(frame);

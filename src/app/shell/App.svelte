@@ -198,7 +198,7 @@
     // A content page leaves most keys to the browser.
     if (router.content !== null && action.do !== 'keys' && action.do !== 'escape') return;
     event.preventDefault();
-    if (event.repeat && action.do !== 'step' && action.do !== 'beat') return;
+    if (event.repeat && action.do !== 'frame' && action.do !== 'step') return;
     toast.dismiss();
     performKeyAction(app, action);
   }

@@ -108,7 +108,7 @@
   );
   /** A caption with code takes this much of the screen before the brokers get their half, in px. */
   const CODE_HEIGHT = 200;
-  const hasCode = $derived(run?.beats[0]?.code !== undefined);
+  const hasCode = $derived(run?.steps[0]?.code !== undefined);
   const rows = $derived(
     hasPhoneStage && !needsRoom
       ? phoneRowsHeight(brokers, (screenHeight.current ?? 0) - (hasCode ? CODE_HEIGHT : 0))

@@ -10,7 +10,7 @@ async function appAt(hash: string): Promise<AppState> {
   return app;
 }
 
-test.each(['9999', 'no-beat'])('a scenario without the place %s opens at its start', async (at) => {
+test.each(['9999', 'no-step'])('a scenario without the place %s opens at its start', async (at) => {
   const hash = `#/minikafka/${breaking.id}/${at}`;
   const followed = await appAt('');
   await followed.router.follow(hash);
@@ -66,7 +66,7 @@ test.each([
   { from: 2, direction: 1, asks: true, to: 4 },
   { from: 5, direction: -1, asks: true, to: 4 },
   { from: 2, direction: 1, asks: false, to: 5 },
-] as const)('going by beats stops at a question where it is asked: %o', async (given) => {
+] as const)('going by steps stops at a question where it is asked: %o', async (given) => {
   const {
     run: { player, session },
     presentation,

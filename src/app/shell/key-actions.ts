@@ -8,8 +8,8 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
   const { run, ui, inspector, presentation } = app;
   const { player, commands, view } = run;
   switch (action.do) {
+    case 'frame':
     case 'step':
-    case 'beat':
     case 'end':
     case 'play':
     case 'speed':

@@ -5,15 +5,15 @@ const PLAIN = { shiftKey: false, modified: false, control: false, typing: false,
 
 const press = (key: string, more: Partial<KeyPress> = {}) => actionOf({ ...PLAIN, key, ...more });
 
-test('arrows step by frame, with Shift by beat', () => {
-  expect(press('ArrowRight')).toEqual({ do: 'step', direction: 1 });
-  expect(press('ArrowLeft', { shiftKey: true })).toEqual({ do: 'beat', direction: -1 });
+test('arrows step by frame, with Shift by step', () => {
+  expect(press('ArrowRight')).toEqual({ do: 'frame', direction: 1 });
+  expect(press('ArrowLeft', { shiftKey: true })).toEqual({ do: 'step', direction: -1 });
 });
 
-test('a clicker’s keys move by beat', () => {
-  expect(press('PageDown')).toEqual({ do: 'beat', direction: 1 });
-  expect(press('PageUp')).toEqual({ do: 'beat', direction: -1 });
-  expect(press('.')).toEqual({ do: 'beat', direction: 1 });
+test('a clicker’s keys move by step', () => {
+  expect(press('PageDown')).toEqual({ do: 'step', direction: 1 });
+  expect(press('PageUp')).toEqual({ do: 'step', direction: -1 });
+  expect(press('.')).toEqual({ do: 'step', direction: 1 });
 });
 
 test('Space plays, unless it presses a focused button', () => {

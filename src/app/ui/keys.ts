@@ -3,7 +3,7 @@
  * redo have the keys that they have everywhere.
  */
 export type KeyAction =
-  | { readonly do: 'step' | 'beat'; readonly direction: -1 | 1 }
+  | { readonly do: 'frame' | 'step'; readonly direction: -1 | 1 }
   | { readonly do: 'end'; readonly which: 'start' | 'end' }
   | {
       readonly do:
@@ -58,9 +58,9 @@ export function pressOf(event: KeyboardEvent): KeyPress {
 }
 
 const SINGLE: Readonly<Record<string, KeyAction>> = {
-  PageUp: { do: 'beat', direction: -1 },
-  PageDown: { do: 'beat', direction: 1 },
-  '.': { do: 'beat', direction: 1 },
+  PageUp: { do: 'step', direction: -1 },
+  PageDown: { do: 'step', direction: 1 },
+  '.': { do: 'step', direction: 1 },
   Home: { do: 'end', which: 'start' },
   End: { do: 'end', which: 'end' },
   r: { do: 'run' },
@@ -91,7 +91,7 @@ export function actionOf(press: KeyPress): KeyAction | null {
   if (press.modified) return null;
   if (press.key === 'ArrowLeft' || press.key === 'ArrowRight') {
     const direction = press.key === 'ArrowLeft' ? -1 : 1;
-    return { do: press.shiftKey ? 'beat' : 'step', direction };
+    return { do: press.shiftKey ? 'step' : 'frame', direction };
   }
   if (press.key === ' ') return press.pressing ? null : { do: 'play' };
   const key = press.key.length === 1 ? press.key.toLowerCase() : press.key;

@@ -48,7 +48,7 @@ function guideOf({ lesson, outline }: Document) {
   if (block === undefined)
     throw errorAt(1, 'a lesson of the course needs a ```course block. Copy another lesson’s');
   const line = outline.fences.get('course')?.line ?? 1;
-  const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
+  const labels = lessonStepsOf(lesson).map(({ step }) => step.label);
   const unknown = [block.symptom, ...(block.withoutFigure ?? [])].find(
     (label) => !labels.includes(label),
   );

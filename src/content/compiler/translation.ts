@@ -5,7 +5,7 @@ import { outlineOf, type Outline, type Section } from '#files/markdown/sections'
 import { errorAt, FieldLines } from '#files/markdown/source-lines';
 import { labelled } from '#files/markdown/steps';
 import { readBlock, readYaml } from '#files/markdown/yaml';
-import type { BeatTexts, ScenarioTexts } from '#i18n/lesson-texts';
+import type { StepTexts, ScenarioTexts } from '#i18n/lesson-texts';
 import { sameValue } from '#lessons/probe';
 import type { Question, Scenario } from '#lessons/scenario';
 import { translatedCourseBlock, type ArticleWords } from '../course/guide';
@@ -33,20 +33,20 @@ export function translationOf(
     [start.label, undefined],
     ...steps.flatMap(({ beat, question }) => (beat ? [[beat.label, question] as const] : [])),
   ]);
-  const beats = labelled(outline).map(({ section, label }) => {
+  const stepTexts = labelled(outline).map(({ section, label }) => {
     if (label === null || !questions.has(label))
       throw errorAt(
         section.line,
         `end this heading with its step’s label, as in {#start}. The labels are ${[...questions.keys()].join(', ')}`,
       );
-    return [label, beatOf(section, questions.get(label))] as const;
+    return [label, stepOf(section, questions.get(label))] as const;
   });
   const tryIt = blockOf(outline, 'try', tryBlock, modelId);
   const course = blockOf(outline, 'course', translatedCourseBlock, modelId);
   const { takeaway, frontMatter } = outline;
   const texts = {
     ...readBlock(head, readYaml(frontMatter, 1), { modelId, lines: new FieldLines() }),
-    beats: Object.fromEntries(beats),
+    steps: Object.fromEntries(stepTexts),
     ...(tryIt && { tryIt: { ...tryIt, slider: tryIt.slider.label } }),
     ...(takeaway && {
       conclusion: {
@@ -76,10 +76,10 @@ export function blockOf<Value>(
   );
 }
 
-function beatOf(
+function stepOf(
   { heading, text: caption, predict, run: [command] }: Section,
   question: Question | undefined,
-): BeatTexts {
+): StepTexts {
   if (command !== undefined)
     throw errorAt(command.line, 'a translation has no commands. Remove the run block');
   const words = { name: heading?.name ?? '', text: caption };

@@ -1,6 +1,6 @@
-/** Where a question is answered: a beat of a scenario, or a comparison. */
+/** Where a question is answered: a step of a scenario, or a comparison. */
 export type Shown =
-  | { readonly of: 'beat'; readonly scenarioId: string; readonly beat: string }
+  | { readonly of: 'step'; readonly scenarioId: string; readonly label: string }
   | { readonly of: 'comparison'; readonly id: string };
 
 /** How true a common belief is for Kafka 4. */
@@ -46,9 +46,9 @@ export interface QuestionGroup {
   readonly questions: readonly AskedQuestion[];
 }
 
-/** A beat of a scenario. */
-export function beat(scenarioId: string, label: string): Shown {
-  return { of: 'beat', scenarioId, beat: label };
+/** A step of a scenario. */
+export function step(scenarioId: string, label: string): Shown {
+  return { of: 'step', scenarioId, label };
 }
 
 /** A comparison of two versions. */

@@ -1,4 +1,4 @@
-import { beat, comparison, type QuestionGroup } from './entry';
+import { step, comparison, type QuestionGroup } from './entry';
 
 /** Questions about who controls the ISR and how a follower leaves it. */
 export const leavingQuestions: readonly QuestionGroup[] = [
@@ -16,7 +16,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'Only the leader can propose adding a follower. The controller removes brokers on its own when they are fenced, shut down cleanly, return from a crash or are unregistered. The controller also elects leaders.',
         keywords: ['maintain the ISR', 'manage the ISR'],
         covers: ['1'],
-        shown: [beat('slow-follower', 'proposed'), beat('dead-follower', 'fenced')],
+        shown: [step('slow-follower', 'proposed'), step('dead-follower', 'fenced')],
       },
     ],
   },
@@ -33,7 +33,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         exact:
           'A follower also counts as caught up, as of its previous fetch, if it reaches the log end offset that the leader had at that fetch. A follower with the same log end offset as the leader is never out of sync, no matter how long ago it fetched.',
         covers: ['2'],
-        shown: [beat('idle-and-one-record', '12 s later'), beat('always-behind', 'behind')],
+        shown: [step('idle-and-one-record', '12 s later'), step('always-behind', 'behind')],
       },
       {
         id: 'when-it-looks',
@@ -43,7 +43,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         exact:
           'A follower that stops fetching is therefore removed between 1 and 1.5 times replica.lag.time.max.ms after it was last caught up.',
         covers: ['3'],
-        shown: [beat('slow-follower', 'in time'), beat('slow-follower', 'before')],
+        shown: [step('slow-follower', 'in time'), step('slow-follower', 'before')],
       },
       {
         id: 'out-of-sync',
@@ -55,7 +55,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'The time must be strictly greater than the limit, and the follower’s log end offset must differ from the leader’s. The leader proposes the removal only if no other ISR change is in flight.',
         keywords: ['replica.lag.time.max.ms', 'follower removed from the ISR'],
         covers: ['4'],
-        shown: [beat('slow-follower', 'proposed'), beat('idle-and-one-record', 'one behind')],
+        shown: [step('slow-follower', 'proposed'), step('idle-and-one-record', 'one behind')],
       },
       {
         id: 'how-it-asks',
@@ -66,7 +66,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
         exact:
           'Since Kafka 2.7, leaders have sent the request to the controller in ZooKeeper clusters too. Until the response arrives, the leader keeps using the larger ISR. Kafka 4 does not use ZooKeeper.',
         covers: ['5'],
-        shown: [beat('no-answer', 'asked'), comparison('confirmed-isr')],
+        shown: [step('no-answer', 'asked'), comparison('confirmed-isr')],
       },
       {
         id: 'what-is-checked',
@@ -78,7 +78,7 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'That is one of about a dozen checks. Most importantly, the partition epoch must be current. Each proposed member must also be unfenced, must not be shutting down, and must be listed with its current broker epoch.',
         covers: ['6'],
         shown: [
-          beat('granted-too-late', 'refused'),
+          step('granted-too-late', 'refused'),
           comparison('no-fenced-members'),
           comparison('broker-epochs'),
         ],
@@ -92,9 +92,9 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'KRaft has no LeaderAndIsr request. The change is a record in the metadata log, which each broker fetches at its own pace. The leader is notified twice, by the AlterPartition response and by the metadata record, in either order.',
         covers: ['7'],
         shown: [
-          beat('slow-follower', 'answered'),
-          beat('dead-follower', 'learned'),
-          beat('the-answer-is-lost', 'settled'),
+          step('slow-follower', 'answered'),
+          step('dead-follower', 'learned'),
+          step('the-answer-is-lost', 'settled'),
         ],
       },
       {
@@ -107,8 +107,8 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'The controller must confirm the change first, and the ISR must still have at least min.insync.replicas members. The high watermark also waits for replicas outside the ISR that are caught up and eligible to join.',
         covers: ['8'],
         shown: [
-          beat('slow-follower', 'granted'),
-          beat('slow-follower', 'answered'),
+          step('slow-follower', 'granted'),
+          step('slow-follower', 'answered'),
           comparison('strict-minimum'),
         ],
       },
@@ -121,9 +121,9 @@ export const leavingQuestions: readonly QuestionGroup[] = [
           'New requests get NOT_ENOUGH_REPLICAS, and nothing is appended. A request that is already waiting has been appended. Since Kafka 3.7, it fails with REQUEST_TIMED_OUT, or succeeds if enough replicas return in time.',
         covers: ['9'],
         shown: [
-          beat('refused-at-once', 'refused'),
-          beat('timed-out-and-read', 'timed out'),
-          beat('back-in-time', 'answered'),
+          step('refused-at-once', 'refused'),
+          step('timed-out-and-read', 'timed out'),
+          step('back-in-time', 'answered'),
           comparison('which-error'),
         ],
       },

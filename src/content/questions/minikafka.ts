@@ -1,4 +1,4 @@
-import { beat, comparison, type QuestionGroup } from './entry';
+import { step, comparison, type QuestionGroup } from './entry';
 
 /** Statements about Kafka from the MiniKafka chapter. Its statements about MiniKafka itself are accurate. */
 export const miniKafkaQuestions: readonly QuestionGroup[] = [
@@ -14,7 +14,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         exact:
           'That is true for slow followers. The controller removes a dead broker from the ISR when its session expires. By default, that takes about 9 s, well before the 30 s lag limit.',
         covers: ['a'],
-        shown: [beat('dead-follower', 'no shrink'), beat('dead-follower', 'fenced')],
+        shown: [step('dead-follower', 'no shrink'), step('dead-follower', 'fenced')],
       },
       {
         id: 'three-tests',
@@ -25,7 +25,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         exact:
           'That is MiniKafka’s rule. In Kafka, the follower’s log must reach the high watermark and the start of the current leader epoch. Kafka checks neither the fetch time nor the lag when a follower rejoins.',
         covers: ['b'],
-        shown: [beat('three-predicates', 'uncovered'), beat('as-far-as-the-watermark', 'in')],
+        shown: [step('three-predicates', 'uncovered'), step('as-far-as-the-watermark', 'in')],
       },
       {
         id: 'monotone-watermark',
@@ -37,9 +37,9 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
           'In Kafka, the leader’s high watermark never decreases within one leader epoch. A follower’s high watermark can decrease, and a newly elected leader’s can be temporarily lower than the previous leader’s.',
         covers: ['c'],
         shown: [
-          beat('watermark-goes-back', 'not known'),
-          beat('start-of-the-epoch', 'elected'),
-          beat('restart-lowers-hw', 'restart'),
+          step('watermark-goes-back', 'not known'),
+          step('start-of-the-epoch', 'elected'),
+          step('restart-lowers-hw', 'restart'),
         ],
       },
       {
@@ -52,8 +52,8 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
           'It can, so an error does not mean that nothing was written. Since Kafka 3.7, however, the error is REQUEST_TIMED_OUT. You will almost never see NOT_ENOUGH_REPLICAS_AFTER_APPEND.',
         covers: ['d'],
         shown: [
-          beat('two-ways-acks-all-fails', 'after'),
-          beat('timed-out-and-read', 'read'),
+          step('two-ways-acks-all-fails', 'after'),
+          step('timed-out-and-read', 'read'),
           comparison('which-error'),
         ],
       },
@@ -65,7 +65,7 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
         exact:
           'In Kafka, the new leader keeps its whole log, including the records above the high watermark, and commits them in its own epoch. Followers truncate at the point where their logs diverge from the leader’s.',
         covers: ['e'],
-        shown: [beat('promotion-loses-tail', 'promote'), beat('leader-crash', 'leads')],
+        shown: [step('promotion-loses-tail', 'promote'), step('leader-crash', 'leads')],
       },
       {
         id: 'epoch-in-a-produce',
@@ -76,8 +76,8 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
           'The principle is the same, but Kafka’s produce requests carry no leader epoch. Fetch, ListOffsets, OffsetForLeaderEpoch and AlterPartition requests do. A leader that does not know it has been replaced still accepts acks=1 writes.',
         covers: ['f'],
         shown: [
-          beat('fence-a-stale-leader', 'late'),
-          beat('frozen-leader', 'answers'),
+          step('fence-a-stale-leader', 'late'),
+          step('frozen-leader', 'answers'),
           comparison('paused-leader'),
         ],
       },
@@ -90,8 +90,8 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
           'The leader does accept those writes. Since Kafka 3.7, however, consumers cannot read them while the ISR is below min.insync.replicas.',
         covers: ['g'],
         shown: [
-          beat('min-insync', 'acks=1'),
-          beat('acked-and-invisible', 'not read'),
+          step('min-insync', 'acks=1'),
+          step('acked-and-invisible', 'not read'),
           comparison('visible-below-minimum'),
         ],
       },
@@ -104,8 +104,8 @@ export const miniKafkaQuestions: readonly QuestionGroup[] = [
           'In addition, fetch requests have carried the leader epoch since KIP-320. Kafka 4 detects the divergence as part of the fetch itself.',
         covers: ['h'],
         shown: [
-          beat('leader-crash', 'diverging'),
-          beat('three-histories', 'b is cut'),
+          step('leader-crash', 'diverging'),
+          step('three-histories', 'b is cut'),
           comparison('truncation-by-epoch'),
           comparison('epoch-in-the-fetch'),
         ],

@@ -1,4 +1,4 @@
-import { beat, comparison, type QuestionGroup } from './entry';
+import { step, comparison, type QuestionGroup } from './entry';
 
 /** Questions about ISR metrics and edge cases. */
 export const monitoringQuestions: readonly QuestionGroup[] = [
@@ -16,7 +16,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'They count only the changes that the leader proposed, and only if the response reached the leader before the metadata record did. When the controller removes a dead broker, neither metric counts it.',
         keywords: ['metrics', 'monitoring', 'alert'],
         covers: ['12'],
-        shown: [beat('slow-follower', 'answered'), beat('dead-follower', 'fenced')],
+        shown: [step('slow-follower', 'answered'), step('dead-follower', 'fenced')],
       },
       {
         id: 'under-replicated',
@@ -28,7 +28,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'Each broker counts the partitions that it leads, using the confirmed ISR. No broker counts a partition that has no leader.',
         keywords: ['UnderReplicatedPartitions', 'metrics', 'monitoring', 'alert'],
         covers: [],
-        shown: [beat('dead-follower', 'learned'), beat('last-replica-standing', 'nobody')],
+        shown: [step('dead-follower', 'learned'), step('last-replica-standing', 'nobody')],
       },
       {
         id: 'under-minimum',
@@ -39,7 +39,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'Only acks=all writes fail. Writes with acks=1 and acks=0 are accepted, but since Kafka 3.7 consumers cannot read them yet. The metric caps min.insync.replicas at the number of replicas, and it does not count leaderless partitions.',
         keywords: ['metrics', 'monitoring', 'alert'],
         covers: ['13'],
-        shown: [beat('acked-and-invisible', 'not read'), comparison('visible-below-minimum')],
+        shown: [step('acked-and-invisible', 'not read'), comparison('visible-below-minimum')],
       },
     ],
   },
@@ -57,7 +57,7 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'There is another cause when the ISR is below min.insync.replicas. The high watermark is stalled, so a follower that is far behind can reach it with one fetch and rejoin. The next ISR check removes the follower again (KAFKA-19996).',
         keywords: ['flapping', 'ISR shrink', 'ISR expansion', 'unstable ISR'],
         covers: [],
-        shown: [beat('in-and-out-again', 'in'), beat('in-and-out-again', 'out')],
+        shown: [step('in-and-out-again', 'in'), step('in-and-out-again', 'out')],
       },
       {
         id: 'leader-dies-meanwhile',
@@ -69,9 +69,9 @@ export const monitoringQuestions: readonly QuestionGroup[] = [
           'Even with unclean election disabled, the controller can elect an ELR member when the ISR is empty, or the last known leader as a last resort. The ELR is enabled on new clusters from Kafka 4.1.',
         covers: ['14'],
         shown: [
-          beat('unconfirmed-shrink', 'elected'),
-          beat('the-last-one-is-kept', '1 leads'),
-          beat('last-known-leader', 'elected'),
+          step('unconfirmed-shrink', 'elected'),
+          step('the-last-one-is-kept', '1 leads'),
+          step('last-known-leader', 'elected'),
           comparison('eligible-leader-replicas'),
           comparison('last-known-leader-alive'),
         ],

@@ -26,7 +26,7 @@ describe('the questions', () => {
         }
         const scenario = scenarios.find(({ id }) => id === place.scenarioId);
         if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
-        expect(lessonStepsOf(scenario).map(({ beat }) => beat.label)).toContain(place.beat);
+        expect(lessonStepsOf(scenario).map(({ step }) => step.label)).toContain(place.label);
       }
     },
   );
@@ -41,14 +41,14 @@ describe('the questions', () => {
 
   it('on fencing first link to a step at which the controller sends FENCED_LEADER_EPOCH', async () => {
     const [place] = questions.find(({ id }) => id === 'which-epoch')?.shown ?? [];
-    if (place?.of !== 'beat') throw new Error('the first link is not to a scenario');
+    if (place?.of !== 'step') throw new Error('the first link is not to a scenario');
     const scenario = scenarios.find(({ id }) => id === place.scenarioId);
     if (scenario === undefined) throw new Error(`there is no scenario ${place.scenarioId}`);
-    const linked = lessonStepsOf(scenario).find(({ beat }) => beat.label === place.beat);
+    const linked = lessonStepsOf(scenario).find(({ step }) => step.label === place.label);
     const track = await openTrack(scenario.modelId, scenario.config);
     for (const { command } of scenario.steps.slice(0, linked?.commandNumber))
       track.perform(command);
-    expect(linked?.beat.text).toContain('FENCED_LEADER_EPOCH');
+    expect(linked?.step.text).toContain('FENCED_LEADER_EPOCH');
     expect(
       track.end.view.messages.map(({ from, summary }) => ({ from, ...summary })),
     ).toContainEqual(expect.objectContaining({ from: 'controller', error: 'FENCED_LEADER_EPOCH' }));

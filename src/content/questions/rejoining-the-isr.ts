@@ -1,4 +1,4 @@
-import { beat, comparison, type QuestionGroup } from './entry';
+import { step, comparison, type QuestionGroup } from './entry';
 
 /** Questions about how a follower rejoins the ISR and how stale leaders are fenced. */
 export const rejoiningQuestions: readonly QuestionGroup[] = [
@@ -14,7 +14,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'The follower needs no instruction to do so, and it never asks to rejoin. The leader sees its progress from its fetch requests.',
         covers: [],
-        shown: [beat('slow-follower', 'gives up'), beat('as-far-as-the-watermark', 'not yet')],
+        shown: [step('slow-follower', 'gives up'), step('as-far-as-the-watermark', 'not yet')],
       },
       {
         id: 'how-far',
@@ -26,9 +26,9 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         keywords: ['rejoin the ISR', 'replica stays out of sync'],
         covers: ['10'],
         shown: [
-          beat('as-far-as-the-watermark', 'in'),
-          beat('start-of-the-epoch', 'kept out'),
-          beat('fenced-and-complete', 'complete'),
+          step('as-far-as-the-watermark', 'in'),
+          step('start-of-the-epoch', 'kept out'),
+          step('fenced-and-complete', 'complete'),
         ],
       },
       {
@@ -40,7 +40,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'The follower only has to reach the high watermark. The high watermark moves too, but it waits for any replica that counts as caught up and is eligible to join.',
         covers: ['10'],
-        shown: [beat('as-far-as-the-watermark', 'all'), comparison('reach-the-epoch-start')],
+        shown: [step('as-far-as-the-watermark', 'all'), comparison('reach-the-epoch-start')],
       },
       {
         id: 'how-it-joins',
@@ -51,7 +51,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'While the request is in flight, the high watermark already waits for the new member. The new member counts towards min.insync.replicas only after the controller confirms the change.',
         covers: [],
-        shown: [beat('counts-when-sent', 'waits'), beat('acked-and-invisible', 'proposed')],
+        shown: [step('counts-when-sent', 'waits'), step('acked-and-invisible', 'proposed')],
       },
       {
         id: 'full-redundancy',
@@ -61,7 +61,7 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
         exact:
           'The partition epoch has increased once for each ISR change. The leader epoch is the same, because the leader never changed.',
         covers: [],
-        shown: [beat('slow-follower', 'back'), beat('dead-follower', 'back')],
+        shown: [step('slow-follower', 'back'), step('dead-follower', 'back')],
       },
     ],
   },
@@ -79,10 +79,10 @@ export const rejoiningQuestions: readonly QuestionGroup[] = [
           'The controller does reject it, with FENCED_LEADER_EPOCH. However, an ISR change also checks the partition epoch, and that is the epoch it increases. A deposed leader’s request can also be rejected for a stale broker epoch.',
         covers: ['11'],
         shown: [
-          beat('stale-alter-partition', 'rejected'),
-          beat('slow-follower', 'back'),
+          step('stale-alter-partition', 'rejected'),
+          step('slow-follower', 'back'),
           comparison('no-epoch-for-a-shrink'),
-          beat('granted-too-late', 'refused'),
+          step('granted-too-late', 'refused'),
         ],
       },
     ],

@@ -1,4 +1,4 @@
-import { beat, type AskedQuestion } from './entry';
+import { step, type AskedQuestion } from './entry';
 
 export const replaceABroker: AskedQuestion = {
   id: 'how-do-i-replace-a-dead-broker',
@@ -8,19 +8,19 @@ export const replaceABroker: AskedQuestion = {
   exact:
     'Kafka elects new leaders, but it never moves a replica by itself. Start the new machine with the same node.id, and it fetches its replicas from their leaders. With a new id, you have to reassign every partition of the old broker. First make sure that each partition has a leader.',
   covers: [],
-  shown: [beat('moving-a-replica', 'copying')],
+  shown: [step('moving-a-replica', 'copying')],
   sections: [
     {
       title: 'First, look for offline partitions',
       text: 'Run kafka-topics.sh --describe --unavailable-partitions. If it lists a partition of the dead broker, that broker may have had the only complete log. Do not start its id with an empty disk: it can be elected, and the other replicas then truncate their logs to match. Recover the disk, and back up the partition’s directory of every replica. Then start every broker that is listed in Isr, Elr or LastKnownElr, in that order.',
       messages: ['OFFLINE_PARTITIONS'],
-      shown: [beat('trusted-and-empty', 'read')],
+      shown: [step('trusted-and-empty', 'read')],
     },
     {
       title: 'If a partition is offline and the disk is lost',
       text: 'First start every broker that is listed in Isr or Elr, except the dead one. A follower in the ELR that did not crash has every committed record, and is elected without loss. If the partition stays offline, decide on an unclean election before the empty replacement starts, because Kafka can elect the replacement as the last ISR member or the last known leader. Back up every replica’s directory of the partition, and compare their logs with kafka-dump-log.sh. An unclean election takes the first running replica in the list, so start the one with the most complete log, and stop any that come before it. Check first that their other partitions can spare them. Then run kafka-leader-election.sh --election-type unclean for that partition. Any acknowledged records that the new leader lacks are lost.',
       messages: ['ELECTED_FROM_ELR', 'UNCLEAN_LEADER_ELECTION'],
-      shown: [beat('the-other-copy', '3 leads'), beat('last-replica-standing', 'elected')],
+      shown: [step('the-other-copy', '3 leads'), step('last-replica-standing', 'elected')],
     },
     {
       title: 'With the same id',
@@ -32,19 +32,19 @@ export const replaceABroker: AskedQuestion = {
       title: 'With a new id',
       text: 'A new broker gets no existing partitions. Write a plan that replaces the old id in every list of replicas, including those of __consumer_offsets, and run kafka-reassign-partitions.sh --execute without --throttle. Once --verify reports that every move is complete, remove the old id with kafka-cluster.sh unregister.',
       messages: [],
-      shown: [beat('moving-a-replica', 'complete')],
+      shown: [step('moving-a-replica', 'complete')],
     },
     {
       title: 'To throttle that reassignment',
       text: 'The option --throttle also tries to configure the dead broker, and times out before anything moves (KAFKA-13392). Set the throttle with kafka-configs.sh before you execute the plan. On each live broker, set leader.replication.throttled.rate and follower.replication.throttled.rate, above the rate of writes. On each topic, list the present replicas in leader.replication.throttled.replicas and the new ones in follower.replication.throttled.replicas, as PARTITION:BROKER pairs. At the end, --verify removes all four settings.',
       messages: ['NODE_ASSIGNMENT_TIMED_OUT'],
-      shown: [beat('throttle-too-low', 'behind')],
+      shown: [step('throttle-too-low', 'behind')],
     },
     {
       title: 'Wait until every ISR is complete',
       text: 'Stop no other broker until kafka-topics.sh --describe --under-replicated-partitions lists nothing. The new broker leads its share of the partitions after the next preferred leader election.',
       messages: [],
-      shown: [beat('leader-imbalance', 'waiting')],
+      shown: [step('leader-imbalance', 'waiting')],
     },
     {
       title: 'If the machine was also a controller',

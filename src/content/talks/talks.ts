@@ -342,10 +342,10 @@ function talkOf(
     { slide: 'title', heading: title, text: t()[`${name}Subtitle`], note: t()[welcome] },
     ...Object.entries(notes).flatMap(([scenarioId, steps]) => [
       sectionSlide(scenarioId as Lesson),
-      ...Object.entries(steps).map(([beat, note]) => ({
+      ...Object.entries(steps).map(([label, note]) => ({
         modelId,
         scenarioId,
-        beat,
+        beat: label,
         note: t()[note],
       })),
     ]),

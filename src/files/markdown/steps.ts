@@ -31,7 +31,7 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
   const breaks: Fields[] = [];
   let start: Fields = {};
 
-  function beatOf({ heading, line, text, run }: Section, label: string, path: string): Fields {
+  function stepOf({ heading, line, text, run }: Section, label: string, path: string): Fields {
     lines.add(path, line);
     lines.add(`${path}.label`, line, '');
     if ((heading?.name.length ?? 0) > STEP_NAME_MAX)
@@ -95,9 +95,9 @@ export function stepsOf(outline: Outline, { modelId, lines }: Reading) {
       throw errorAt(stray.line, t().needsHeading);
     if (label === null && section.text !== '') throw errorAt(section.line, t().textWithoutStep);
     addCommands(section, at > 0 && label !== null);
-    if (at === 0) start = beatOf(section, label ?? 'start', 'start');
+    if (at === 0) start = stepOf(section, label ?? 'start', 'start');
     else if (label !== null)
-      change({ beat: beatOf(section, label, `steps[${entries.length - 1}].beat`) });
+      change({ beat: stepOf(section, label, `steps[${entries.length - 1}].beat`) });
   }
   return { start, steps: entries, checks, breaks };
 }

@@ -66,7 +66,7 @@ describe.each([...ALL_COMMANDS])('the command %s', (type, { schema }) => {
 });
 
 describe('a random lesson reads back the same', () => {
-  const beat = arbitraryOf(LESSON_PARTS.beat).map(({ name, ...rest }) => ({
+  const step = arbitraryOf(LESSON_PARTS.beat).map(({ name, ...rest }) => ({
     ...rest,
     ...(name && { name }),
   }));
@@ -75,14 +75,14 @@ describe('a random lesson reads back the same', () => {
     const entry = fc.record(
       {
         command: arbitraryOf(LESSON_PARTS.command),
-        beat,
+        beat: step,
         question: arbitraryOf(LESSON_PARTS.question),
       },
       { requiredKeys: ['command'] },
     );
     expectSameAfterReading(
       fc
-        .record({ start: beat, steps: fc.array(entry, { maxLength: 3 }) })
+        .record({ start: step, steps: fc.array(entry, { maxLength: 3 }) })
         .map((own) => ({ ...plain, ...own })),
     );
   });

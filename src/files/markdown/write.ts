@@ -27,7 +27,7 @@ type LessonCommand = Scenario['steps'][number];
 type InSteps = Pick<Scenario, 'checks' | 'breaks'>;
 
 export function writeMarkdown(lesson: Scenario): string {
-  const labels = lessonStepsOf(lesson).map(({ beat }) => beat.label);
+  const labels = lessonStepsOf(lesson).map(({ step }) => step.label);
   const followSteps = (own: readonly string[]) =>
     isInOrder(own.map((label) => labels.indexOf(label)));
   const { checks, breaks } = lesson;
@@ -82,7 +82,7 @@ function sectionsOf({ start, steps }: Scenario, inSteps: InSteps): readonly stri
 
 function sectionOf(
   entries: readonly LessonCommand[],
-  beat: LessonStep | undefined,
+  step: LessonStep | undefined,
   { checks, breaks }: InSteps,
 ): readonly string[] {
   const question = entries.at(-1)?.question;
@@ -90,18 +90,18 @@ function sectionOf(
   const lines = [
     ...entries.map(({ command }) => writeCommand(command)),
     ...checks
-      .filter(({ after }) => after === beat?.label)
+      .filter(({ after }) => after === step?.label)
       .map(({ expect }) => `expect ${lineOf(LESSON_PARTS.expectation, expect)}`),
-    ...breaks.filter(({ at }) => at === beat?.label).map(({ invariant }) => `breaks ${invariant}`),
-    ...(beat?.subject
-      ? [`show ${lineOf(LESSON_PARTS.beat.entries.subject.wrapped, beat.subject)}`]
+    ...breaks.filter(({ at }) => at === step?.label).map(({ invariant }) => `breaks ${invariant}`),
+    ...(step?.subject
+      ? [`show ${lineOf(LESSON_PARTS.beat.entries.subject.wrapped, step.subject)}`]
       : []),
   ];
   return [
-    beat === undefined ? `## ${NO_STEP}` : headingOf(beat),
+    step === undefined ? `## ${NO_STEP}` : headingOf(step),
     fenced('run', lines),
     prediction ? fenced(prediction.info, prediction.lines) : '',
-    markdownOf(beat?.text ?? ''),
+    markdownOf(step?.text ?? ''),
   ];
 }
 

@@ -25,5 +25,5 @@ export const checks: Translation<typeof english> = {
   newerPlaylist: (format, known) => `“${format}”是与“${known}”不同的版本：请用更新的 isrscope 读取`,
   noScenario: (id) => `这个版本没有场景“${id}”`,
   notItsModel: (model, scenario) => `“${model}”不是“${scenario}”的模型`,
-  unknownStep: (beat, scenario) => `“${beat}”不是“${scenario}”的步骤`,
+  unknownStep: (step, scenario) => `“${step}”不是“${scenario}”的步骤`,
 };

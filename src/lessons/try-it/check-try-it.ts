@@ -19,8 +19,8 @@ export function checkTryIt(lesson: Scenario): void {
   const { tryIt } = lesson;
   if (tryIt === undefined) return;
   const { slider } = tryIt;
-  const taken = lessonStepsOf(lesson).find(({ beat }) => readTryPosition(beat.label) !== null);
-  if (taken !== undefined) throw new InputError('tryIt', t().labelTaken(taken.beat.label));
+  const taken = lessonStepsOf(lesson).find(({ step }) => readTryPosition(step.label) !== null);
+  if (taken !== undefined) throw new InputError('tryIt', t().labelTaken(taken.step.label));
   const count = valueCountOf(slider);
   if (count < 2) throw new InputError('tryIt.slider.to', t().tooFewValues);
   if (count > TRY_VALUES_MAX)

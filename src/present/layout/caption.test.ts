@@ -18,7 +18,7 @@ test.each(['en', 'zh'] as const)(
     const shrunk = scenarios.flatMap((scenario) => {
       const localized = localizeScenario(scenario);
       return [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])]
-        .map((beat) => localized.beat(beat).text)
+        .map((step) => localized.step(step).text)
         .filter(
           (text) =>
             captionStyle(captionText(text), { hasLetter: true, hasLead: true }) !== CAPTION_STYLE,

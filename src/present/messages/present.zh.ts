@@ -55,7 +55,7 @@ export const present: Translation<typeof english> = {
   exitButton: '退出',
   exitShortcut: 'p 或 Esc',
   presenting: '演示',
-  stepCount: (beats) => `${beats} 个步骤`,
+  stepCount: (count) => `${count} 个步骤`,
   zoomedOnBroker: (zoom) => `放大 broker ${zoom}`,
   openFailed: '这一项无法打开。',
   blackedOut: '黑屏',

@@ -24,10 +24,12 @@
   const scenarioId = $derived(chosen ?? start ?? first);
   const scenario = $derived(scenarioOf(catalogue, scenarioId));
   let picked = $state.raw<ReadonlySet<string>>(new Set());
-  const all = $derived(scenario?.beats.map(({ label }) => label) ?? []);
+  const all = $derived(scenario?.steps.map(({ label }) => label) ?? []);
 
-  function add(from: ScenarioSummary, beats: readonly string[]): void {
-    onadd(beats.map((beat) => ({ modelId: from.modelId, scenarioId: from.id, beat, note: '' })));
+  function add(from: ScenarioSummary, steps: readonly string[]): void {
+    onadd(
+      steps.map((label) => ({ modelId: from.modelId, scenarioId: from.id, beat: label, note: '' })),
+    );
     picked = new Set();
   }
 
@@ -59,8 +61,8 @@
     </select>
   </div>
   {#if scenario !== null}
-    <div class="beats inline">
-      {#each scenario.beats as { label, name, isAsked } (label)}
+    <div class="steps inline">
+      {#each scenario.steps as { label, name, isAsked } (label)}
         <label class="option">
           <input
             type="checkbox"
@@ -102,7 +104,7 @@
 </fieldset>
 
 <style>
-  .beats {
+  .steps {
     gap: 0 var(--space-4);
   }
 </style>

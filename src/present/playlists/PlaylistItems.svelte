@@ -95,13 +95,13 @@
 <ol class="stack" bind:this={list} data-testid="playlist-items">
   {#each items as item, at (at)}
     {@const problem = itemProblem(catalogue, item) ?? decisionProblem(items, at)}
-    {@const beat = itemName(catalogue, item)}
-    {@const name = t().item(at + 1, beat)}
+    {@const label = itemName(catalogue, item)}
+    {@const name = t().item(at + 1, label)}
     {@render undoRow(at)}
     <li class="entry card" class:slide={isSlide(item)}>
       <span class="fine">{at + 1}</span>
       <span class="what inline">
-        <b>{beat}</b>
+        <b>{label}</b>
         <span class="fine">{itemOrigin(catalogue, item)}</span>
         {#if problem !== null}<span class="error">{problem}</span>{/if}
       </span>

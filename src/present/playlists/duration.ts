@@ -22,7 +22,7 @@ export function playlistMinutes(catalogue: Catalogue, { items }: Playlist): numb
       return charactersOf(item.heading + item.text + item.note) / CHARACTERS_PER_SECOND + working;
     }
     const { scenarioId, beat, note } = item;
-    const step = scenarioOf(catalogue, scenarioId)?.beats.find(({ label }) => label === beat);
+    const step = scenarioOf(catalogue, scenarioId)?.steps.find(({ label }) => label === beat);
     const speaking = ((step?.letters ?? 0) + charactersOf(note)) / CHARACTERS_PER_SECOND;
     const whole = speaking + STEP_SECONDS + (step?.isAsked === true ? QUESTION_SECONDS : 0);
     // The audience chooses one of a decision's consequences.

@@ -35,8 +35,8 @@ export function itemOrigin(catalogue: Catalogue, item: PlaylistItem): string {
 export function itemName(catalogue: Catalogue, item: PlaylistItem): string {
   if (isSlide(item)) return item.heading.trim() || slideKindName(item.slide);
   const { scenarioId, beat } = item;
-  const beats = scenarioOf(catalogue, scenarioId)?.beats ?? [];
-  return beats.find(({ label }) => label === beat)?.name ?? beat;
+  const steps = scenarioOf(catalogue, scenarioId)?.steps ?? [];
+  return steps.find(({ label }) => label === beat)?.name ?? beat;
 }
 
 /** What this version does not have of an item, as a sentence that names the field; null: nothing. */

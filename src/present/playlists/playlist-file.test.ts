@@ -115,7 +115,7 @@ function manyItems(): string {
 }
 
 test('an item that this version does not know is named by its field', () => {
-  const known = [{ id: 'leader-crash', modelId: 'kafka', beats: [{ label: 'crash' }] }];
+  const known = [{ id: 'leader-crash', modelId: 'kafka', steps: [{ label: 'crash' }] }];
   const item = { modelId: 'kafka', scenarioId: 'leader-crash', beat: 'crash', note: '' };
   expect(problemOf(item, known)).toBeNull();
   expect(problemOf({ ...item, beat: 'x' }, known)?.field).toBe('beat');

@@ -99,8 +99,8 @@ test.each([
     await openTab({ scenarios }).ask({ type: 'language', language });
     const stillFenced = scenarios.flatMap((scenario) =>
       lessonStepsOf(scenario)
-        .filter(({ beat }) => beat.text.includes('still fenced'))
-        .map(({ beat }) => `${scenario.id} ${beat.label}`),
+        .filter(({ step }) => step.text.includes('still fenced'))
+        .map(({ step }) => `${scenario.id} ${step.label}`),
     );
     const gaps = readyMadeTalks(toolSlides).flatMap(({ id, playlist }) => {
       const steps = playlist.items.filter(isStep);

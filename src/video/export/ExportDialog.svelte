@@ -45,7 +45,7 @@
   // The properties only supply the range with which the dialog opens.
   // svelte-ignore state_referenced_locally
   let frames = $state.raw<RequestedRange>({
-    part: choices.format === 'gif' && step !== null ? 'beat' : 'all',
+    part: choices.format === 'gif' && step !== null ? 'step' : 'all',
     from: String(step?.firstFrame ?? 0),
     to: String(step?.frame ?? lastFrame),
   });
@@ -94,7 +94,7 @@
         {choices}
         asked={frames}
         again={tried}
-        beat={step}
+        {step}
         onchange={choose}
         onask={(next: RequestedRange) => {
           frames = next;

@@ -25,7 +25,7 @@
     /** Whether one comes back to the form: its button takes the focus. */
     readonly again: boolean;
     /** The current step, or null. */
-    readonly beat: StepInfo | null;
+    readonly step: StepInfo | null;
     readonly onchange: (choices: ExportChoices) => void;
     readonly onask: (asked: RequestedRange) => void;
     /** `name` of the file, without an ending. */
@@ -38,7 +38,7 @@
     choices,
     asked,
     again,
-    beat,
+    step,
     onchange,
     onask,
     onexport,
@@ -50,7 +50,7 @@
     ['gif', 'GIF', t().gifHint],
   ]);
   const last = $derived(script.frames.length - 1);
-  const range = $derived(rangeOf(asked, beat, last));
+  const range = $derived(rangeOf(asked, step, last));
   const plan = $derived(planOf(script, range, choices));
   const refused = $derived(support[choices.format]);
   const problem = $derived(refused ?? plan.problem);
@@ -106,22 +106,22 @@
       />
       <span>{t().wholeRun} <small>{t().frameRange(0, last)}</small></span>
     </label>
-    <label class="option" class:muted={beat === null}>
+    <label class="option" class:muted={step === null}>
       <input
         type="radio"
         name="part"
-        checked={asked.part === 'beat'}
-        disabled={beat === null}
+        checked={asked.part === 'step'}
+        disabled={step === null}
         onchange={() => {
-          onask({ ...asked, part: 'beat' });
+          onask({ ...asked, part: 'step' });
         }}
       />
-      {#if beat === null}
+      {#if step === null}
         <span>{t().currentStep} <small>{t().noCurrentStep}</small></span>
       {:else}
         <span>
-          {t().namedStep(beat.name)}
-          <small>{t().frameRange(beat.firstFrame, beat.frame)}</small>
+          {t().namedStep(step.name)}
+          <small>{t().frameRange(step.firstFrame, step.frame)}</small>
         </span>
       {/if}
     </label>

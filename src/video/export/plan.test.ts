@@ -41,11 +41,11 @@ test('sizes and lengths in words', () => {
 
 test('frames as they are asked for', () => {
   const typed = { from: ' 3', to: '5' };
-  const beat = SCRIPT.beats[1] ?? null;
-  expect(rangeOf({ part: 'all', ...typed }, beat, 7)).toEqual({ from: 0, to: 7 });
-  expect(rangeOf({ part: 'beat', ...typed }, beat, 7)).toEqual({ from: 1, to: 2 });
-  expect(rangeOf({ part: 'frames', ...typed }, beat, 7)).toEqual({ from: 3, to: 5 });
-  expect(rangeOf({ part: 'frames', from: '1e3', to: '' }, beat, 7)).toEqual({ from: NaN, to: NaN });
+  const step = SCRIPT.steps[1] ?? null;
+  expect(rangeOf({ part: 'all', ...typed }, step, 7)).toEqual({ from: 0, to: 7 });
+  expect(rangeOf({ part: 'step', ...typed }, step, 7)).toEqual({ from: 1, to: 2 });
+  expect(rangeOf({ part: 'frames', ...typed }, step, 7)).toEqual({ from: 3, to: 5 });
+  expect(rangeOf({ part: 'frames', from: '1e3', to: '' }, step, 7)).toEqual({ from: NaN, to: NaN });
 });
 
 test('a step starts with the frame before it', () => {

@@ -25,14 +25,14 @@ export interface FrameRange {
 
 /** Which frames a person asks for: `from` and `to` as they were typed, for `frames`. */
 export interface RequestedRange {
-  readonly part: 'all' | 'beat' | 'frames';
+  readonly part: 'all' | 'step' | 'frames';
   readonly from: string;
   readonly to: string;
 }
 
 /** The frames that are asked for; NaN for what is no number of a frame. */
-export function rangeOf(asked: RequestedRange, beat: StepInfo | null, last: number): FrameRange {
-  if (asked.part === 'beat' && beat !== null) return { from: beat.firstFrame, to: beat.frame };
+export function rangeOf(asked: RequestedRange, step: StepInfo | null, last: number): FrameRange {
+  if (asked.part === 'step' && step !== null) return { from: step.firstFrame, to: step.frame };
   if (asked.part !== 'frames') return { from: 0, to: last };
   return { from: numberOf(asked.from), to: numberOf(asked.to) };
 }
@@ -87,8 +87,8 @@ function clipOf(script: VideoScript, { from, to }: FrameRange, pace: number): re
     to,
   });
   const [first] = shots;
-  const isBeat = script.beats.some(({ firstFrame, frame }) => firstFrame === from && frame === to);
-  if (first === undefined || from === 0 || !isBeat) return shots;
+  const isStep = script.steps.some(({ firstFrame, frame }) => firstFrame === from && frame === to);
+  if (first === undefined || from === 0 || !isStep) return shots;
   return [{ ...first, ms: BEFORE_MS / pace, frame: from - 1, moves: false }, ...shots];
 }
 

@@ -74,7 +74,7 @@ test('the transcript of a shortened video covers only what it shows', () => {
   for (let count = 1; count <= shots.length; count += 1) {
     const cut = shots.slice(0, count);
     const text = transcriptOf(SCRIPT, cut);
-    for (const { text: narration } of SCRIPT.beats) {
+    for (const { text: narration } of SCRIPT.steps) {
       if (narration === null) continue;
       const shown = cut.some(({ words }) => words.kind === 'text' && words.text === narration);
       expect(text.includes(asMarkdown(narration)), `${count} shots: ${narration}`).toBe(shown);

@@ -41,7 +41,7 @@ test('no text of a lesson brings markup or control characters into the transcrip
     scenario: { ...SCRIPT.scenario, title: text, summary: text },
     modelTitle: text,
     frames: SCRIPT.frames.map((frame) => ({ ...frame, sentence: text })),
-    beats: SCRIPT.beats.map((beat) => ({ ...beat, name: `${beat.name} ${text}`, text })),
+    steps: SCRIPT.steps.map((step) => ({ ...step, name: `${step.name} ${text}`, text })),
     questions: SCRIPT.questions.map((question) => ({
       ...question,
       ask: text,

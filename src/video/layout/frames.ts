@@ -65,10 +65,10 @@ export function lastFrameOf(shots: readonly Shot[]): FrameIndex {
  * ends earlier.
  */
 export function posterOf(
-  { questions, beats, frames }: VideoScript,
+  { questions, steps, frames }: VideoScript,
   shots: readonly Shot[],
 ): VideoFrameState {
-  const middle = beats[Math.floor(beats.length / 2)]?.frame ?? frames.length - 1;
+  const middle = steps[Math.floor(steps.length / 2)]?.frame ?? frames.length - 1;
   const position = questions[0]?.answeredAt ?? middle;
   return {
     position: Math.min(position, lastFrameOf(shots)),

@@ -20,7 +20,7 @@ test('every frame is reached once, in order, and only frame 0 stands from the st
 });
 
 test('a text stands as long as it takes to read, motion included, and never shorter', () => {
-  for (const { text } of SCRIPT.beats)
+  for (const { text } of SCRIPT.steps)
     expect(near(sum(shotsWith(text ?? '')))).toBeGreaterThanOrEqual(near(readingMs(text ?? '')));
   expect(near(sum(shotsWith('Sentence of frame 3.')))).toBe(
     near(readingMs('Sentence of frame 3.')),
@@ -29,8 +29,8 @@ test('a text stands as long as it takes to read, motion included, and never shor
 
 test('a step moves while its caption is read, and then holds its still', () => {
   const text = 'A record is copied. '.repeat(5);
-  const beats = SCRIPT.beats.map((beat) => (beat.frame === 2 ? { ...beat, text } : beat));
-  const step = shotsOf({ ...SCRIPT, beats }, 1).filter(({ frame }) => frame === 1 || frame === 2);
+  const steps = SCRIPT.steps.map((step) => (step.frame === 2 ? { ...step, text } : step));
+  const step = shotsOf({ ...SCRIPT, steps }, 1).filter(({ frame }) => frame === 1 || frame === 2);
   expect(step.every(({ words }) => words.kind === 'text' && words.text === text)).toBe(true);
   expect(sum(step.filter(({ moves }) => moves))).toBeCloseTo(readingMs(text));
   expect(step.at(-1)).toMatchObject({ frame: 2, moves: false });
@@ -38,7 +38,7 @@ test('a step moves while its caption is read, and then holds its still', () => {
 });
 
 test('motion slows down only so far', () => {
-  const step = shotsWith(SCRIPT.beats[1]?.text ?? '');
+  const step = shotsWith(SCRIPT.steps[1]?.text ?? '');
   expect(step.map(({ ms }) => near(ms))).toEqual([11_200, 560, 200, 1_500]);
 });
 
@@ -67,7 +67,7 @@ test('within a step, playback pauses only after a fault', () => {
 test('frames in which only time passes keep the caption before them', () => {
   const frames = SCRIPT.frames.map((row) => ({ ...row, importance: IMPORTANCE.idle }));
   const third = shotsOf({ ...SCRIPT, frames }, 1).find(({ frame }) => frame === 3);
-  expect(third?.words).toMatchObject({ text: SCRIPT.beats[1]?.text });
+  expect(third?.words).toMatchObject({ text: SCRIPT.steps[1]?.text });
 });
 
 test('a question is read, then counted down for five seconds at any pace, then answered by the motion', () => {

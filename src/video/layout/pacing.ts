@@ -70,17 +70,17 @@ export function questionText({ ask, choices }: QuestionInfo): string {
 interface Part {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
-  readonly beat: StepInfo | null;
+  readonly step: StepInfo | null;
   readonly answers: QuestionInfo | null;
   readonly asks: QuestionInfo | null;
 }
 
 /** The run, split wherever a step ends or a question is asked or answered. */
-function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
+function partsOf({ frames, steps, questions }: VideoScript): readonly Part[] {
   const last = frames.length - 1;
-  const beatAt = new Map(beats.map((beat) => [beat.frame, beat] as const));
+  const stepAt = new Map(steps.map((step) => [step.frame, step] as const));
   const ends = new Set([
-    ...beats.map(({ frame }) => frame),
+    ...steps.map(({ frame }) => frame),
     ...questions.flatMap(({ askedAt, answeredAt }) => [askedAt, answeredAt]),
     last,
   ]);
@@ -91,7 +91,7 @@ function partsOf({ frames, beats, questions }: VideoScript): readonly Part[] {
       const part = {
         from,
         to,
-        beat: beatAt.get(to) ?? null,
+        step: stepAt.get(to) ?? null,
         answers: questions.find(({ answeredAt }) => answeredAt === to) ?? null,
         asks: questions.find(({ askedAt }) => askedAt === to) ?? null,
       };
@@ -150,14 +150,14 @@ function shotsWith(
   const spokenMs = spokenMsOf(pace, options);
   const isWholeLesson = script.isLesson === true && options.isClip !== true;
   const shots: Shot[] = [];
-  let chapter = script.beats[0]?.name ?? script.scenario.title;
+  let chapter = script.steps[0]?.name ?? script.scenario.title;
   const add = (cuts: readonly Cut[]): void => {
     for (const cut of cuts) if (cut.ms > 0) shots.push({ chapter, ...cut });
   };
   add([cardCut(titleCard(script), 'title', spokenMs)]);
   for (const part of partsOf(script)) {
-    const { to, beat, asks, answers } = part;
-    const isUnnarrated = beat === null && answers === null;
+    const { to, step, asks, answers } = part;
+    const isUnnarrated = step === null && answers === null;
     if (isWholeLesson && isUnnarrated && asks === null) break;
     let motion = movesOf(script, part);
     const previous = shots.at(-1);
@@ -178,8 +178,8 @@ function shotsWith(
     }
     chapter = chapterOf(script, part) ?? chapter;
     const words = captionOf(script, part);
-    if (beat?.automatic !== undefined) {
-      const [leadUp, rest] = untilEvent(script, motion, beat);
+    if (step?.automatic !== undefined) {
+      const [leadUp, rest] = untilEvent(script, motion, step);
       add(leadUp);
       motion = rest;
     }
@@ -246,12 +246,12 @@ function cardCut(words: Card, label: string, spokenMs: SpokenMs): Cut {
 }
 
 /** The name of the step that a part ends with or leads to; null after the last step, and before an answer. */
-function chapterOf({ beats, questions }: VideoScript, { to }: Part): string | null {
-  const beat = beats[firstIndex(0, beats.length, (at) => (beats[at]?.frame ?? 0) >= to)];
-  if (beat === undefined) return null;
-  return questions.some(({ answeredAt }) => to < answeredAt && answeredAt <= beat.frame)
+function chapterOf({ steps, questions }: VideoScript, { to }: Part): string | null {
+  const step = steps[firstIndex(0, steps.length, (at) => (steps[at]?.frame ?? 0) >= to)];
+  if (step === undefined) return null;
+  return questions.some(({ answeredAt }) => to < answeredAt && answeredAt <= step.frame)
     ? null
-    : beat.name;
+    : step.name;
 }
 
 /** One caption is shown from a step's first motion to the end of its still. A reader looks at the still afterwards, and a listener during the last words. */
@@ -261,11 +261,11 @@ function stepShots(
   caption: TextCaption,
   spokenMs: SpokenMs,
 ): readonly Cut[] {
-  const { to, beat, slack } = part;
+  const { to, step, slack } = part;
   const { text, letter } = caption;
   if (text === '' && to === 0) return [];
   const said = (words: string): string => (letter === null ? words : t().answer(letter, words));
-  const line = { id: `frame ${to}`, label: beat?.label ?? `frame ${to}`, text: said(text) };
+  const line = { id: `frame ${to}`, label: step?.label ?? `frame ${to}`, text: said(text) };
   const wholeMs = spokenMs(line);
   const motion =
     wholeMs === undefined
@@ -283,8 +283,8 @@ function stepShots(
           part.motion,
           timedEventOf(script, part),
         );
-  const holdMs = wholeMs === undefined && (beat?.text ?? null) !== null ? HOLD_MS : 0;
-  const leastMs = to === script.beats.at(-1)?.frame ? HOLD_MS : REST_MS;
+  const holdMs = wholeMs === undefined && (step?.text ?? null) !== null ? HOLD_MS : 0;
+  const leastMs = to === script.steps.at(-1)?.frame ? HOLD_MS : REST_MS;
   const lookedMs = Math.min(videoMs(motion), readingMs(text)) + holdMs;
   const ms = Math.max(leastMs, Math.max(msOf(line, spokenMs), lookedMs) - videoMs(motion));
   const words: Caption = wholeMs === undefined ? caption : { ...caption, isSpoken: true };
@@ -370,11 +370,11 @@ function untilEvent(
 /** The slider pauses where it enters a region until the headline has been read, and then crosses the region. */
 function regionShots(
   script: VideoScript,
-  { from, to, beat }: Part,
+  { from, to, step }: Part,
   spokenMs: SpokenMs,
 ): readonly Cut[] {
   const headline = headlineAt(script, from);
-  const words = { ...headline, text: beat?.text ?? headline.text };
+  const words = { ...headline, text: step?.text ?? headline.text };
   const outcome = { id: `outcome ${from}`, label: 'outcome', text: headline.text };
   const region = { id: `region ${from}`, label: 'region', text: words.text };
 
@@ -395,18 +395,18 @@ function regionShots(
  * The step's narration. Without one, a lesson shows the step's name or the right choice, and any other run the summary
  * of its last frame. Null if only time passes between two steps.
  */
-function captionOf(script: VideoScript, { from, to, beat, answers }: Part): TextCaption | null {
+function captionOf(script: VideoScript, { from, to, step, answers }: Part): TextCaption | null {
   const main = keyEventOf(script, { from, to });
-  if (beat === null && answers === null) {
+  if (step === null && answers === null) {
     return main === undefined ? null : headlineAt(script, to);
   }
   const last = headlineAt(script, to);
   const letter = answers === null ? null : letterOf(answers.right);
   const fallback = script.isLesson
-    ? (beat?.name ?? answers?.choices[answers.right]?.label)
+    ? (step?.name ?? answers?.choices[answers.right]?.label)
     : undefined;
-  const text = beat?.text ?? fallback ?? last.text;
-  if (beat?.automatic !== undefined) return { ...last, text, waitsForEvent: true };
+  const text = step?.text ?? fallback ?? last.text;
+  if (step?.automatic !== undefined) return { ...last, text, waitsForEvent: true };
   // The title card has shown the problem.
   return { ...last, text: to === 0 ? text.slice(script.problem?.length).trim() : text, letter };
 }

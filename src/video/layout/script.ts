@@ -18,7 +18,7 @@ export interface VideoScript {
   readonly durations: readonly number[];
   /** For every frame, what moves on the way to it. A frame that has no entry plays as on the page. */
   readonly spans?: readonly (readonly Span[])[];
-  readonly beats: readonly StepInfo[];
+  readonly steps: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
   /** Frames at which something breaks, ascending. */
   readonly faults: readonly FrameIndex[];

@@ -14,7 +14,7 @@ import { letterOf, type VideoScript, type Shot } from './script';
  * count from that video's start.
  */
 export function transcriptOf(script: VideoScript, shots: readonly Shot[], startMs?: Ms): string {
-  const { scenario, modelTitle, beats, questions } = script;
+  const { scenario, modelTitle, steps, questions } = script;
   const frames = script.frames.slice(0, lastFrameOf(shots) + 1);
   const chapters = chaptersOf(shots);
   const title = `${scenario.number} ${asMarkdown(isolate(scenario.title))}`.trim();
@@ -26,7 +26,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
   ];
   const shownTexts = new Set(shots.map(({ words }) => (words.kind === 'text' ? words.text : null)));
   // The opening's first sentence is on the title card, and only the rest is a caption.
-  const opening = beats[0]?.text ?? '';
+  const opening = steps[0]?.text ?? '';
   const rest = opening.slice(script.problem?.length).trim();
   if (rest === '' || shownTexts.has(rest)) shownTexts.add(opening);
   const answers = new Set(
@@ -59,7 +59,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
     answer(to);
     narrate(text);
   };
-  for (const { name, frame, text } of beats) {
+  for (const { name, frame, text } of steps) {
     const chapter = chapters.find((cue) => cue.text === name);
     if (chapter === undefined) break;
     lines.push(
@@ -70,7 +70,7 @@ export function transcriptOf(script: VideoScript, shots: readonly Shot[], startM
   }
   if (next < frames.length) {
     // A shortened video can stop in a question, which belongs to the chapter before its answer.
-    if (next > (beats.at(-1)?.frame ?? -1)) lines.push('', `${stepHeading} ${t().end}`);
+    if (next > (steps.at(-1)?.frame ?? -1)) lines.push('', `${stepHeading} ${t().end}`);
     tell(frames.length - 1, null);
   }
   if (script.takeaway !== undefined && shots.some(({ line }) => line?.id === 'closing'))

@@ -6,7 +6,7 @@ import { SHOWN_IN_WORKBENCH, talkRequest, type Shown } from '#content/essay/figu
 import { designs } from '#content/essay/messages/designs';
 import type { NamedSubject } from '#core/subject';
 import { paragraph } from '#i18n/words';
-import { beatAt, splitAt, withBeat } from '#lessons/edit';
+import { stepAt, splitAt, withStep } from '#lessons/edit';
 import { breaksOf } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
 import { lessonFromRun } from '../lessons/from-run';
@@ -50,13 +50,13 @@ async function lessonOf(
   const track = await replayTrial(trial);
   const { steps, outcome } = daySteps(track, await storyOf(trial, shown));
   let lesson = lessonFromRun(title, track, null);
-  lesson = withBeat(lesson, MORNING.length, {
+  lesson = withStep(lesson, MORNING.length, {
     ...staging,
     label: DAY_LABELS.first,
     name: t().morningName,
     text: t().morning,
   });
-  lesson = withBeat(lesson, lesson.steps.length, {
+  lesson = withStep(lesson, lesson.steps.length, {
     ...staging,
     label: DAY_LABELS.last,
     name: lastName,
@@ -66,14 +66,14 @@ async function lessonOf(
   for (const [at, { frame, name, text, deletes }] of [...steps.entries()].reverse()) {
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
-    const later = beatAt(lesson, cut.commandNumber);
+    const later = stepAt(lesson, cut.commandNumber);
     // The halo goes to the first topic, so those of the step's own event come first.
     const own = track.subjectOf(track.frame(frame).event).topics;
     const topics = (staging.subject?.topics ?? []).toSorted(
       (one, other) => Number(own.includes(other)) - Number(own.includes(one)),
     );
     if (deletes) topics.unshift('truncation');
-    lesson = withBeat(lesson, cut.commandNumber, {
+    lesson = withStep(lesson, cut.commandNumber, {
       label: `step-${at + 1}`,
       name,
       ...staging,

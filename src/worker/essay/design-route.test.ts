@@ -123,5 +123,5 @@ test('a figure’s lesson is the same run in another language', async () => {
   const { runId } = (await tab.ask(request)).run;
   await tab.ask({ type: 'language', language: 'zh' });
   const { run } = await tab.ask({ type: 'openRun', runId, frame: 0 });
-  expect(run.beats.at(-1)?.text).toContain('商店');
+  expect(run.steps.at(-1)?.text).toContain('商店');
 });

@@ -18,7 +18,7 @@ test('a copy has the translated feedback of each choice, and no English that wou
   const text = JSON.stringify({ id: 'own', start: { label: 'start', text: '' }, steps: [entry] });
   const lesson = readAs('lesson', { text, name: null });
   const question = { ask: '谁？', ifOnly: [null, '二'], feedback: ['一。', null, '三。'] };
-  const own = { title: '', summary: '', beats: { later: { name: '', text: '', question } } };
+  const own = { title: '', summary: '', steps: { later: { name: '', text: '', question } } };
   choose({ ...ENGLISH, lessons: { chapters: {}, exercises: {}, scenarios: { own } } });
   onTestFinished(() => {
     choose(ENGLISH);

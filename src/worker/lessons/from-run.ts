@@ -15,10 +15,10 @@ export function localizedCopy(scenario: Scenario): Scenario {
     title: localized.title,
     summary: localized.summary,
     ...(tryIt !== undefined && { tryIt: localizeTryIt(id, tryIt) }),
-    start: localized.beat(scenario.start),
+    start: localized.step(scenario.start),
     steps: scenario.steps.map(({ command, beat, question }) => ({
       command,
-      ...(beat === undefined ? {} : { beat: localized.beat(beat) }),
+      ...(beat === undefined ? {} : { beat: localized.step(beat) }),
       ...(question === undefined ? {} : { question: localized.question(question, beat) }),
     })),
   };
@@ -54,10 +54,10 @@ export function lessonFromRun(
     checks: [],
     breaks: [],
   };
-  const beats = lessonStepsOf(lesson).map(({ beat }) => beat);
-  const labels = beats.map(({ label }) => label);
+  const steps = lessonStepsOf(lesson).map(({ step }) => step);
+  const labels = steps.map(({ label }) => label);
   // A mark whose introduction is not among the shared steps would stay hidden for good.
-  const introduced = beats.flatMap(({ subject }) => subject?.topics ?? []);
+  const introduced = steps.flatMap(({ subject }) => subject?.topics ?? []);
   const withholds = narrated?.withholds?.filter((topic) => introduced.includes(topic)) ?? [];
   return {
     ...lesson,

@@ -75,7 +75,7 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
   expect(eventsOf(restored, IMPORTANCE.request)).toEqual(eventsOf(run, IMPORTANCE.request));
   const script = scriptOf({ ...lesson, id: `${GUEST_PREFIX}1` }, played, lesson.steps.length);
   let from = 1;
-  for (const { commandNumber, beat } of steps) {
+  for (const { commandNumber, step } of steps) {
     const last = played.lastFrameOf(commandNumber);
     const recent = stepsIn(played.story, from - 1, last).filter(
       ({ to }) => timeOf(played, to) >= timeOf(played, last) - 1_000,
@@ -85,7 +85,7 @@ async function expectSteps(lesson: Scenario, played: TrackHandle, run: TrackHand
       expect(commandNumber).toBe(run.commands.findLastIndex((one) => !isWait(one)) + 1);
     else
       expect(recent.map((each) => textOfStep(played, each).headline)).toContain(
-        firstSentence(beat.text),
+        firstSentence(step.text),
       );
     if (last - from < 1_000) {
       const { durations } = durationsResponse(played, { from, to: last + 1 }, script);
@@ -121,12 +121,12 @@ async function expectLessons(runOf: typeof kafkaRun, seeds: readonly number[]): 
     const lesson = await withProposedSteps(lessonFromRun(`Seed ${seed}`, run, null), run);
     const played = await replayLesson(lesson);
     await expectSteps(lesson, played, run);
-    for (const { commandNumber, beat } of lessonStepsOf(lesson)) {
+    for (const { commandNumber, step } of lessonStepsOf(lesson)) {
       const frame = played.lastFrameOf(commandNumber);
       const proposed = finish(proposingChallenge(lesson, played, { frame, from: null }));
       if ('challenge' in proposed)
         expectSolvable(withChallenge(lesson, proposed.challenge), played, frame);
-      if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(beat.name ?? ''))
+      if (/is elected|^(Elections|ISR (shrinks|expands)|No leader)/.test(step.name ?? ''))
         isGoal.push('challenge' in proposed);
     }
   }

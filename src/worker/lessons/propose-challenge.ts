@@ -46,12 +46,12 @@ export function* proposingChallenge(
   const end = track.frame(track.frameCount - 1);
   const starts = lessonStepsOf(lesson)
     .filter(
-      ({ commandNumber, beat }) =>
-        commandNumber < fork.commandNumber && (from ?? beat.label) === beat.label,
+      ({ commandNumber, step }) =>
+        commandNumber < fork.commandNumber && (from ?? step.label) === step.label,
     )
     .reverse();
   let reason = starts.length === 0 ? t().goalBeforeStart : t().goalAlreadyMet;
-  for (const [index, { commandNumber, beat }] of starts.entries()) {
+  for (const [index, { commandNumber, step }] of starts.entries()) {
     const share = index / starts.length;
     const moves = movesAfter(track, commandNumber);
     if (moves.length > SEARCHED_MOVES_MAX)
@@ -66,7 +66,7 @@ export function* proposingChallenge(
           task: t().task,
           hint: '',
           success: t().success,
-          from: beat.label,
+          from: step.label,
           waitMs,
           goal: [{ of: 'state', expect }],
         };

@@ -4,7 +4,7 @@ import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 import { lessonStepsOf } from '#lessons/check';
-import { freeLabel, splitAt, withBeat } from '#lessons/edit';
+import { freeLabel, splitAt, withStep } from '#lessons/edit';
 import { endAtLastStep } from '#lessons/ending';
 import { LESSON_COMMANDS_MAX, PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
 import { breaksOf } from '#lessons/problems';
@@ -31,7 +31,7 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
   let { lesson } = split;
   for (const { commandNumber, from } of split.steps) {
     const words = wordsFor(played, { from, to: played.lastFrameOf(commandNumber) + 1 });
-    lesson = withBeat(lesson, commandNumber, { label: freeLabel(lesson), ...words });
+    lesson = withStep(lesson, commandNumber, { label: freeLabel(lesson), ...words });
   }
   lesson = endAtLastStep(lesson);
   return { ...lesson, breaks: breaksOf(lesson, replayOf(played.upTo(lesson.steps.length))) };

@@ -33,7 +33,7 @@ test('an edited copy opens like a built-in scenario, also in another tab', async
   const other = newTab();
   const { run } = await other.ask({ type: 'openScenario', scenarioId: id, at: 'fetch' });
   expect(run).toMatchObject({ title: 'Template (copy)', isOwn: false, scenarioNumber: null });
-  expect(run.beats[0]?.text).toBe('Mine.');
+  expect(run.steps[0]?.text).toBe('Mine.');
   expect(run.questions).toHaveLength(1);
   const { chapters } = (await other.ask({ type: 'catalogue' })).catalogue;
   expect(chapters.at(-1)).toMatchObject({ title: 'My lessons', scenarios: [{ id }] });

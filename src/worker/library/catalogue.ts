@@ -33,7 +33,7 @@ export function catalogueOf(
       summary: '',
       language: chosen().language,
       modelId: 'kafka',
-      beats: [
+      steps: [
         { label: DAY_LABELS.first, name: designTalk().morningName, letters: 0, isAsked: false },
         {
           label: DAY_LABELS.last,
@@ -65,18 +65,18 @@ function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
 function summaryOf(scenario: Scenario): ScenarioSummary {
   const { id, number, modelId, start, steps } = scenario;
   const localized = localizeScenario(scenario);
-  const beats: StepSummary[] = [];
+  const summaries: StepSummary[] = [];
   // A question counts towards the next labelled step, even if its own step has no label.
   let asked = '';
-  for (const { beat, question } of [{ beat: start, question: undefined }, ...steps]) {
-    asked += question === undefined ? '' : localized.question(question, beat).ask;
-    if (beat === undefined) continue;
-    const { label, name, text } = localized.beat(beat);
-    beats.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
+  for (const { beat: step, question } of [{ beat: start, question: undefined }, ...steps]) {
+    asked += question === undefined ? '' : localized.question(question, step).ask;
+    if (step === undefined) continue;
+    const { label, name, text } = localized.step(step);
+    summaries.push({ label, name, letters: charactersOf(text + asked), isAsked: asked !== '' });
     asked = '';
   }
   if (scenario.tryIt !== undefined)
-    beats.push({ label: TRY_LABEL, name: t().tryItStep, letters: TRY_LETTERS, isAsked: false });
+    summaries.push({ label: TRY_LABEL, name: t().tryItStep, letters: TRY_LETTERS, isAsked: false });
   const { language, title, summary } = localized;
-  return { id, number, title, summary, language, modelId, beats };
+  return { id, number, title, summary, language, modelId, steps: summaries };
 }

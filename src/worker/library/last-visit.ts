@@ -19,7 +19,7 @@ export async function lastVisit({ repository, scenarios }: RunContext): Promise<
     const isOwn = head.kind === 'own';
     // A user's run can be long, so only a scenario is replayed to find its steps.
     const scenario = isOwn ? null : await scenarios.find(head.scenarioId);
-    const beats =
+    const steps =
       scenario === null
         ? []
         : scenarioSteps(scenario, await replay({ run: runOf(head), commands }));
@@ -31,19 +31,19 @@ export async function lastVisit({ repository, scenarios }: RunContext): Promise<
       isOwn,
       frame,
       frames: head.frames,
-      beats,
+      steps,
     };
   } catch {
     return null;
   }
 }
 
-function scenarioSteps(scenario: Scenario, track: TrackHandle): LastVisit['beats'] {
+function scenarioSteps(scenario: Scenario, track: TrackHandle): LastVisit['steps'] {
   const localized = localizeScenario(scenario);
   return [scenario.start, ...scenario.steps.map(({ beat }) => beat)].flatMap(
-    (beat, commandNumber) =>
-      beat === undefined
+    (step, commandNumber) =>
+      step === undefined
         ? []
-        : { name: localized.beat(beat).name, frame: track.lastFrameOf(commandNumber) },
+        : { name: localized.step(step).name, frame: track.lastFrameOf(commandNumber) },
   );
 }

@@ -41,14 +41,14 @@ test('a later visit learns the last run and its position', async () => {
   const tab = openTab({ openStore });
   const { run } = await tab.ask({ type: 'openScenario', scenarioId: lesson.id, at: 0 });
   await tab.ask({ type: 'savePlayhead', frame: 3 });
-  const beats = run.beats.map(({ name, frame }) => ({ name, frame }));
+  const steps = run.steps.map(({ name, frame }) => ({ name, frame }));
   expect(await lastVisit()).toEqual({
     scenarioId: lesson.id,
     title: lesson.title,
     isOwn: false,
     frame: 3,
     frames: run.frames,
-    beats,
+    steps,
   });
 
   const branch = await tab.ask({ type: 'branch', after: 2 });

@@ -78,11 +78,11 @@ function keyPointsOf(scenario: Scenario): readonly string[] {
 function textsOf(scenario: Scenario): readonly string[] {
   const localized = localizeScenario(scenario);
   const { start, steps, summary } = scenario;
-  const beats = [start, ...steps.flatMap(({ beat }) => beat ?? [])];
+  const lessonSteps = [start, ...steps.flatMap(({ beat }) => beat ?? [])];
   const questions = steps.flatMap(({ question, beat }) =>
     question === undefined ? [] : [localized.question(question, beat).ask, question.ask],
   );
-  const captions = [...beats.map((beat) => localized.beat(beat)), ...beats].flatMap(
+  const captions = [...lessonSteps.map((step) => localized.step(step)), ...lessonSteps].flatMap(
     ({ text, name }) => (name === undefined ? [text] : [text, name]),
   );
   const rules = [chosen().lessons?.scenarios[scenario.id], scenario].flatMap(

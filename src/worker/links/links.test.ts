@@ -74,7 +74,7 @@ test('a built-in scenario is named by its id, and its branch keeps the captions'
   expect(await codeOf(tab, run.runId, 1)).toBe(template.id);
   const branch = (await tab.ask({ type: 'perform', command: PRODUCE, after: frame })).run;
   const opened = await browser().tab.ask(opening(await codeOf(tab, branch.runId, 0)));
-  expect(opened.run.beats).toEqual(branch.beats);
+  expect(opened.run.steps).toEqual(branch.steps);
 });
 
 test('a user’s lesson, and a branch of it, bring the captions along', async () => {
@@ -83,11 +83,11 @@ test('a user’s lesson, and a branch of it, bring the captions along', async ()
   const { id } = await tab.ask({ type: 'addLesson', text, name: null, keep: true });
   const { run, frame } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'append' });
   const branch = (await tab.ask({ type: 'perform', command: PRODUCE, after: frame })).run;
-  for (const { runId, beats, isOwn } of [run, branch]) {
+  for (const { runId, steps, isOwn } of [run, branch]) {
     const opened = await browser().tab.ask(opening(await codeOf(tab, runId, 2)));
-    expect(opened).toMatchObject({ frame: 2, run: { beats, isOwn } });
+    expect(opened).toMatchObject({ frame: 2, run: { steps, isOwn } });
     expect(opened.warning).toBeUndefined();
-    expect(opened.run.beats[0]?.text).toBe('Mine.');
+    expect(opened.run.steps[0]?.text).toBe('Mine.');
   }
 });
 

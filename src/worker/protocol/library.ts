@@ -50,5 +50,5 @@ export interface LastVisit {
   readonly frame: FrameIndex;
   readonly frames: number;
   /** The steps of a scenario. They are not needed for a user's run, and may be left out there. */
-  readonly beats: readonly { readonly name: string; readonly frame: FrameIndex }[];
+  readonly steps: readonly { readonly name: string; readonly frame: FrameIndex }[];
 }

@@ -122,7 +122,7 @@ export interface SimulatorRequests {
   /** A lesson's key step, without opening the lesson. */
   lessonPicture: Call<
     { scenarioId: string },
-    Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['beats'] }>
+    Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['steps'] }>
   >;
 
   /** Describes the run that was open last, without opening it. */

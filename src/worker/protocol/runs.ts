@@ -125,7 +125,7 @@ export interface ScenarioSummary {
   /** The language of its texts: English if it has no translation. */
   readonly language: Language;
   readonly modelId: string;
-  readonly beats: readonly StepSummary[];
+  readonly steps: readonly StepSummary[];
 }
 
 /** A labelled step of a scenario, as the list knows it. */
@@ -198,7 +198,7 @@ export interface RunInfo {
   /** Null unless the run is the user's or a Try it. */
   readonly faults: RunFaults | null;
   /** An author's steps, and after them the newest steps of the run's story. */
-  readonly beats: readonly StepInfo[];
+  readonly steps: readonly StepInfo[];
   /** The user's newest commands, apart from live play. Each is labelled with its type, and has no text. */
   readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];

@@ -18,7 +18,7 @@ describe('free play', () => {
       text: null,
       frame: branch.frame,
     });
-    expect(branch.run.beats[1]).toMatchObject({ label: 'append', text: 'A.' });
+    expect(branch.run.steps[1]).toMatchObject({ label: 'append', text: 'A.' });
     expect(branch.run.questions).toHaveLength(2);
     const longer = await tab.ask({ type: 'perform', command: fetchRound, after: branch.frame });
     expect(longer.run.runId).toBe(branch.run.runId);

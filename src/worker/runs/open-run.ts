@@ -38,7 +38,7 @@ export interface Narration {
   /** Only for a what-if: its question, after those that it builds on. */
   readonly asked?: readonly WhatIfAbout[];
   /** In the language that is chosen by then. */
-  info(): Pick<RunInfo, 'language' | 'beats' | 'tryIt' | 'whatIf'>;
+  info(): Pick<RunInfo, 'language' | 'steps' | 'tryIt' | 'whatIf'>;
 }
 
 /** How many of the run's newest commands are undone. */

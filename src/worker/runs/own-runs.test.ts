@@ -10,11 +10,11 @@ const produceAll: Command = { type: 'produce', acks: 'all', values: ['x'] };
 describe('runs of one’s own', () => {
   const create = { type: 'createRun', title: 'Mine', modelId: 'minikafka', config: PAIR } as const;
 
-  test('an empty one has its configuration and one beat', async () => {
+  test('an empty one has its configuration and one step', async () => {
     const tab = openTab();
     const { run, frame } = await tab.ask({ ...create, scenarioId: null });
     expect(run).toMatchObject({ title: 'Mine', commandCount: 0, frames: 1, scenarioId: null });
-    expect(run.beats).toHaveLength(1);
+    expect(run.steps).toHaveLength(1);
     expect(frame).toBe(0);
     const next = await tab.ask({ type: 'perform', command: fetchRound, after: 0 });
     expect(next.run.runId).toBe(run.runId);
@@ -29,7 +29,7 @@ describe('runs of one’s own', () => {
     const labels = ['produce', 'refreshIsr', 'produce', 'fetchFollowers'];
     expect(run.commands.map(({ label }) => label)).toEqual(labels);
     expect(run.commands[1]?.name).toBe('Refresh ISR');
-    expect(run.beats.slice(1).filter(({ automatic }) => automatic === undefined)).toEqual([]);
+    expect(run.steps.slice(1).filter(({ automatic }) => automatic === undefined)).toEqual([]);
     expect(run.questions).toEqual([]);
     expect(run.exercises).toHaveLength(1);
   });

@@ -56,10 +56,10 @@ export function runInfo(
     isEphemeral: active.open.isEphemeral,
     draftOf: draftOf?.runId ?? null,
     faults: run.kind === 'own' || narration !== undefined ? faultBarsOf(track) : null,
-    beats: lesson.beats,
+    steps: lesson.steps,
     commands: narration === undefined ? lesson.commands : [],
     questions: lesson.questions.map((question) => {
-      const previous = lesson.beats.findLast(({ frame }) => frame <= question.askedAt)?.frame ?? 0;
+      const previous = lesson.steps.findLast(({ frame }) => frame <= question.askedAt)?.frame ?? 0;
       const way = { from: previous + 1, to: question.askedAt + 1 };
       return { ...question, leadUp: way.from < way.to ? captionOfEvents(track, way).text : null };
     }),
@@ -68,7 +68,7 @@ export function runInfo(
     otherSettings: otherSettingsOf(track),
     tryIt: null,
     hasTryIt: scenario?.tryIt !== undefined,
-    symptomAt: run.kind === 'own' ? null : symptomFrame(run.scenarioId, lesson.beats),
+    symptomAt: run.kind === 'own' ? null : symptomFrame(run.scenarioId, lesson.steps),
     sources: lesson.sources,
     internals: taught?.internals ?? [],
     invariants: track.invariants.map(({ id, statement, source }) => {

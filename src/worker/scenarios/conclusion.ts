@@ -105,7 +105,7 @@ export function conclusionOf(scenario: Scenario | null, track: TrackHandle): Con
   return {
     ...texts,
     // The page, a slide and a video all show a takeaway, so the last caption replaces a missing one.
-    ...(!hasTakeaway && { takeaway: lessonStepsOf(scenario).at(-1)?.beat.text ?? '' }),
+    ...(!hasTakeaway && { takeaway: lessonStepsOf(scenario).at(-1)?.step.text ?? '' }),
     hasChallenge: true,
     hasSolution: challenge.solution !== undefined,
     controls: challengeControlsOf(id),

@@ -19,7 +19,7 @@ import { LISTED_STEPS_MAX, storyStepsOf, withEventFrames } from './story-steps';
 
 /** The scenario's narration and questions for the commands that a run shares with it. */
 export interface Lesson {
-  readonly beats: readonly StepInfo[];
+  readonly steps: readonly StepInfo[];
   readonly commands: readonly StepInfo[];
   readonly questions: readonly Omit<QuestionInfo, 'leadUp'>[];
   /** The language of the narration and the questions. */
@@ -41,7 +41,7 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: G
   const shared = sharedCommands(taught, track);
   const authored = scenarioSteps(taught, track, shared);
   return {
-    beats: [
+    steps: [
       ...timed(taught?.id ?? '', track, authored),
       ...storyStepsOf(track, track.lastFrameOf(shared)),
     ],
@@ -97,9 +97,9 @@ export function scenarioSteps(
   if (scenario === null)
     return [stepInfo(track, 0, { label: 'opening', name: t().opening, text: null })];
   const localized = localizeScenario(scenario);
-  const beats = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
-  const steps = beats.flatMap((beat, commandNumber) =>
-    beat === undefined ? [] : [stepInfo(track, commandNumber, localized.beat(beat))],
+  const lessonSteps = [scenario.start, ...scenario.steps.slice(0, shared).map(({ beat }) => beat)];
+  const steps = lessonSteps.flatMap((step, commandNumber) =>
+    step === undefined ? [] : [stepInfo(track, commandNumber, localized.step(step))],
   );
   if (isUserLessonId(scenario.id))
     return steps.map((info, at) => withCaption(track, info, steps[at - 1]));

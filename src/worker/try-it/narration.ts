@@ -48,7 +48,7 @@ function infoAt(
   const headline = resultSentence(tryIt, point);
   return {
     language: localizeScenario(lesson).language,
-    beats: [
+    steps: [
       {
         label: TRY_LABEL,
         name: regions[region]?.name ?? t().resultStep,
@@ -87,7 +87,7 @@ function infoAt(
 function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const topics = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
   const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
-    (beat) => beat?.subject?.topics ?? [],
+    (step) => step?.subject?.topics ?? [],
   );
   const unvaried: Scenario = {
     ...lesson,

@@ -73,7 +73,7 @@ export function narrationOf(
         }),
         [t().outcomeStep, headline, ...context],
       ];
-      const beats = stops.map(({ firstFrame, frame }, at): StepInfo => {
+      const steps = stops.map(({ firstFrame, frame }, at): StepInfo => {
         const [name = '', ...texts] = words[at] ?? [];
         const place = {
           firstFrame,
@@ -95,7 +95,7 @@ export function narrationOf(
       };
       return {
         language: chosen().language,
-        beats: withEventFrames(track, beats),
+        steps: withEventFrames(track, steps),
         tryIt: null,
         whatIf,
       };

@@ -24,7 +24,7 @@ async function ask(scenarioId: string, at: string | number, whatIf: WhatIf) {
   if (opened.type !== 'opened') throw new Error('The scenario did not open.');
   const runId = whatIfId({ ...whatIf, runId: opened.run.runId, frame: opened.frame });
   const response = await client.ask({ type: 'openRun', runId, frame: null });
-  return response.type === 'opened' ? response.run.beats.at(-1)?.text : JSON.stringify(response);
+  return response.type === 'opened' ? response.run.steps.at(-1)?.text : JSON.stringify(response);
 }
 
 async function lessonOpenAt(scenarioId: string, at: string | number) {
@@ -87,9 +87,9 @@ test.each([
   '%s follows a write to its end, and only the notes answer a later prediction',
   async (setting, result) => {
     const { open } = await lessonOpenAt('follower-leaves-the-isr', 'waiting');
-    const { beats, causes, notes } = await open({ setting });
-    expect(beats.at(-1)?.text).toMatch(result);
-    expect([...beats.map(({ text }) => text), ...causes].join()).not.toContain('Originally');
+    const { steps, causes, notes } = await open({ setting });
+    expect(steps.at(-1)?.text).toMatch(result);
+    expect([...steps.map(({ text }) => text), ...causes].join()).not.toContain('Originally');
     expect(notes).toContain('Originally, “b” was acknowledged after 10 s.');
   },
 );
@@ -118,8 +118,8 @@ test('a long reason keeps both of its parts', async () => {
 
 test('a setting stops at what explains a loss, and ends when the copies are gone', async () => {
   const { open } = await lessonOpenAt('deposed-leader-is-fenced', 'steps down');
-  const { beats } = await open({ setting: 'acks=1' });
-  expect(beats.map(({ name }) => name)).toMatchInlineSnapshot(`
+  const { steps } = await open({ setting: 'acks=1' });
+  expect(steps.map(({ name }) => name)).toMatchInlineSnapshot(`
     [
       "Before",
       "Network fault",
@@ -138,22 +138,22 @@ test('a harmless fault is told apart from an earlier error, under a heading that
   const lesson = defined(scenarios.find(({ id }) => id === 'deposed-leader-is-fenced'));
   const { label } = defined(lesson.steps.findLast(({ beat }) => beat)?.beat);
   const { open } = await lessonOpenAt(lesson.id, label);
-  const { beats, outcome } = await open({ fault: 'crash', target: 'controller' });
-  expect(beats.at(-1)?.text).toMatch(/^No new write was lost.*“b” got its error earlier/);
+  const { steps, outcome } = await open({ fault: 'crash', target: 'controller' });
+  expect(steps.at(-1)?.text).toMatch(/^No new write was lost.*“b” got its error earlier/);
   expect(outcome).toMatch(/^No new write/);
 });
 
 test('a difference of a few milliseconds does not end the replay before the faults that were seen', async () => {
   const { open } = await lessonOpenAt('leader-failover', 'elected');
-  const { beats } = await open({ setting: 'acks=1' });
-  expect(beats.at(-1)?.text).toMatch(/after \d+ ms. Originally.*after \d+ ms/);
-  expect(beats.map(({ name }) => name)).toContain('Broker 1 crashes');
+  const { steps } = await open({ setting: 'acks=1' });
+  expect(steps.at(-1)?.text).toMatch(/after \d+ ms. Originally.*after \d+ ms/);
+  expect(steps.map(({ name }) => name)).toContain('Broker 1 crashes');
 });
 
 test('a setting holds for a fault, and the label names every change', async () => {
   const { open } = await lessonOpenAt('leader-failover', 0);
   const first = { setting: 'acks=1', fault: 'isolation', target: 1 } as const;
-  expect((await open(first)).beats.at(-1)?.text).toMatch(
+  expect((await open(first)).steps.at(-1)?.text).toMatch(
     /then lost. Without acks=1: Writes paused/,
   );
   const { question } = await open(first, { fault: 'recovery', target: 1 }, { setting: 'acks=0' });
@@ -223,15 +223,15 @@ test.each(
       ...(settings.length > 0 ? [{ ...pick(faults), setting: pick(settings) }] : []),
     ];
     for (const asked of questions) {
-      const { beats, outcome, causes, question } = await open(asked);
-      const frames = beats.map(({ frame }) => frame);
+      const { steps, outcome, causes, question } = await open(asked);
+      const frames = steps.map(({ frame }) => frame);
       expect(frames, question).toEqual([...new Set(frames)].sort((one, other) => one - other));
       expect(outcome.split(' ').length, [question, outcome, ...causes].join(' ')).toBeGreaterThan(
         2,
       );
       expect(causes, question).not.toEqual([]);
       for (const slide of [
-        ...beats.map(({ text }) => text ?? ''),
+        ...steps.map(({ text }) => text ?? ''),
         [outcome, ...causes].join(' '),
       ]) {
         expect(slide.split(/\s+/).length, slide).toBeLessThanOrEqual(25);
@@ -333,11 +333,11 @@ describe('at every step of the course', () => {
       for (const { asked, commands: fault } of faults.filter((_, at) => (at + index) % 7 === 0)) {
         const played = finish(playOut(origin.upTo(commandNumber), fault));
         const { track } = played;
-        const { beats } = await open(asked);
-        const captions = beats.map(({ text }) => text).join('\n');
+        const { steps } = await open(asked);
+        const captions = steps.map(({ text }) => text).join('\n');
         const context = `${JSON.stringify(fault)}\n${captions}`;
         const { outcome, causes } = answerOf(played, without);
-        const frames = beats.map(({ frame }) => frame);
+        const frames = steps.map(({ frame }) => frame);
         expect(frames, context).toEqual([...new Set(frames)].sort((one, other) => one - other));
         expect(
           track.commands.filter((_, at) => at >= commandNumber && !wasApplied(track, at)),

@@ -18,7 +18,7 @@
 
   const scrubber = $derived(scrubberOf(figure));
   const from = $derived(Number(figure.dataset['from']));
-  const to = $derived(run?.beats.find(({ frame }) => frame > from)?.frame ?? from);
+  const to = $derived(run?.steps.find(({ frame }) => frame > from)?.frame ?? from);
   const slider = $derived(stepSlider({ from, to }, session.overview?.playing?.times));
 
   function followControls(): void {

@@ -12,7 +12,7 @@
   const { kip } = $derived(info);
   const scenarioId = $derived(kip?.scenarioId ?? null);
   const story = $derived(
-    scenarioId === null ? null : scenarioLink(session.catalogue, { scenarioId, beat: null }),
+    scenarioId === null ? null : scenarioLink(session.catalogue, { scenarioId, label: null }),
   );
 </script>
 

@@ -19,7 +19,7 @@
     review.problems.filter(({ kind }) => kind === 'goal' || kind === 'challenge'),
   );
   const steps = $derived(
-    lessonStepsOf(lesson).map(({ commandNumber, beat: { label, name = label } }) => ({
+    lessonStepsOf(lesson).map(({ commandNumber, step: { label, name = label } }) => ({
       commandNumber,
       label,
       name: t().stepOption(name, roundedDuration(review.commands[commandNumber]?.endMs ?? 0)),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { unmark, withBeat, without } from '#lessons/edit';
+  import { unmark, withStep, without } from '#lessons/edit';
   import { LESSON_TEXT_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
   import type { LessonProblem } from '#lessons/problems';
   import type { LessonStep, Question, Scenario } from '#lessons/scenario';
@@ -14,18 +14,18 @@
   interface Props {
     readonly editor: LessonEditor;
     readonly commandNumber: number;
-    readonly beat: LessonStep | undefined;
+    readonly step: LessonStep | undefined;
     readonly question: Question | undefined;
     readonly problems: readonly LessonProblem[];
   }
-  const { editor, commandNumber, beat, question, problems }: Props = $props();
+  const { editor, commandNumber, step, question, problems }: Props = $props();
   let isPickingTopic = $state(false);
 
   function type(field: 'name' | 'text', value: string): void {
-    if (beat === undefined) return;
+    if (step === undefined) return;
     const typed =
-      field === 'name' && value === '' ? without(beat, field) : { ...beat, [field]: value };
-    editor.type(`${beat.label} ${field}`, withBeat(editor.lesson, commandNumber, typed));
+      field === 'name' && value === '' ? without(step, field) : { ...step, [field]: value };
+    editor.type(`${step.label} ${field}`, withStep(editor.lesson, commandNumber, typed));
   }
 
   function withoutStep(lesson: Scenario): Scenario {
@@ -36,14 +36,14 @@
 
 <div class="form stack" {@attach revealItem}>
   {#each problems as problem, index (index)}<Problem {editor} {problem} />{/each}
-  {#if beat !== undefined}
+  {#if step !== undefined}
     <label class="field">
       {t().captionLabel}
       <textarea
         rows="3"
         maxlength={LESSON_TEXT_MAX}
         aria-describedby="caption-hint"
-        bind:value={() => beat.text, type.bind(null, 'text')}></textarea>
+        bind:value={() => step.text, type.bind(null, 'text')}></textarea>
     </label>
     <p class="fine" id="caption-hint">{t().captionHint}</p>
     <label class="field">
@@ -51,10 +51,10 @@
       <input
         type="text"
         maxlength={STEP_NAME_MAX}
-        bind:value={() => beat.name ?? '', type.bind(null, 'name')}
+        bind:value={() => step.name ?? '', type.bind(null, 'name')}
       />
     </label>
-    <SubjectForm {editor} {commandNumber} subject={beat.subject} />
+    <SubjectForm {editor} {commandNumber} subject={step.subject} />
   {/if}
   {#if question !== undefined}
     <QuestionForm {editor} {commandNumber} {question} />

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { roundedDuration } from '#i18n/words';
   import { commandNumberOfLabel } from '#lessons/check';
-  import { beatAt, freeLabel, splitAt, withBeat } from '#lessons/edit';
+  import { stepAt, freeLabel, splitAt, withStep } from '#lessons/edit';
   import type { LessonProblem } from '#lessons/problems';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
@@ -15,11 +15,11 @@
   const { editor }: { editor: LessonEditor } = $props();
   const { lesson, review } = $derived(editor);
   const rows = $derived([
-    { commandNumber: 0, beat: lesson.start, question: undefined },
+    { commandNumber: 0, step: lesson.start, question: undefined },
     ...lesson.steps.flatMap(({ beat, question }, index) =>
       beat === undefined && question === undefined
         ? []
-        : { commandNumber: index + 1, beat, question },
+        : { commandNumber: index + 1, step: beat, question },
     ),
   ]);
   const commandNumberOf = $derived(commandNumberOfLabel(lesson));
@@ -40,9 +40,9 @@
       const { cut, sentence, name } = await editor.cutAtPlayhead();
       const { commandNumber } = cut;
       const split = splitAt(editor.lesson, cut);
-      if (beatAt(split, commandNumber) !== undefined) return { lesson: split, commandNumber };
-      const beat = { label: freeLabel(split), name, text: sentence };
-      return { lesson: withBeat(split, commandNumber, beat), commandNumber };
+      if (stepAt(split, commandNumber) !== undefined) return { lesson: split, commandNumber };
+      const step = { label: freeLabel(split), name, text: sentence };
+      return { lesson: withStep(split, commandNumber, step), commandNumber };
     });
     await tick();
     const caption = list?.querySelector('textarea');
@@ -53,7 +53,7 @@
 
 {#each problemsAt(undefined) as problem, index (index)}<Problem {editor} {problem} />{/each}
 <ol class="bare" bind:this={list} data-testid="editor-steps">
-  {#each rows as { commandNumber, beat, question } (beat?.label ?? commandNumber)}
+  {#each rows as { commandNumber, step, question } (step?.label ?? commandNumber)}
     {@const problems = problemsAt(commandNumber)}
     {@const isCurrent = commandNumber === editor.currentCommand}
     <li class="entry">
@@ -64,14 +64,14 @@
         onclick={() => editor.show(commandNumber)}
       >
         <span class="time fine">{roundedDuration(review.commands[commandNumber]?.endMs ?? 0)}</span>
-        <span class="name">{beat?.name ?? beat?.label ?? t().unnamedStep}</span>
+        <span class="name">{step?.name ?? step?.label ?? t().unnamedStep}</span>
         {#if problems.length > 0}
           <span class="badge error">{t().problemTag}</span>
         {:else if question !== undefined}
           <span class="badge">{t().predictionTag}</span>
         {/if}
       </button>
-      {#if isCurrent}<StepForm {editor} {commandNumber} {beat} {question} {problems} />{/if}
+      {#if isCurrent}<StepForm {editor} {commandNumber} {step} {question} {problems} />{/if}
     </li>
   {/each}
 </ol>

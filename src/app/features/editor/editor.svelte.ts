@@ -188,7 +188,7 @@ export class LessonEditor {
   }> {
     const { session } = this.context;
     const { index: frame, run } = session;
-    const from = (run?.beats.findLast((step) => step.frame < frame)?.frame ?? -1) + 1;
+    const from = (run?.steps.findLast((step) => step.frame < frame)?.frame ?? -1) + 1;
     return await session.request({ type: 'lessonCut', frame, from });
   }
 

@@ -17,7 +17,7 @@
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { session, narrative, detail, view: shownView } = getRunContext();
 
-  const STARTS = ['frame', 'beat', 'opening'] as const;
+  const STARTS = ['frame', 'step', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGES] as const;
   let parts = $state<readonly Part[]>(['stage', 'sentence']);
   let start = $state<(typeof STARTS)[number]>('frame');
@@ -64,7 +64,7 @@
     if (run.tryIt !== null && start !== 'opening')
       return tryLabelAt(run.tryIt, start === 'frame' ? index : null);
     if (start === 'frame') return index;
-    return start === 'beat' ? (narrative.reachedStep?.label ?? null) : null;
+    return start === 'step' ? (narrative.reachedStep?.label ?? null) : null;
   });
   const html = $derived.by(() => {
     const { modelId, title } = run;
@@ -158,7 +158,7 @@
         }}
       >
         <option value="frame">{t().thisFrame(index)}</option>
-        {#if narrative.reachedStep !== null && !run.isOwn}<option value="beat">
+        {#if narrative.reachedStep !== null && !run.isOwn}<option value="step">
             {t().thisStep(narrative.reachedStep.name)}
           </option>{/if}
         <option value="opening">{run.isOwn ? t().firstFrame : t().defaultStart}</option>

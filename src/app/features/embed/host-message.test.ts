@@ -23,7 +23,7 @@ describe('messages of the host', () => {
   const TYPE = 'The type of the message must be play, pause or seek.';
   const NO_FIELD = 'A message of this type has no such field.';
   const SEEK = 'A seek must name a frame, as a whole number from 0 on, or a beat, and not both.';
-  const BEAT = `${SEEK} A beat is named by its label, a text of 1 to 120 characters.`;
+  const INVALID_LABEL = `${SEEK} A beat is named by its label, a text of 1 to 120 characters.`;
 
   const WRONG = [
     [{ isrscope: 2, type: 'play' }, 'isrscope', VERSION],
@@ -37,10 +37,10 @@ describe('messages of the host', () => {
     [{ isrscope: 1, type: 'seek', frame: 1.5 }, 'frame', SEEK],
     [{ isrscope: 1, type: 'seek', frame: -1 }, 'frame', SEEK],
     [{ isrscope: 1, type: 'seek', frame: '3' }, 'frame', SEEK],
-    [{ isrscope: 1, type: 'seek', beat: 7 }, 'beat', BEAT],
-    [{ isrscope: 1, type: 'seek', beat: '' }, 'beat', BEAT],
-    [{ isrscope: 1, type: 'seek', beat: 'x'.repeat(121) }, 'beat', BEAT],
-    [{ isrscope: 1, type: 'seek', frame: 1, beat: 'x' }, 'beat', BEAT],
+    [{ isrscope: 1, type: 'seek', beat: 7 }, 'beat', INVALID_LABEL],
+    [{ isrscope: 1, type: 'seek', beat: '' }, 'beat', INVALID_LABEL],
+    [{ isrscope: 1, type: 'seek', beat: 'x'.repeat(121) }, 'beat', INVALID_LABEL],
+    [{ isrscope: 1, type: 'seek', frame: 1, beat: 'x' }, 'beat', INVALID_LABEL],
   ] as const;
 
   test.each(WRONG)('%j is rejected with the field and the reason', (data, field, reason) => {

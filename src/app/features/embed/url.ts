@@ -232,9 +232,9 @@ class Reading {
 
   /** A place that cannot be read is the start. */
   place(): EmbedPosition['at'] {
-    const [frame, beat] = [this.given.get('frame'), this.given.get('beat')];
-    if (frame !== null && beat !== null) this.say('beat', t().overriddenByFrame);
-    if (frame === null) return beat === '' ? this.start('beat', t().invalidStep('')) : beat;
+    const [frame, label] = [this.given.get('frame'), this.given.get('beat')];
+    if (frame !== null && label !== null) this.say('beat', t().overriddenByFrame);
+    if (frame === null) return label === '' ? this.start('beat', t().invalidStep('')) : label;
     return FRAME.test(frame) ? Number(frame) : this.start('frame', t().invalidFrame(frame));
   }
 

@@ -3,9 +3,9 @@ import type { LastVisit } from '#worker/protocol/library';
 import { home as t } from './messages/home';
 
 /** The position in the last run: a scenario's step, or a frame of the user's own run. */
-export function positionText({ isOwn, beats, frame, frames }: LastVisit): string {
-  const at = isOwn ? null : reachedStep(beats, frame);
-  const step = at === null ? undefined : beats[at];
+export function positionText({ isOwn, steps, frame, frames }: LastVisit): string {
+  const at = isOwn ? null : reachedStep(steps, frame);
+  const step = at === null ? undefined : steps[at];
   if (at === null || step === undefined) return t().atFrame(frame, frames - 1);
-  return t().atStep(at + 1, beats.length, step.name);
+  return t().atStep(at + 1, steps.length, step.name);
 }

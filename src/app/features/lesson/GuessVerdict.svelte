@@ -13,7 +13,7 @@
   }
   const { run, question, answer, isBeforeStep = false }: Props = $props();
   const caption = $derived(
-    run.beats.find(({ commandNumber }) => commandNumber === question.commandNumber)?.text ?? '',
+    run.steps.find(({ commandNumber }) => commandNumber === question.commandNumber)?.text ?? '',
   );
   const { isRight, headline, correction, reason } = $derived(
     verdictText(question, answer, isBeforeStep ? '' : caption),

@@ -46,7 +46,7 @@
     {#if excerpt !== null}<span class="note fine">{t().excerpt(excerpt)}</span>{/if}
     {#if open !== null && isOpen}
       <span class="note fine" data-testid="current-step">
-        {t().currentStep((reachedStep(open.beats, session.index) ?? 0) + 1, open.beats.length)}
+        {t().currentStep((reachedStep(open.steps, session.index) ?? 0) + 1, open.steps.length)}
       </span>
     {/if}
   </span>

@@ -13,11 +13,11 @@
   const { player, narrative, predictions } = getRunContext();
   const { blankAfter } = $derived(predictions);
   const narrated = $derived(
-    run.beats.filter(
+    run.steps.filter(
       ({ text, frame }) => text !== null && (blankAfter === null || frame <= blankAfter),
     ),
   );
-  const here = $derived(run.beats[reachedStep(run.beats, narrative.index) ?? -1] ?? null);
+  const here = $derived(run.steps[reachedStep(run.steps, narrative.index) ?? -1] ?? null);
 </script>
 
 <div class="flow" data-testid="notes">
@@ -27,21 +27,21 @@
     </p>
   {:else}
     <ol class="stack" lang={foreign(run.language)}>
-      {#each narrated as beat (beat.frame)}
+      {#each narrated as step (step.frame)}
         <li
-          aria-current={beat === here ? 'step' : undefined}
-          {@attach beat === here ? revealLine : null}
+          aria-current={step === here ? 'step' : undefined}
+          {@attach step === here ? revealLine : null}
         >
           <button
             type="button"
             class="text-button"
             onclick={() => {
-              player.seek(beat.frame);
+              player.seek(step.frame);
             }}
           >
-            {beat.name}
+            {step.name}
           </button>
-          <p><Terms text={beat.text ?? ''} /></p>
+          <p><Terms text={step.text ?? ''} /></p>
         </li>
       {/each}
     </ol>

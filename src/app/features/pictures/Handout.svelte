@@ -19,7 +19,7 @@
   let figures = $state.raw<readonly LoadedFigure[]>([]);
   let showsAnswers = $state(true);
   let isLoading = $state(false);
-  const remaining = $derived(run.beats.length - figures.length);
+  const remaining = $derived(run.steps.length - figures.length);
   const takeaway = $derived(run.isOwn ? undefined : run.conclusion?.takeaway);
 
   async function loadMore(): Promise<void> {
@@ -27,7 +27,7 @@
     const { generation } = session;
     isLoading = true;
     await session.attempt(async () => {
-      for (const step of run.beats.slice(figures.length, figures.length + BATCH)) {
+      for (const step of run.steps.slice(figures.length, figures.length + BATCH)) {
         if (session.generation !== generation) return;
         const loaded = await loadFigure({ session, moments }, run, step);
         figures = [...figures, loaded];

@@ -94,7 +94,7 @@
         {t().caption}
       </label>
       <label class="option"><input type="checkbox" bind:checked={isDark} /> {t().dark}</label>
-      {#if run.beats.length > 0}<a class="option" href="#/handout" onclick={onclose}>
+      {#if run.steps.length > 0}<a class="option" href="#/handout" onclick={onclose}>
           {t().handoutLink}
         </a>{/if}
     </p>

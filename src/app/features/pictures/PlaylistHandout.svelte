@@ -52,7 +52,7 @@
           at: beat,
         }));
       const { run } = session;
-      const step = run?.beats.find(({ label }) => run.tryIt !== null || label === beat);
+      const step = run?.steps.find(({ label }) => run.tryIt !== null || label === beat);
       if (!isOpen || run === null || step === undefined) return;
       const moments = slideMoments(session, run);
       const figure = await loadFigure({ session, moments }, run, step);

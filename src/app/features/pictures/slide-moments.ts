@@ -36,7 +36,7 @@ export async function loadFigure(
   const question = run.questions.find(({ answeredAt }) => answeredAt === step.frame);
   const asked = question === undefined ? null : await moments.at(question.askedAt);
   // A lesson's first caption is about its problem.
-  const { scenarioId, beats } = run;
-  const shown = step.frame === 0 ? (symptomFrame(scenarioId, beats) ?? 0) : step.frame;
+  const { scenarioId, steps } = run;
+  const shown = step.frame === 0 ? (symptomFrame(scenarioId, steps) ?? 0) : step.frame;
   return { step, scenarioId, moment: await moments.at(shown), charted, question, asked };
 }

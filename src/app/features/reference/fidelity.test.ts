@@ -94,6 +94,6 @@ describe('docs/fidelity.md as the page shows it', () => {
     const scenario = scenarios.find(({ id }) => id === scenarioIdOf(second));
     expect(scenario?.modelId).toBe(first);
     if (scenario === undefined || label === undefined) return;
-    expect(lessonStepsOf(scenario).map(({ beat }) => beat.label)).toContain(label);
+    expect(lessonStepsOf(scenario).map(({ step }) => step.label)).toContain(label);
   });
 });

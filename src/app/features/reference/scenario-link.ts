@@ -16,19 +16,19 @@ export interface PlaceLink {
 /** The link to a scenario or one of its steps; null if the scenario does not exist. */
 export function scenarioLink(
   catalogue: Catalogue | null,
-  { scenarioId, beat }: { scenarioId: string; beat: string | null },
+  { scenarioId, label }: { scenarioId: string; label: string | null },
 ): PlaceLink | null {
   const scenario = scenarioOf(catalogue, scenarioId);
   if (scenario === null) return null;
   const text = `${scenario.number} ${scenario.title}`;
   return {
-    href: scenarioHash({ modelId: scenario.modelId, scenarioId, at: beat }),
-    text: beat === null ? text : t().stepLink(text, nameOf(scenario, beat)),
+    href: scenarioHash({ modelId: scenario.modelId, scenarioId, at: label }),
+    text: label === null ? text : t().stepLink(text, nameOf(scenario, label)),
   };
 }
 
-function nameOf({ beats }: ScenarioSummary, beat: string): string {
-  return beats.find(({ label }) => label === beat)?.name ?? beat;
+function nameOf({ steps }: ScenarioSummary, label: string): string {
+  return steps.find((step) => step.label === label)?.name ?? label;
 }
 
 /** What links are named by. */
@@ -39,10 +39,10 @@ export interface Known {
 
 /** The link for an address of a text, named by what it leads to; by itself where that is not known. */
 export function placeLink(known: Known, address: string): PlaceLink {
-  const [, first = '', second = '', beat = null] = address.split('/');
+  const [, first = '', second = '', label = null] = address.split('/');
   const unnamed = { href: address, text: address };
   if (!isContentPage(first)) {
-    return scenarioLink(known.catalogue, { scenarioId: scenarioIdOf(second), beat }) ?? unnamed;
+    return scenarioLink(known.catalogue, { scenarioId: scenarioIdOf(second), label }) ?? unnamed;
   }
   if (second === '') return { href: address, text: contentTitle(first) };
   return shownLink({ of: 'comparison', id: second }, known) ?? unnamed;
@@ -50,7 +50,7 @@ export function placeLink(known: Known, address: string): PlaceLink {
 
 /** The link to where a question is answered; null as long as what it names is not there. */
 export function shownLink(shown: Shown, known: Known): PlaceLink | null {
-  if (shown.of === 'beat') return scenarioLink(known.catalogue, shown);
+  if (shown.of === 'step') return scenarioLink(known.catalogue, shown);
   const comparison = known.comparisons.find(({ id }) => id === shown.id);
   if (comparison === undefined) return null;
   const { id, title, before, after } = comparison;

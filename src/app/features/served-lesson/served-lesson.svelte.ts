@@ -77,7 +77,7 @@ export class ServedLesson {
     if (run === null || run.tryIt !== null || !isVersion(run)) return;
     this.stepsOf.set(
       run.scenarioId ?? '',
-      run.beats.filter(({ automatic }) => automatic === undefined),
+      run.steps.filter(({ automatic }) => automatic === undefined),
     );
   };
 
@@ -129,7 +129,7 @@ export class ServedLesson {
     const { partition } = session;
     const showsProblem = opening.isShown;
     const staysInTryIt =
-      run.tryIt !== null && newest.beats.some(({ label }) => label === TRY_LABEL);
+      run.tryIt !== null && newest.steps.some(({ label }) => label === TRY_LABEL);
     const at = staysInTryIt
       ? tryLabelAt(run.tryIt, null)
       : this.stepIn(newest, run.scenarioId ?? '', run.tryIt === null ? session.index : Infinity);
@@ -144,7 +144,7 @@ export class ServedLesson {
   }
 
   private stepIn(newest: ScenarioSummary, oldId: string, frame: number): string | null {
-    const labels = newest.beats.map(({ label }) => label).filter((label) => label !== TRY_LABEL);
+    const labels = newest.steps.map(({ label }) => label).filter((label) => label !== TRY_LABEL);
     return sameStep(this.stepsOf.get(oldId) ?? [], frame, labels);
   }
 

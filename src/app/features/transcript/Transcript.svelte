@@ -25,7 +25,7 @@
 
   const frames = $derived(run?.frames ?? 0);
   const isWhole = $derived(sentences.length >= Math.min(wanted, frames));
-  const parts = $derived(transcriptParts(run?.beats ?? [], sentences));
+  const parts = $derived(transcriptParts(run?.steps ?? [], sentences));
   const title = $derived(
     run === null ? '' : [run.scenarioNumber, run.title].filter((word) => word !== null).join(' '),
   );

@@ -14,7 +14,7 @@
 
   const {
     frame,
-    beat,
+    step,
     language,
     selection,
     answer,
@@ -24,7 +24,7 @@
     onclear,
   }: {
     frame: FrameData;
-    beat: StepInfo | null;
+    step: StepInfo | null;
     /** The language of the narration. */
     language: Language;
     selection: Selection;
@@ -41,10 +41,10 @@
   const error = $derived(answer?.error ?? null);
 
   const isClock = $derived(isFrame && endsClock(frame));
-  const before = $derived(beat === null || !isClock ? 0 : beat.frame - beat.firstFrame);
+  const before = $derived(step === null || !isClock ? 0 : step.frame - step.firstFrame);
 
   /** The narration tells of the whole step, also under its earlier frames. */
-  const ahead = $derived(beat !== null && frame.index < beat.frame);
+  const ahead = $derived(step !== null && frame.index < step.frame);
 
   /** The entry of the glossary that is open, and the link that opened it: only at its frame. */
   let opened = $state.raw<{ id: string; link: HTMLElement; frame: number } | null>(null);
@@ -156,17 +156,17 @@
       </span>
     </p>
   {/each}
-  {#if isFrame && beat !== null && beat.text !== null && (ahead || narrates)}
+  {#if isFrame && step !== null && step.text !== null && (ahead || narrates)}
     <p lang={foreign(language)}>
       {#if ahead}<span class="muted">{common().endOfStepLabel}</span>{/if}
-      <Terms text={beat.text} onterm={open} />
+      <Terms text={step.text} onterm={open} />
     </p>
   {/if}
-  {#if beat !== null && before > 0}
+  {#if step !== null && before > 0}
     <button
       type="button"
       onclick={() => {
-        onseek(beat.firstFrame);
+        onseek(step.firstFrame);
       }}
     >
       {t().replayStepEvents(before)}

@@ -65,7 +65,7 @@
 {#if isPredicting}<Prediction {run} />{/if}
 <WhyPanel
   {frame}
-  beat={narrative.step}
+  step={narrative.step}
   language={run.language}
   selection={session.selection}
   answer={session.selection.kind === 'frame' ? frameAnswer : session.selectedAnswer}

@@ -15,7 +15,7 @@
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
   const { session, player } = getRunContext();
 
-  const stops = $derived(stopsOf(run.beats, embedding.asksQuestions ? run.questions : []));
+  const stops = $derived(stopsOf(run.steps, embedding.asksQuestions ? run.questions : []));
   const from = $derived(nearestFrame(stops, session.index, -1) ?? 0);
   const to = $derived(nearestFrame(stops, from, 1) ?? session.lastFrame);
   const times = $derived(session.overview?.playing?.times);

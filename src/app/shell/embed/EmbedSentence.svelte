@@ -42,9 +42,9 @@
     headline.length + (narrates ? explanation.length : 0);
   const rulers = $derived.by(() => {
     const label = common().endOfStepLabel;
-    const steps = run.beats.map(({ text }) => captionText(text ?? ''));
+    const steps = run.steps.map(({ text }) => captionText(text ?? ''));
     const events = embedding.sentences.map(({ index, sentence, headline = '' }) => {
-      const step = steps[run.beats.findIndex(({ frame }) => frame >= index)]?.headline ?? '';
+      const step = steps[run.steps.findIndex(({ frame }) => frame >= index)]?.headline ?? '';
       return {
         headline: headline.length > sentence.length ? headline : sentence,
         explanation: step === '' ? '' : `${label} ${step}`,

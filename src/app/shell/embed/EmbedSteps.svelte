@@ -11,7 +11,7 @@
   const { embedding, run }: { embedding: Embedding; run: RunInfo } = $props();
   const { session, player, prompts } = getRunContext();
 
-  const stops = $derived(stopsOf(run.beats, embedding.asksQuestions ? run.questions : []));
+  const stops = $derived(stopsOf(run.steps, embedding.asksQuestions ? run.questions : []));
   const atStart = $derived(run.tryIt === null && session.position === 0);
   const hasStepsLeft = $derived(
     run.tryIt === null && (session.position < (stops.at(-1) ?? 0) || prompts.current === 'verdict'),

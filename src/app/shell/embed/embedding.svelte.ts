@@ -136,7 +136,7 @@ export class Embedding {
   /** Sends the playhead's position to the host if it has changed. */
   reportPosition(): void {
     const { session, narrative } = this.context;
-    const beat = narrative.reachedStep;
+    const step = narrative.reachedStep;
     const { moment } = session;
     if (!this.opened || moment === null) return;
     const { index, sentence, view } = moment.frame;
@@ -144,10 +144,10 @@ export class Embedding {
       this.reportedFrame = index;
       this.host.tell({ type: 'frame', frame: index, timeMs: view.nowMs, sentence });
     }
-    if (beat === this.reportedStep) return;
-    this.reportedStep = beat;
-    if (beat === null) return;
-    const { label, name, frame, text } = beat;
+    if (step === this.reportedStep) return;
+    this.reportedStep = step;
+    if (step === null) return;
+    const { label, name, frame, text } = step;
     this.host.tell({ type: 'beat', label, name, frame, text });
   }
 
@@ -306,12 +306,12 @@ export class Embedding {
       return;
     }
     if (run === null) return;
-    const beat = labelledIn(run).find(({ label }) => label === to);
+    const step = labelledIn(run).find(({ label }) => label === to);
     const isInTryIt = run.tryIt !== null;
     // A Try it's own steps may have the labels of the lesson's. The host means those that it was told of.
-    const isOnScreen = beat !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
+    const isOnScreen = step !== undefined && !(isInTryIt && this.lessonSteps.includes(to));
     const missing = { field: 'beat', reason: noSuchStep(to, run.scenarioId ?? '') };
-    if (isOnScreen) this.context.player.seek(beat.frame);
+    if (isOnScreen) this.context.player.seek(step.frame);
     else if (isInTryIt || (run.hasTryIt && !run.isOwn && readTryPosition(to) !== null)) {
       void this.switchTo(to).then((isOpen) => {
         if (!isOpen) this.reject(missing);
@@ -330,6 +330,6 @@ export function ownUrl(hash: string, language: Language | null): string {
 }
 
 /** A host can also name a user's command, by its type. */
-function labelledIn({ beats, commands }: RunInfo): readonly StepInfo[] {
-  return [...beats, ...commands].sort((one, other) => one.frame - other.frame);
+function labelledIn({ steps, commands }: RunInfo): readonly StepInfo[] {
+  return [...steps, ...commands].sort((one, other) => one.frame - other.frame);
 }

@@ -67,7 +67,7 @@ async function reportedFrame({ embedding, heard }: ReturnType<typeof embedded>, 
 }
 
 describe('opening', () => {
-  test('tells ready, then the frame, then the beat, and nothing before', async () => {
+  test('tells ready, then the frame, then the step, and nothing before', async () => {
     const frame = embedded('&frame=5');
     await frame.embedding.start();
     expect(frame.kinds()).toEqual(['ready', 'frame', 'beat']);
@@ -190,7 +190,7 @@ test('each answer to a question is reported once, with its verdict', async () =>
 });
 
 describe('what the host says', () => {
-  test('moves to a frame and to a beat', async () => {
+  test('moves to a frame and to a step', async () => {
     const frame = embedded('&frame=0');
     await frame.embedding.start();
     frame.send({ type: 'seek', frame: 4 });

@@ -26,7 +26,7 @@ describe('link', () => {
     });
   });
 
-  test('the place may be a beat or be left out', () => {
+  test('the place may be a step or be left out', () => {
     expect(parseRoute('#/minikafka/a-b/refuse')).toMatchObject({ kind: 'scenario', at: 'refuse' });
     expect(parseRoute('#/minikafka/a-b')).toMatchObject({ kind: 'scenario', at: null });
   });

@@ -23,7 +23,7 @@ export function witnessLesson(
 ): Scenario {
   const { acks, minIsr } = settings;
   const allSettings = t().settingsAre(series(labelsOf(effective(settings))));
-  const beats = new Map(
+  const steps = new Map(
     witness.moments.map((moment, index) => {
       const { name, sentences } = captionOf(moment, settings);
       const label = moment.kind === 'settled' ? 'outcome' : `step-${index + 1}`;
@@ -48,8 +48,8 @@ export function witnessLesson(
       ]),
     },
     steps: witness.commands.map((command, index) => {
-      const beat = beats.get(index);
-      return beat === undefined ? { command } : { command, beat };
+      const step = steps.get(index);
+      return step === undefined ? { command } : { command, beat: step };
     }),
     checks: [],
     breaks: [],

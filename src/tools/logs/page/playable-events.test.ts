@@ -59,7 +59,7 @@ test('a pause completes the change', async () => {
 test('the keys for steps go from state to state, and then to the ends', () => {
   const { player } = open();
   const visited = ([1, 1, 1, -1, -1, -1] as const).map((direction) => {
-    performPlayerKey(player, { do: 'beat', direction });
+    performPlayerKey(player, { do: 'step', direction });
     return player.position;
   });
   expect(visited).toEqual([1, 3, 4, 3, 1, 0]);

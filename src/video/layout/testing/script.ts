@@ -2,7 +2,7 @@ import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
 import type { VideoScript } from '../script';
 import { IMPORTANCE } from '#engine/importance';
 
-const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
+const step = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
   name: label,
   commandNumber: frame,
@@ -69,10 +69,10 @@ export const SCRIPT: VideoScript = {
     [{ ms: 140, kind: 'change', slowdownMax: 4 }],
     [{ ms: 20, kind: 'pause', slowdownMax: 0 }],
   ],
-  beats: [
-    beat('start', 0, 0, 'Three brokers.'),
-    beat('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()),
-    beat('answer', 4, 5, 'It counts: 1 < 2.'),
+  steps: [
+    step('start', 0, 0, 'Three brokers.'),
+    step('crash', 1, 2, 'Broker 2 crashes. '.repeat(12).trim()),
+    step('answer', 4, 5, 'It counts: 1 < 2.'),
   ],
   questions: [QUESTION],
   faults: [2],

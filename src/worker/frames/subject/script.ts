@@ -66,15 +66,15 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   const steps = [
     scenario.start,
     ...scenario.steps.slice(0, shared).map(({ beat }) => beat),
-  ].flatMap((beat, commandNumber) => {
-    if (beat === undefined) return [];
-    const named: NamedSubject = { metrics: metricNamesIn(beat.text), ...beat.subject };
+  ].flatMap((step, commandNumber) => {
+    if (step === undefined) return [];
+    const named: NamedSubject = { metrics: metricNamesIn(step.text), ...step.subject };
     const found = {
       firstFrame,
       frame: track.lastFrameOf(commandNumber),
       named,
       commandNumber,
-      text: beat.text,
+      text: step.text,
     };
     firstFrame = found.frame + 1;
     return found;
@@ -105,14 +105,14 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     ...steps,
     ...questions.filter(({ frame }) => !steps.some((step) => step.frame === frame)),
   ].sort((one, other) => one.frame - other.frame);
-  const beats = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
-  const lessonTopics = [...new Set(beats.flatMap(({ subject }) => subject?.topics ?? []))];
+  const lessonSteps = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
+  const lessonTopics = [...new Set(lessonSteps.flatMap(({ subject }) => subject?.topics ?? []))];
   // The essay invents Kafka piece by piece, so its lessons show nothing that they do not name.
   const isFigure = isScripted && isFigureLesson(scenario.id);
   const coloursEpochs =
     !keepsStage ||
     lessonTopics.length === 0 ||
-    beats.some(({ text }) => /epoch/i.test(text)) ||
+    lessonSteps.some(({ text }) => /epoch/i.test(text)) ||
     (!isFigure && lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch'));
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))

@@ -244,7 +244,7 @@ function asControls(links: readonly LinkMark[]): readonly LinkMark[] {
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
-function beatingBrokers(view: View): readonly BrokerId[] {
+function heartbeatingBrokers(view: View): readonly BrokerId[] {
   const silent = silencesOf(view).map(({ brokerId }) => brokerId);
   return view.brokers.flatMap(({ brokerId, state }) =>
     state === 'running' && !silent.includes(brokerId) ? brokerId : [],
@@ -253,7 +253,7 @@ function beatingBrokers(view: View): readonly BrokerId[] {
 
 /** The signs of heartbeats where a step is about them, and one handle on each other link that the user can disconnect. */
 function healthyLinks(ways: readonly Way[], { view, layout, emphasis }: Backdrop): LinkMark[] {
-  const beating = emphasis.added.includes('heartbeats') ? beatingBrokers(view) : [];
+  const heartbeating = emphasis.added.includes('heartbeats') ? heartbeatingBrokers(view) : [];
   const links = groups(ways, ({ ends }) => linkControlId(...ends));
   return links.flatMap(([key, [way]]): LinkMark | [] => {
     const place = way?.handle ?? way?.sign;
@@ -261,7 +261,7 @@ function healthyLinks(ways: readonly Way[], { view, layout, emphasis }: Backdrop
     const [from, to] = way.ends;
     const [one, other] = [nodeNamed(from), nodeNamed(to)];
     const common = { key, from, to, line: way.line, ...place };
-    if (to === 'controller' && beating.some((id) => id === from)) {
+    if (to === 'controller' && heartbeating.some((id) => id === from)) {
       const description = t().oneWayLink(one, other, t().heartbeat);
       return { ...common, key: `heartbeat ${from}`, state: 'heartbeat', description };
     }

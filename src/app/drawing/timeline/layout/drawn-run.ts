@@ -31,7 +31,7 @@ interface Given {
   readonly details: { readonly overview: Overview; readonly times: FrameTimes } | null;
   readonly unrevealed: readonly QuestionInfo[];
   /** Those that concern what is shown. */
-  readonly steps: RunInfo['beats'];
+  readonly steps: RunInfo['steps'];
   /** The topics that the lesson has not introduced. */
   readonly withheld: readonly Topic[];
   readonly width: number;
@@ -73,9 +73,9 @@ export function drawnRun(given: Given) {
     width: layout.width,
     frames: known,
   });
-  const beats = stepsWithoutAnswers(given.steps, unrevealed);
+  const steps = stepsWithoutAnswers(given.steps, unrevealed);
   const hasFaultBars = (run.faults?.bars.length ?? 0) > 0;
-  const markers = markersOf({ ...run, beats, hasFaultBars }, overview, scale, known);
+  const markers = markersOf({ ...run, steps, hasFaultBars }, overview, scale, known);
   // In a user's run, the dots of the steps take the row of the key events.
   const keyMarks = run.isOwn ? [] : marks.filter((each) => isIntroduced(each, withheld));
   const fastForwards = playing ? fastForwardMarks(playing, scale) : [];

@@ -24,7 +24,7 @@ async function timelineAfter(...commands: readonly Command[]) {
   const { frames } = overview;
   const scale = frameScale({ left: 0, width: 2_000, frames });
   const markers = markersOf(
-    { beats: storyStepsOf(track, 0), commands: [], questions: [] },
+    { steps: storyStepsOf(track, 0), commands: [], questions: [] },
     overview,
     scale,
     frames,
@@ -71,12 +71,12 @@ test('an opened partition names a step by what happened there', async () => {
   );
   track.perform({ type: 'crash', node: 1 });
   track.perform({ type: 'advanceClock', ms: 12_000 });
-  const run = { beats: storyStepsOf(track, 0) } as RunInfo;
+  const run = { steps: storyStepsOf(track, 0) } as RunInfo;
   track.partitionNames.forEach((partition, index) => {
     const isElected = track.inPartition(index).end.view.partition.leaderEpoch > 0;
     expect(shownSteps({ run, partition }).at(-1)?.name).toMatch(
       isElected ? /is elected/ : /ISR shrinks/,
     );
   });
-  expect(new Set(Object.values(run.beats.at(-1)?.automatic?.nameByPartition ?? {})).size).toBe(2);
+  expect(new Set(Object.values(run.steps.at(-1)?.automatic?.nameByPartition ?? {})).size).toBe(2);
 });

@@ -6,7 +6,7 @@ import { chooseLabels, markerAt, markersOf, withCurrent, type Marker } from './s
 import { chapterOverview, chapterSteps, stepsAt } from './testing/chapter';
 
 const scale = frameScale({ left: 100, width: 1100, frames: 11 });
-const lesson = { beats: chapterSteps, commands: [], questions: [] };
+const lesson = { steps: chapterSteps, commands: [], questions: [] };
 const names = (markers: readonly Marker[]): string[] => markers.map(({ name }) => name);
 const askedAt = (frame: number): QuestionInfo => ({ askedAt: frame }) as QuestionInfo;
 const commands = (at: Record<string, number>): StepInfo[] =>
@@ -14,8 +14,8 @@ const commands = (at: Record<string, number>): StepInfo[] =>
 
 describe('markersOf', () => {
   it('lists the steps of a lesson, and capitalizes only plain words', () => {
-    const beats = stepsAt({ start: 0, 'in time': 2, 'acks=1': 4 });
-    expect(names(markersOf({ ...lesson, beats }, chapterOverview, scale, 11))).toEqual([
+    const steps = stepsAt({ start: 0, 'in time': 2, 'acks=1': 4 });
+    expect(names(markersOf({ ...lesson, steps }, chapterOverview, scale, 11))).toEqual([
       'Start',
       'In time',
       'acks=1',
@@ -30,10 +30,10 @@ describe('markersOf', () => {
       isDiscovery: true,
       nameByPartition: null,
     } as const;
-    const beats = stepsAt({ start: 0, 'Broker 2 is elected': 8 }).map((step) =>
+    const steps = stepsAt({ start: 0, 'Broker 2 is elected': 8 }).map((step) =>
       step.frame === 0 ? step : { ...step, automatic },
     );
-    const run = { beats, commands: commands({ produce: 2 }), questions: [] };
+    const run = { steps, commands: commands({ produce: 2 }), questions: [] };
     const markers = markersOf(run, chapterOverview, scale, 9);
     expect(markers.map(({ name, frame }) => [name, frame])).toEqual([
       ['Start', 0],
@@ -56,7 +56,7 @@ describe('markersOf', () => {
 });
 
 describe('the labels', () => {
-  const beats = stepsAt(
+  const steps = stepsAt(
     Object.fromEntries(
       Array.from({ length: 40 }, (_, step) => [`Followers fetch ${step}`, 2 * step]),
     ),
@@ -66,7 +66,7 @@ describe('the labels', () => {
     'are whole, apart and inside %i px, with the current one among them',
     (width) => {
       const dense = frameScale({ left: 80, width, frames: 79 });
-      const markers = markersOf({ ...lesson, beats }, chapterOverview, dense, 79);
+      const markers = markersOf({ ...lesson, steps }, chapterOverview, dense, 79);
       const chosen = chooseLabels(markers, dense);
       for (const current of markers) {
         const labels = withCurrent(chosen, current, dense);
@@ -84,7 +84,7 @@ describe('the labels', () => {
   it('go to questions first', () => {
     const dense = frameScale({ left: 80, width: 700, frames: 79 });
     const markers = markersOf(
-      { ...lesson, beats, questions: [askedAt(2)] },
+      { ...lesson, steps, questions: [askedAt(2)] },
       chapterOverview,
       dense,
       79,

@@ -56,7 +56,7 @@ const TONES: Partial<Record<StepKind, Glyph['tone']>> = {
 
 /** The markers before frame `until`, at most one per frame, in order. `hasFaultBars` if those name the faults already. */
 export function markersOf(
-  run: Pick<RunInfo, 'beats' | 'commands' | 'questions'> & { readonly hasFaultBars?: boolean },
+  run: Pick<RunInfo, 'steps' | 'commands' | 'questions'> & { readonly hasFaultBars?: boolean },
   overview: Pick<Overview, 'marks'>,
   scale: FrameScale,
   until: number,
@@ -71,13 +71,13 @@ export function markersOf(
     byFrame.set(frame, { frame, x, name: '', tone: 'accent', hasQuestion: false, ...marker });
   };
   // A later marker replaces an earlier one at the same frame.
-  for (const { frame, name } of [...run.commands, ...run.beats.filter(({ text }) => text === null)])
+  for (const { frame, name } of [...run.commands, ...run.steps.filter(({ text }) => text === null)])
     add(frame, { kind: 'command', name: asLabel(name), rank: Infinity });
   const firstOfEachKind = groups(overview.marks.filter(isKey), ({ mark }) => mark).flatMap(
     ([, [first]]) => first ?? [],
   );
   let previous = -1;
-  for (const { frame, name, text, automatic } of run.beats) {
+  for (const { frame, name, text, automatic } of run.steps) {
     if (automatic !== undefined) {
       const { kind, shownAt, isCommanded } = automatic;
       const isNamedBelow = isCommanded && run.hasFaultBars === true;

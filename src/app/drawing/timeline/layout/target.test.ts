@@ -15,7 +15,7 @@ const scale = frameScale({ left: layout.left, width: layout.width, frames: 11 })
 function at(x: number, y: number, until = 11): Target {
   const overview = hideFuture({ ...chapterOverview, gaps: [{ frame: 5, ms: 9_000 }] }, until);
   const markers = markersOf(
-    { beats: chapterSteps, commands: [], questions: [] },
+    { steps: chapterSteps, commands: [], questions: [] },
     overview,
     scale,
     until,

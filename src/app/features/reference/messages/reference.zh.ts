@@ -25,6 +25,6 @@ export const reference: Translation<typeof english> = {
   kafkaLabel: 'Kafka 4',
   fullAnswerLink: '阅读完整解答（英文）',
   scenarioLinksName: '去看',
-  stepLink: (text, beat) => `${text}，步骤“${beat}”`,
+  stepLink: (text, step) => `${text}，步骤“${step}”`,
   comparisonLink: (title, name, name2) => `${title}：${name}与${name2}`,
 };

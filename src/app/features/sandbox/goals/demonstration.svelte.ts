@@ -83,7 +83,7 @@ export class Demonstration {
     }
     const frame = session.run?.goals[goal];
     if (frame === undefined) return;
-    const step = session.run?.beats.find((each) => each.frame >= frame);
+    const step = session.run?.steps.find((each) => each.frame >= frame);
     await this.trim(step?.automatic?.shownAt ?? frame);
     if (this.isCurrent(latest)) await story.revisit(frame);
   }
@@ -134,7 +134,7 @@ export class Demonstration {
     if (!this.isCurrent(latest)) return false;
     const { session, player } = this.context;
     const { generation, run, index, lastFrame } = session;
-    const steps = run?.beats.filter(({ frame }) => frame > index) ?? [];
+    const steps = run?.steps.filter(({ frame }) => frame > index) ?? [];
     const metAt = run?.goals[goal] ?? Infinity;
     const end = (steps.find(({ frame }) => frame >= metAt)?.firstFrame ?? lastFrame + 1) - 1;
     const stops = steps.flatMap(({ frame, automatic }) =>

@@ -12,7 +12,7 @@ const line = (index: number, nowMs = 0): FrameSentence => ({
   sentence: `Sentence ${index}.`,
   error: null,
 });
-const beat = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
+const step = (label: string, firstFrame: number, frame: number, text: string | null): StepInfo => ({
   label,
   name: label,
   commandNumber: firstFrame,
@@ -22,12 +22,12 @@ const beat = (label: string, firstFrame: number, frame: number, text: string | n
   text,
 });
 
-const BEATS = [beat('first', 1, 2, 'What was seen.'), beat('second', 4, 4, null)];
+const STEPS = [step('first', 1, 2, 'What was seen.'), step('second', 4, 4, null)];
 const LINES = [line(0), line(1), line(2, 12_000), line(3, 12_000), line(4, 14_132)];
 
 describe('the transcript of a run', () => {
   test('has every sentence once, in order, under its step', () => {
-    const parts = transcriptParts(BEATS, LINES);
+    const parts = transcriptParts(STEPS, LINES);
     expect(parts.flatMap(({ lines }) => lines)).toEqual(LINES);
     expect(parts.map(({ name, lines }) => [name, lines.map(({ index }) => index)])).toEqual([
       [null, [0]],
@@ -38,12 +38,12 @@ describe('the transcript of a run', () => {
   });
 
   test('the narration appears after the last frame of its step, once that frame has loaded', () => {
-    expect(transcriptParts(BEATS, LINES)[1]?.text).toBe('What was seen.');
-    expect(transcriptParts(BEATS, LINES.slice(0, 2))[1]?.text).toBeNull();
+    expect(transcriptParts(STEPS, LINES)[1]?.text).toBe('What was seen.');
+    expect(transcriptParts(STEPS, LINES.slice(0, 2))[1]?.text).toBeNull();
   });
 
   test('as text: frame, virtual time and sentence, and headings', () => {
-    expect(transcriptText('A run', transcriptParts(BEATS, LINES))).toBe(`A run
+    expect(transcriptText('A run', transcriptParts(STEPS, LINES))).toBe(`A run
 
 0. 0 ms: Sentence 0.
 

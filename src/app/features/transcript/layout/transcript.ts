@@ -15,25 +15,25 @@ export interface TranscriptPart {
 
 /** Every sentence of a run in frame order, grouped by step. */
 export function transcriptParts(
-  beats: readonly StepInfo[],
+  steps: readonly StepInfo[],
   sentences: readonly FrameSentence[],
 ): readonly TranscriptPart[] {
-  const parts: { beat: StepInfo | null; lines: FrameSentence[] }[] = [];
+  const parts: { step: StepInfo | null; lines: FrameSentence[] }[] = [];
   let next = 0;
   for (const line of sentences) {
     // Both lists are sorted, so one pass is enough. A sandbox run has a step for each command.
-    while (next < beats.length && (beats[next]?.frame ?? 0) < line.index) next += 1;
-    const at = beats[next] ?? null;
-    const beat = at !== null && at.firstFrame <= line.index ? at : null;
+    while (next < steps.length && (steps[next]?.frame ?? 0) < line.index) next += 1;
+    const at = steps[next] ?? null;
+    const step = at !== null && at.firstFrame <= line.index ? at : null;
     const last = parts.at(-1);
-    if (last !== undefined && last.beat === beat) last.lines.push(line);
-    else parts.push({ beat, lines: [line] });
+    if (last !== undefined && last.step === step) last.lines.push(line);
+    else parts.push({ step, lines: [line] });
   }
-  return parts.map(({ beat, lines }) => ({
-    name: beat?.name ?? null,
-    commandNumber: beat?.commandNumber ?? -1,
+  return parts.map(({ step, lines }) => ({
+    name: step?.name ?? null,
+    commandNumber: step?.commandNumber ?? -1,
     lines,
-    text: lines.at(-1)?.index === beat?.frame ? (beat?.text ?? null) : null,
+    text: lines.at(-1)?.index === step?.frame ? (step?.text ?? null) : null,
   }));
 }
 

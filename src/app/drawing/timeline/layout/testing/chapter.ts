@@ -64,8 +64,8 @@ export const chapterOverview: Overview = {
 };
 
 /** Lesson steps at these frames, named in order. */
-export function stepsAt(beats: Readonly<Record<string, number>>): readonly StepInfo[] {
-  return Object.entries(beats).map(([label, frame], step) => ({
+export function stepsAt(steps: Readonly<Record<string, number>>): readonly StepInfo[] {
+  return Object.entries(steps).map(([label, frame], step) => ({
     label,
     name: label,
     commandNumber: step,
