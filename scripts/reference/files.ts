@@ -69,7 +69,7 @@ function lessonBlocks(): readonly string[] {
     lesson.fields(beat, 'step'),
     '### `subject`',
     fieldTable(schemaAt(beat, 'subject'), subject('NamedSubject')),
-    meanings('Highlight', subject('TOPICS')),
+    meanings('Highlight', subject('HIGHLIGHTS')),
     '### `question`',
     asked.fields(question, 'question'),
     ...asked.variant('`about`', schemaAt(question, 'about'), 'probe'),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { INTERNALS, type Internal } from '#core/internals';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { scenarios } from './catalogue';
 import type { Scenario } from '#lessons/scenario';
 
@@ -21,7 +21,7 @@ const TERMS: Record<Internal, RegExp> = {
 };
 
 /** The internals that a step can bring in with its subject instead. */
-const TOPICS: Partial<Record<Internal, Topic>> = {
+const HIGHLIGHTS: Partial<Record<Internal, Highlight>> = {
   metadataLog: 'metadata',
   producerState: 'sequenceNumbers',
 };
@@ -37,10 +37,10 @@ test.each(scenarios)(
   (scenario) => {
     const text = narrationAndQuestions(scenario);
     const { internals = [], steps } = scenario;
-    const topics = steps.flatMap(({ beat }) => beat?.subject?.topics ?? []);
+    const highlights = steps.flatMap(({ beat }) => beat?.subject?.topics ?? []);
     const needed = INTERNALS.filter((name) => TERMS[name].test(text));
     const isDrawn = (name: Internal) =>
-      internals.includes(name) || topics.some((topic) => topic === TOPICS[name]);
+      internals.includes(name) || highlights.some((highlight) => highlight === HIGHLIGHTS[name]);
     expect(
       needed.filter((name) => !isDrawn(name)),
       'missing from “internals”',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { jmxNamesOf } from '#core/metric-name';
-import { METRIC_TILES_MAX, type Topic } from '#core/subject';
+import { METRIC_TILES_MAX, type Highlight } from '#core/subject';
 import { lessonStepsOf } from '#lessons/check';
 import { modelOf } from '#models/index';
 import { scenarios } from './catalogue';
@@ -11,9 +11,9 @@ const TERMS = {
   heartbeats: /heartbeat|\bsessions?\b(?! timeout)/i,
   sequenceNumbers: /(?<!no |without )sequence|producer (id|epoch)\b/i,
   disk: /flush|page cache|in memory/i,
-} satisfies Partial<Record<Topic, RegExp>>;
+} satisfies Partial<Record<Highlight, RegExp>>;
 
-const TOPICS_MAX = 3;
+const HIGHLIGHTS_MAX = 3;
 
 const steps = scenarios.flatMap((scenario) =>
   lessonStepsOf(scenario).map(({ step: { label, text, subject = {} } }) => ({
@@ -26,15 +26,15 @@ const steps = scenarios.flatMap((scenario) =>
 
 test.each(Object.entries(TERMS))(
   'a caption that mentions %s has it in its subject',
-  (topic, term) => {
+  (highlight, term) => {
     const mentioning = steps.filter(({ text }) => term.test(text));
     const missing = mentioning.filter(
-      ({ subject }) => subject.topics?.some((named) => named === topic) !== true,
+      ({ subject }) => subject.topics?.some((named) => named === highlight) !== true,
     );
     expect(mentioning).not.toEqual([]);
     expect(
       missing.map(({ place }) => place),
-      `needs “show ${topic}”`,
+      `needs “show ${highlight}”`,
     ).toEqual([]);
   },
 );
@@ -51,6 +51,6 @@ test('every metric that a caption mentions gets a tile', () => {
 });
 
 test('a subject is small', () => {
-  const large = steps.filter(({ subject }) => (subject.topics?.length ?? 0) > TOPICS_MAX);
+  const large = steps.filter(({ subject }) => (subject.topics?.length ?? 0) > HIGHLIGHTS_MAX);
   expect(large.map(({ place }) => place)).toEqual([]);
 });

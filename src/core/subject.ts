@@ -1,7 +1,7 @@
 import type { BrokerId, EndPoint } from './ids';
 
-/** What a picture can be about. Each topic stands for some marks and kinds of message. */
-export const TOPICS = [
+/** What a picture can be about. Each highlight stands for some marks and kinds of message. */
+export const HIGHLIGHTS = [
   /** Produce requests and their responses, with the producer's card. */
   'produce',
   /** A follower's fetch requests, and their rejection. */
@@ -49,10 +49,13 @@ export const TOPICS = [
   'replicaList',
 ] as const;
 
-export type Topic = (typeof TOPICS)[number];
+export type Highlight = (typeof HIGHLIGHTS)[number];
 
 /** The marks that a lesson can keep off the stage until it has introduced them. */
-export type WithheldTopic = Extract<Topic, 'isr' | 'minIsr' | 'highWatermark' | 'uncommitted'>;
+export type WithheldHighlight = Extract<
+  Highlight,
+  'isr' | 'minIsr' | 'highWatermark' | 'uncommitted'
+>;
 
 /** More tiles than this do not fit beside the brokers. */
 export const METRIC_TILES_MAX = 3;
@@ -60,14 +63,14 @@ export const METRIC_TILES_MAX = 3;
 /** What an author says that a step is about. */
 export interface NamedSubject {
   /** Absent or empty: they follow from the step's events. */
-  readonly topics?: readonly Topic[];
+  readonly topics?: readonly Highlight[];
   /** Absent or empty: all of them if `topics` is given, and otherwise those of the step's events. */
   readonly brokers?: readonly BrokerId[];
   /** JMX names, such as `UnderReplicatedPartitions`. Absent: those that the caption mentions. */
   readonly metrics?: readonly string[];
 }
 
-const TOPIC_OF_REQUEST: Readonly<Record<string, Topic>> = {
+const HIGHLIGHT_OF_REQUEST: Readonly<Record<string, Highlight>> = {
   Produce: 'produce',
   Fetch: 'fetch',
   ListOffsets: 'fetch',
@@ -81,9 +84,9 @@ const TOPIC_OF_REQUEST: Readonly<Record<string, Topic>> = {
   BrokerRegistration: 'heartbeats',
 };
 
-/** The topic of a message. */
-export function topicOfMessage({ kind, from }: { kind: string; from: EndPoint }): Topic {
-  if (from === 'client' && TOPIC_OF_REQUEST[kind] === 'fetch') return 'read';
+/** The highlight of a message. */
+export function highlightOfMessage({ kind, from }: { kind: string; from: EndPoint }): Highlight {
+  if (from === 'client' && HIGHLIGHT_OF_REQUEST[kind] === 'fetch') return 'read';
   if (kind === 'FetchReply') return 'fetchResponse';
-  return TOPIC_OF_REQUEST[kind.replace(/Reply$/, '')] ?? 'operator';
+  return HIGHLIGHT_OF_REQUEST[kind.replace(/Reply$/, '')] ?? 'operator';
 }

@@ -1,6 +1,6 @@
 import type { EventData, EventType, SimulationEvent } from '#core/event';
 import type { FrameIndex, CommandNumber } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import type { Importance } from './importance';
 import type { Mark } from './mark';
@@ -15,7 +15,7 @@ export interface Meaning<Event> {
   readonly importance: Given<Event, Importance>;
   readonly mark: Given<Event, Mark>;
   /** What the stage points at. */
-  readonly subject: Given<Event, readonly Topic[]>;
+  readonly subject: Given<Event, readonly Highlight[]>;
   /** Present if the stage words the event in a note. */
   readonly isNoted?: true;
   /**
@@ -67,7 +67,7 @@ export interface EventReader {
 }
 
 export interface EventSubject {
-  readonly topics: readonly Topic[];
+  readonly highlights: readonly Highlight[];
   readonly isNoted: boolean;
 }
 
@@ -84,7 +84,7 @@ export function readerOf(meanings: Partial<Meanings<EventType>>): EventReader {
     markOf: (event) => valueOf(entryOf(event).mark, event),
     subjectOf(event) {
       const { subject, isNoted = false } = entryOf(event);
-      return { topics: valueOf(subject, event), isNoted };
+      return { highlights: valueOf(subject, event), isNoted };
     },
     causeOf: (rows, effect) =>
       entryOf(effect.event).cause?.(rows, effect.event, effect.index - 1, effect) ?? null,
@@ -92,7 +92,7 @@ export function readerOf(meanings: Partial<Meanings<EventType>>): EventReader {
   };
 }
 
-function valueOf<Value extends string | number | readonly Topic[]>(
+function valueOf<Value extends string | number | readonly Highlight[]>(
   given: Given<SimulationEvent, Value>,
   event: SimulationEvent,
 ): Value {

@@ -1,4 +1,4 @@
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { partitionNamedBy } from './partitions';
 import {
   PARTITION_COUNTS,
@@ -24,7 +24,7 @@ const NEWER_FACTS: readonly (keyof Expectation)[] = [
   'throttled',
 ];
 
-const NEWER_TOPICS: readonly Topic[] = ['replicaList', 'logDirs', 'throttle'];
+const NEWER_HIGHLIGHTS: readonly Highlight[] = ['replicaList', 'logDirs', 'throttle'];
 
 /** Whether a subject, a question, a check or the challenge uses something that lesson files have only since version 2. */
 export function usesClusterFields({
@@ -44,7 +44,7 @@ export function usesClusterFields({
   return (
     avoid !== undefined ||
     lessonSteps.some(({ subject }) =>
-      subject?.topics?.some((topic) => NEWER_TOPICS.includes(topic)),
+      subject?.topics?.some((highlight) => NEWER_HIGHLIGHTS.includes(highlight)),
     ) ||
     [...probes, ...goal].some(
       (part) => NEWER_KINDS.includes(part.of) || partitionNamedBy(part) !== undefined,

@@ -1,5 +1,5 @@
 // The names that a lesson chooses from. They are apart from the schema, which the page's first frame does not load.
-import type { WithheldTopic } from '#core/subject';
+import type { WithheldHighlight } from '#core/subject';
 
 /** The chapters. Every scenario belongs to one. */
 export const CHAPTERS = [
@@ -32,7 +32,7 @@ export const PARTITION_COUNTS = [
 ] as const;
 
 /** The marks that a lesson can list in `withholds`. */
-export const WITHHOLDABLE: readonly WithheldTopic[] = [
+export const WITHHOLDABLE: readonly WithheldHighlight[] = [
   'isr',
   'minIsr',
   'highWatermark',

@@ -1,7 +1,7 @@
 import { modelDifferences as t } from './messages/model-differences';
 
-/** The topics on which MiniKafka and Kafka differ, in the order of their page. */
-export const MODEL_TOPICS = {
+/** The points on which MiniKafka and Kafka differ, in the order of their page. */
+export const MODEL_DIFFERENCES = {
   failover: ['promotion', 'divergentTail', 'restart', 'election', 'staleLeader', 'returningBroker'],
   producers: [
     'capturedSet',
@@ -16,17 +16,21 @@ export const MODEL_TOPICS = {
   watermark: ['watermarkBelowMinimum', 'watermarkCopies', 'controller'],
 } as const;
 
-export type ModelTopic = (typeof MODEL_TOPICS)[keyof typeof MODEL_TOPICS][number];
+export type ModelDifference = (typeof MODEL_DIFFERENCES)[keyof typeof MODEL_DIFFERENCES][number];
 
-/** A topic as it is named in URLs: `capturedSet` is `captured-set`. */
-export function topicId(topic: ModelTopic): string {
-  return topic.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+/** A difference as it is named in URLs: `capturedSet` is `captured-set`. */
+export function differenceId(difference: ModelDifference): string {
+  return difference.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-export function topicTexts(topic: ModelTopic): { title: string; miniKafka: string; kafka: string } {
+export function differenceTexts(difference: ModelDifference): {
+  title: string;
+  miniKafka: string;
+  kafka: string;
+} {
   return {
-    title: t()[`${topic}Title`],
-    miniKafka: t()[`${topic}InMiniKafka`],
-    kafka: t()[`${topic}InKafka`],
+    title: t()[`${difference}Title`],
+    miniKafka: t()[`${difference}InMiniKafka`],
+    kafka: t()[`${difference}InKafka`],
   };
 }

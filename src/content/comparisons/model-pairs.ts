@@ -2,11 +2,11 @@ import type { Command } from '#core/command';
 import type { BrokerId, Ms } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import type { ModelTopic } from './model-differences';
+import type { ModelDifference } from './model-differences';
 
 /** One situation in MiniKafka and in Kafka. The models have different commands, so they are aligned by step label. */
 export interface ModelPair {
-  readonly topic: ModelTopic;
+  readonly difference: ModelDifference;
   /** The kind of difference to name first if several appear in one step. */
   readonly focus: 'log' | 'isr' | 'highWatermark' | 'produce';
   readonly miniKafka: ClusterConfig;
@@ -110,13 +110,13 @@ function partlyReplicated(write: Command): PairedStep {
 
 export const modelPairs: readonly ModelPair[] = [
   {
-    topic: 'promotion',
+    difference: 'promotion',
     focus: 'log',
     ...clusters([1, 2, 3], 2),
     steps: [COMMIT, partlyReplicated(produce('1', 'b')), FAILOVER, same('read', READ)],
   },
   {
-    topic: 'divergentTail',
+    difference: 'divergentTail',
     focus: 'log',
     ...clusters([1, 2], 1),
     steps: [
@@ -131,7 +131,7 @@ export const modelPairs: readonly ModelPair[] = [
     ],
   },
   {
-    topic: 'restart',
+    difference: 'restart',
     focus: 'highWatermark',
     ...clusters([1, 2], 1),
     steps: [
@@ -151,7 +151,7 @@ export const modelPairs: readonly ModelPair[] = [
     ],
   },
   {
-    topic: 'capturedSet',
+    difference: 'capturedSet',
     focus: 'produce',
     ...clusters([1, 2, 3], 2),
     steps: [
@@ -161,31 +161,31 @@ export const modelPairs: readonly ModelPair[] = [
     ],
   },
   {
-    topic: 'belowMinimum',
+    difference: 'belowMinimum',
     focus: 'produce',
     ...clusters([1, 2], 2),
     steps: [unreplicated(produce('all', 'a')), BROKER_2_LEAVES, same('wait', wait(20_000))],
   },
   {
-    topic: 'retry',
+    difference: 'retry',
     focus: 'produce',
     ...clusters([1, 2], 2),
     steps: [unreplicated(IDEMPOTENT_WRITE), same('retry', IDEMPOTENT_WRITE)],
   },
   {
-    topic: 'timeout',
+    difference: 'timeout',
     focus: 'produce',
     ...clusters([1, 2], 2),
     steps: [unreplicated(produce('all', 'a')), same('wait', wait(30_000))],
   },
   {
-    topic: 'minimumAboveReplicas',
+    difference: 'minimumAboveReplicas',
     focus: 'produce',
     ...clusters([1, 2], 3),
     steps: [COMMIT],
   },
   {
-    topic: 'lagByOffsets',
+    difference: 'lagByOffsets',
     focus: 'isr',
     ...clusters([1, 2, 3], 2, 2),
     steps: [
@@ -199,7 +199,7 @@ export const modelPairs: readonly ModelPair[] = [
     ],
   },
   {
-    topic: 'watermarkBelowMinimum',
+    difference: 'watermarkBelowMinimum',
     focus: 'highWatermark',
     ...clusters([1, 2], 2),
     steps: [BROKER_2_LEAVES, same('write', produce('1', 'a')), same('read', READ)],

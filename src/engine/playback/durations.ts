@@ -1,7 +1,7 @@
 /** How long things take on screen. All results are playing time in ms at normal speed. */
 import { isResponse, type Flight } from '#core/flight';
 import type { Ms } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { lagsOf, silencesOf } from '#core/timeouts';
 import type { BrokerView, ClusterView, LogWindow, MessageView } from '#core/view';
 import type { PlannedStep } from './transition';
@@ -30,7 +30,7 @@ const ASIDE_SHARE = 0.7;
 const CROWDED_SHARE = 0.6;
 /** In a step about the high watermark, it and the bars take this much longer. */
 const SUBJECT_SHARE = 2;
-const REPLICATION: readonly Topic[] = [
+const REPLICATION: readonly Highlight[] = [
   'fetch',
   'fetchResponse',
   'highWatermark',
@@ -53,9 +53,9 @@ const SCROLLS_FROM = 4;
 const LIVE_FAST_FORWARD = 4;
 
 /** The share of their time that messages and small changes get. In live play and the cluster view, there are too many for all of it. */
-export function shareFor(topics: readonly Topic[], isCrowded: boolean): number {
+export function shareFor(highlights: readonly Highlight[], isCrowded: boolean): number {
   if (isCrowded) return CROWDED_SHARE;
-  return topics.length === 0 || topics.some((topic) => REPLICATION.includes(topic))
+  return highlights.length === 0 || highlights.some((highlight) => REPLICATION.includes(highlight))
     ? 1
     : ASIDE_SHARE;
 }
@@ -145,10 +145,10 @@ export function changeMs(
   step?: PlannedStep,
   usualShare = 1,
 ): number {
-  const { topics = [], withheld = [] } = step ?? {};
+  const { highlights = [], withheld = [] } = step ?? {};
   const share = withheld.includes('highWatermark')
     ? 0
-    : topics[0] === 'highWatermark'
+    : highlights[0] === 'highWatermark'
       ? SUBJECT_SHARE
       : usualShare;
   const differs = (read: (view: ClusterView<Ends>) => unknown): boolean =>

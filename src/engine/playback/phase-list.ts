@@ -49,7 +49,7 @@ export class PhaseList {
     this.step = plan.stepAt(index);
     this.drawn = plan.drawnAt?.(index) ?? ((flights) => flights);
     this.share = shareFor(
-      this.step?.topics ?? [],
+      this.step?.highlights ?? [],
       (isLive(track.commands[commandNumber - 1]) && this.step === undefined) ||
         showsWholeCluster(track),
     );

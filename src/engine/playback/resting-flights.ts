@@ -22,7 +22,7 @@ import {
 } from '#core/flight';
 import type { FrameIndex } from '#core/ids';
 import type { FramedTransition } from '#core/message-transition';
-import { topicOfMessage, type Topic } from '#core/subject';
+import { highlightOfMessage, type Highlight } from '#core/subject';
 import { brokerOf, type ClusterView, type MessageView } from '#core/view';
 import type { TrackHandle } from '../track-handle';
 import { faultyLinkOf, flightAt, flightOf, stateOf } from './route';
@@ -124,19 +124,19 @@ export function checkOnArrival(
   }
 }
 
-function isAbout(topics: readonly Topic[], message: MessageView): boolean {
-  const topic = topicOfMessage(message);
+function isAbout(highlights: readonly Highlight[], message: MessageView): boolean {
+  const highlight = highlightOfMessage(message);
   return (
-    topics.length === 0 ||
-    topics.includes(topic) ||
-    (topic === 'fetchResponse' && topics.includes('fetch'))
+    highlights.length === 0 ||
+    highlights.includes(highlight) ||
+    (highlight === 'fetchResponse' && highlights.includes('fetch'))
   );
 }
 
 /** Most elections make the followers' fetches fail once, which would look like the subject of a step about something else. */
 function showsCheck(message: MessageView, { track, index, plan }: Place): boolean {
   if (showsWholeCluster(track)) return false;
-  return !isFetch(message) || isAbout(plan.stepAt(index)?.topics ?? [], message);
+  return !isFetch(message) || isAbout(plan.stepAt(index)?.highlights ?? [], message);
 }
 
 /** A flight without a check that is not shown here. */
@@ -165,7 +165,7 @@ function stayingErrors(place: Place): readonly Flight[] {
     if (check !== null) errors.set(attemptOf(message), { ...flightOf(message, 'failed'), check });
     else if (
       errorIn(message) !== null &&
-      (message.kind.startsWith('Produce') || isAbout(step?.topics ?? [], message))
+      (message.kind.startsWith('Produce') || isAbout(step?.highlights ?? [], message))
     )
       errors.set(attemptOf(message), planned(flightOf(message, 'failed'), place));
   });
@@ -231,7 +231,7 @@ function isBackground({ kind, summary, background }: MessageView): boolean {
 /** Whether a message is worth showing even if no frame comes of it. Metadata is only where it is the subject. */
 export function hasNews({ plan, index }: Place, message: MessageView): boolean {
   return message.kind === 'Metadata'
-    ? isAbout(plan.stepAt(index)?.topics ?? [], message)
+    ? isAbout(plan.stepAt(index)?.highlights ?? [], message)
     : !isBackground(message);
 }
 

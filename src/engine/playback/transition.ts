@@ -1,6 +1,6 @@
 import type { Flight } from '#core/flight';
 import type { FrameIndex, Ms } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 
 /**
  * How playback gets from the frame before to a frame: a list of phases, each with one movement. A phase says only where
@@ -79,10 +79,10 @@ export function hurriedShare(transition: Transition, hurry: Hurry | undefined): 
 
 export interface PlannedStep {
   readonly firstFrame: FrameIndex;
-  /** Without topics, everything is its subject. */
-  readonly topics: readonly Topic[];
+  /** Without highlights, everything is its subject. */
+  readonly highlights: readonly Highlight[];
   /** What is not drawn yet takes no time to move. */
-  readonly withheld: readonly Topic[];
+  readonly withheld: readonly Highlight[];
 }
 
 export const DEFAULT_PLAN: PlaybackPlan = {

@@ -2,13 +2,13 @@
 import { firstIndex } from '#core/first-index';
 import { endsOf, errorIn, isFetch, isResponse, type Flight } from '#core/flight';
 import type { FrameIndex } from '#core/ids';
-import { topicOfMessage, type Topic } from '#core/subject';
+import { highlightOfMessage, type Highlight } from '#core/subject';
 import type { TrackHandle } from '../track-handle';
 import { SCENE_MS } from './divide';
 import type { Rejection, StepKind, StoryStep } from './step';
 
-/** The first topic gets the halo. A kind without an entry has the topics of its event. */
-const TOPICS: Partial<Record<StepKind, readonly Topic[]>> = {
+/** The first highlight gets the halo. A kind without an entry has the highlights of its event. */
+const HIGHLIGHTS: Partial<Record<StepKind, readonly Highlight[]>> = {
   commit: ['highWatermark', 'produce', 'fetch', 'fetchResponse'],
   stall: ['highWatermark', 'lag', 'produce', 'fetch', 'fetchResponse', 'network'],
   advance: ['highWatermark', 'fetch', 'fetchResponse'],
@@ -20,18 +20,20 @@ const TOPICS: Partial<Record<StepKind, readonly Topic[]>> = {
   truncation: ['truncation', 'fetch', 'fetchResponse'],
 };
 
-export function topicsOfStep(track: TrackHandle, { main }: StoryStep): readonly Topic[] {
+export function highlightsOfStep(track: TrackHandle, { main }: StoryStep): readonly Highlight[] {
   const { kind, event, rejection } = main;
-  const own = track.subjectOf(event).topics;
-  if (rejection !== undefined) return [rejection.request, ...topicsOfError(rejection.error)];
+  const own = track.subjectOf(event).highlights;
+  if (rejection !== undefined) return [rejection.request, ...highlightsOfError(rejection.error)];
   if (event.type === 'PartitionChanged' && (kind === 'shrink' || kind === 'expand'))
     return event.cause === 'alterPartition'
       ? ['isr', 'alterPartition']
       : ['isr', 'heartbeats', 'metadata'];
-  return event.type === 'LogTruncated' && event.cause === 'lostLog' ? own : (TOPICS[kind] ?? own);
+  return event.type === 'LogTruncated' && event.cause === 'lostLog'
+    ? own
+    : (HIGHLIGHTS[kind] ?? own);
 }
 
-export function topicsOfError(error: string): readonly Topic[] {
+export function highlightsOfError(error: string): readonly Highlight[] {
   if (error.startsWith('NOT_ENOUGH_REPLICAS')) return ['isr', 'minIsr'];
   if (error === 'KAFKA_STORAGE_ERROR') return ['logDirs'];
   if (/SEQUENCE|PRODUCER/.test(error)) return ['sequenceNumbers'];
@@ -53,8 +55,8 @@ export function isInChain(track: TrackHandle, step: StoryStep, frame: FrameIndex
 
 /** What a picture may show of its messages. */
 export interface Focus {
-  /** Of the messages that move, only those on these topics. Null allows all. */
-  readonly topics: readonly Topic[] | null;
+  /** Of the messages that move, only those on these highlights. Null allows all. */
+  readonly highlights: readonly Highlight[] | null;
   /** The one kind of rejection that may be seen. Without a request, any with that error. */
   readonly rejection: (Pick<Rejection, 'error'> & Partial<Rejection>) | null;
   /** How many requests have been rejected in that way, including those whose responses have arrived. */
@@ -64,7 +66,7 @@ export interface Focus {
 /** The flights that are in focus. Like requests become one with a count, so no two rejections are ever seen at once. */
 export function focused(
   flights: readonly Flight[],
-  { topics, rejection, rejected = 1 }: Focus,
+  { highlights, rejection, rejected = 1 }: Focus,
 ): readonly Flight[] {
   const shown = new Map<string, Flight>();
   for (const flight of flights) {
@@ -75,7 +77,7 @@ export function focused(
     const stands = state === 'waiting' || state === 'held' || state === 'lost';
     const isShown = isRejected
       ? error === rejection?.error && request === (rejection.request ?? request)
-      : stands || (topics?.includes(topicOfMessage(message)) ?? true);
+      : stands || (highlights?.includes(highlightOfMessage(message)) ?? true);
     if (!isShown) continue;
     const isAlike = request === 'produce' && !isResponse(message);
     const place = `${message.from} ${message.to} ${state} ${progress}`;
@@ -92,7 +94,7 @@ export function focused(
   return [...shown.values()];
 }
 
-function requestOf({ message }: Flight): Topic {
-  if (!isFetch(message)) return topicOfMessage(message);
+function requestOf({ message }: Flight): Highlight {
+  if (!isFetch(message)) return highlightOfMessage(message);
   return endsOf(message).requester === 'client' ? 'read' : 'fetch';
 }

@@ -5,7 +5,7 @@ import type { SimulationEvent } from '#core/event';
 import { TITLE_LENGTH_MAX, VALUE_LENGTH_MAX } from '#core/limits';
 import { jmxNamesOf } from '#core/metric-name';
 import type { ClusterConfig } from '#core/model';
-import { METRIC_TILES_MAX, TOPICS } from '#core/subject';
+import { METRIC_TILES_MAX, HIGHLIGHTS } from '#core/subject';
 import { brokerId, list, signed, text } from '#input/schemas';
 import type { Schema } from '#input/validate';
 import { MODELS } from '#models/index';
@@ -58,7 +58,7 @@ const JMX_NAMES = MODELS.flatMap(({ metrics }) => jmxNamesOf(metrics));
 
 /** The meanings of its fields are in the core's `NamedSubject`. */
 export const subject = v.strictObject({
-  topics: optional(many(v.picklist(TOPICS))),
+  topics: optional(many(v.picklist(HIGHLIGHTS))),
   brokers: optional(many(brokerId)),
   metrics: optional(list(v.picklist(JMX_NAMES), METRIC_TILES_MAX)),
 });

@@ -16,7 +16,7 @@ export function spansOf(
   { transition, hurry, passage, subject, event }: FrameData,
   movementIn: (phase: number) => Movement,
 ): readonly Span[] {
-  const [topic] = (passage?.subject ?? subject).topics;
+  const [highlight] = (passage?.subject ?? subject).highlights;
   const share = hurriedShare(transition, hurry);
   return transition.phases.map(({ kind, durationMs, flights }, phase): Span => {
     const ms = durationMs * share;
@@ -24,7 +24,7 @@ export function spansOf(
     // An accepted request is routine, unless the step is about it. Its effect needs the whole stage again.
     const isRoutine =
       flights.some(({ check }) => check?.error === null) &&
-      (topic !== 'alterPartition' || !['handle', 'pause'].includes(kind));
+      (highlight !== 'alterPartition' || !['handle', 'pause'].includes(kind));
     const isChecking = flights.some(({ state }) => state === 'checking');
     const slowdownMax =
       kind === 'countdown'

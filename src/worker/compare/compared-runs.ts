@@ -16,7 +16,7 @@ import { configOfSide, type Comparison, type Side } from '#lessons/comparison';
 import { comparisons } from '#content/comparisons/index';
 import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
 import { modelDifferences } from '#content/comparisons/messages/model-differences';
-import { topicId, topicTexts } from '#content/comparisons/model-differences';
+import { differenceId, differenceTexts } from '#content/comparisons/model-differences';
 import { loadModel, openTrack } from '#models/load';
 import { changeNames } from './change-names';
 import { withLastPause } from './last-pause';
@@ -89,7 +89,7 @@ async function twoVersions({ scenarios }: Context, id: string): Promise<Compared
 }
 
 async function twoModels(id: string): Promise<ComparedRuns> {
-  const pair = modelPairs.find(({ topic }) => topicId(topic) === id);
+  const pair = modelPairs.find(({ difference }) => differenceId(difference) === id);
   if (pair === undefined) throw cannotCompare(t().unknownComparison(id));
   const tracks = [
     await openTrack('minikafka', pair.miniKafka),
@@ -109,7 +109,7 @@ async function twoModels(id: string): Promise<ComparedRuns> {
   );
   const settled = instants.flatMap(({ isSettled }, at) => (isSettled ? [at] : []));
   const texts = (): ComparedTexts => {
-    const { title, miniKafka, kafka } = topicTexts(pair.topic);
+    const { title, miniKafka, kafka } = differenceTexts(pair.difference);
     return {
       title,
       names: ['MiniKafka', 'Kafka'],

@@ -3,7 +3,7 @@ import { differenceSentence } from '#app/features/compare/layout/sentence';
 import { comparisonHash, sourceOf } from '#app/ui/routes/comparison-route';
 import { parseRoute } from '#app/ui/routes/route';
 import { modelPairs } from '#content/comparisons/model-pairs';
-import { topicId } from '#content/comparisons/model-differences';
+import { differenceId } from '#content/comparisons/model-differences';
 import { scenarioLoaders } from '#content/scenario-loaders';
 import { kafkaCluster } from '#models/kafka/scenario-config';
 import type { ComparisonSource } from '../protocol';
@@ -121,7 +121,7 @@ describe('MiniKafka and Kafka', () => {
 
   test('have an expected first difference for every pair', () => {
     expect(FIRST_DIFFERENCES.map(([id]) => id)).toEqual(
-      modelPairs.map(({ topic }) => topicId(topic)),
+      modelPairs.map(({ difference }) => differenceId(difference)),
     );
   });
 

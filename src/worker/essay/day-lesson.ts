@@ -14,7 +14,7 @@ import { replayLesson } from '../lessons/replay-lesson';
 import { cutAt, replayOf } from '../lessons/review';
 import { designTalk as t } from '../messages/design-talk';
 import { daySteps } from './day-steps';
-import { topicsOf } from './figure-frames';
+import { highlightsOf } from './figure-frames';
 import { replayTrial } from './replay';
 import { storyOf } from './story';
 
@@ -30,14 +30,14 @@ export async function figureLesson({
   title,
 }: (typeof FIGURE_LESSONS)[number]): Promise<Scenario> {
   const { trial, shown } = talkRequest(figure, option);
-  const topics = topicsOf(shown);
+  const highlights = highlightsOf(shown);
   const marks = ['isr', 'minIsr', 'highWatermark', 'uncommitted'] as const;
-  const subject = { topics: [...topics, 'network'] } as const;
+  const subject = { topics: [...highlights, 'network'] } as const;
   return {
     // A handout shows only the last step, whose name must therefore say which choice led there.
     ...(await lessonOf(title(), trial, shown, { subject, lastName: title() })),
     id,
-    withholds: marks.filter((mark) => !topics.includes(mark)),
+    withholds: marks.filter((mark) => !highlights.includes(mark)),
   };
 }
 
@@ -67,17 +67,17 @@ async function lessonOf(
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = stepAt(lesson, cut.commandNumber);
-    // The halo goes to the first topic, so those of the step's own event come first.
-    const own = track.subjectOf(track.frame(frame).event).topics;
-    const topics = (staging.subject?.topics ?? []).toSorted(
+    // The halo goes to the first highlight, so those of the step's own event come first.
+    const own = track.subjectOf(track.frame(frame).event).highlights;
+    const highlights = (staging.subject?.topics ?? []).toSorted(
       (one, other) => Number(own.includes(other)) - Number(own.includes(one)),
     );
-    if (deletes) topics.unshift('truncation');
+    if (deletes) highlights.unshift('truncation');
     lesson = withStep(lesson, cut.commandNumber, {
       label: `step-${at + 1}`,
       name,
       ...staging,
-      ...(topics.length > 0 && { subject: { topics } }),
+      ...(highlights.length > 0 && { subject: { topics: highlights } }),
       ...later,
       text: paragraph([text].concat(later?.text ?? [])),
     });

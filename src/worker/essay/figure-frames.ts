@@ -3,7 +3,7 @@ import { MORNING } from '#content/essay/bad-days';
 import type { Shown } from '#content/essay/figures';
 import { ORDER } from '#content/lost-order';
 import { errorIn, isFetch, type Flight } from '#core/flight';
-import { TOPICS, type Topic } from '#core/subject';
+import { HIGHLIGHTS, type Highlight } from '#core/subject';
 import { withFlights } from '#engine/playback/transition';
 import type { TrackHandle } from '#engine/track-handle';
 import { CLUSTER_COLUMNS } from '#engine/window';
@@ -11,38 +11,38 @@ import { frameData } from '../frames/frame-data';
 import { NO_SCRIPT, type Script } from '../frames/subject/script';
 import type { FrameData, Staging } from '../protocol';
 
-const TOPICS_OF: Partial<Record<Shown[number], readonly Topic[]>> = {
+const HIGHLIGHTS_OF: Partial<Record<Shown[number], readonly Highlight[]>> = {
   highWatermark: ['highWatermark', 'uncommitted'],
   isr: ['isr'],
   minIsr: ['minIsr'],
   lag: ['lag'],
   controller: ['controller', 'alterPartition', 'uncommitted'],
 };
-const SUBJECT: readonly Topic[] = ['produce'];
+const SUBJECT: readonly Highlight[] = ['produce'];
 /** Four orders and a duplicate. */
 const LONGEST_LOG = 5;
 
 /** What a figure draws. */
-export function topicsOf(shown: Shown): readonly Topic[] {
-  return [...new Set([...SUBJECT, ...shown.flatMap((name) => TOPICS_OF[name] ?? [])])];
+export function highlightsOf(shown: Shown): readonly Highlight[] {
+  return [...new Set([...SUBJECT, ...shown.flatMap((name) => HIGHLIGHTS_OF[name] ?? [])])];
 }
 
 function scriptOf(track: TrackHandle, shown: Shown): Script {
-  const drawn = topicsOf(shown);
+  const drawn = highlightsOf(shown);
   const hasConsumer = (track.end.view.clients?.consumers.length ?? 0) > 0;
   const staging: Staging = {
     use: 'lesson',
     named: [],
     hasTiles: false,
     longestLog: LONGEST_LOG,
-    lessonTopics: SUBJECT,
-    withheld: TOPICS.filter((topic) => !drawn.includes(topic)),
+    lessonHighlights: SUBJECT,
+    withheld: HIGHLIGHTS.filter((highlight) => !drawn.includes(highlight)),
     unusedCards: (['consumer', 'controller'] as const).filter((card) =>
       card === 'consumer' ? !hasConsumer : !shown.includes(card),
     ),
     coloursEpochs: shown.includes('epochs'),
   };
-  const step = { firstFrame: 0, topics: SUBJECT, withheld: staging.withheld };
+  const step = { firstFrame: 0, highlights: SUBJECT, withheld: staging.withheld };
   return {
     ...NO_SCRIPT,
     plan: { ...NO_SCRIPT.plan, showsEpochs: staging.coloursEpochs, stepAt: () => step },
@@ -81,7 +81,7 @@ export function figureFrames(track: TrackHandle, shown: Shown): readonly FrameDa
   return frames.map(({ subject, transition, ...frame }) => ({
     ...frame,
 
-    subject: { ...subject, topics: SUBJECT, brokers: track.config.brokers },
+    subject: { ...subject, highlights: SUBJECT, brokers: track.config.brokers },
     transition: withFlights(transition, drawn),
   }));
 }

@@ -28,13 +28,13 @@ export function atOnce(
     )
       return frame;
     if (instant.length < 2) return frame;
-    // With this topic, the stage drops the deleted records of all these events.
-    const topics = [...frame.subject.topics, 'truncation' as const];
+    // With this highlight, the stage drops the deleted records of all these events.
+    const highlights = [...frame.subject.highlights, 'truncation' as const];
     const events = [...new Set(instant.flatMap(({ subject }) => subject.events))];
     return {
       ...frame,
       view: (instant.at(-1) ?? frame).view,
-      subject: { ...frame.subject, topics, events },
+      subject: { ...frame.subject, highlights, events },
     };
   });
 }
@@ -86,7 +86,7 @@ function isCheck({ kind, flights }: Phase): boolean {
 
 function phasesOf(before: FrameData | undefined, frame: FrameData) {
   if (before === undefined) return [];
-  const step = { firstFrame: 0, topics: [], withheld: frame.staging.withheld };
+  const step = { firstFrame: 0, highlights: [], withheld: frame.staging.withheld };
   return frame.transition.phases.flatMap(bySeconds).map((phase, at, all) => {
     const from = (all[at - 1] ?? before.transition).flights;
     const lessonMs = Math.max(

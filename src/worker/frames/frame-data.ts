@@ -21,7 +21,7 @@ import type { FrameData, FrameSentence, Subject } from '../protocol';
 import { liveTopicsOf } from './live-topics';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
-import { frameOnTopic, subjectOf } from './subject/subject';
+import { frameOnHighlight, subjectOf } from './subject/subject';
 import { shownTransition, wholeClusterOf } from './whole-cluster';
 import { IMPORTANCE } from '#engine/importance';
 import { errorOf, frameAnswer, sentenceOfFrame, startMsOf } from './frame-answer';
@@ -58,7 +58,7 @@ export function frameData(
   const caption = summaryAt(track, last, script);
   const captioned = caption?.frame ?? null;
   const explained =
-    frameOnTopic(track, last, script.stepEndingAt(last)) ??
+    frameOnHighlight(track, last, script.stepEndingAt(last)) ??
     (captioned === null ? undefined : track.frame(captioned));
   const summary = caption && {
     sentence: caption.text,
@@ -121,9 +121,9 @@ export function summaryAt(track: TrackHandle, frame: FrameIndex, script: Script)
 }
 
 /** Where the window must begin for a step that is about a truncation far behind the end of the logs. */
-function distantTruncation({ topics, events }: Subject, view: ClusterView): Offset | undefined {
+function distantTruncation({ highlights, events }: Subject, view: ClusterView): Offset | undefined {
   const event = events.findLast((each) => each.type === 'LogTruncated');
-  if (event === undefined || !topics.includes('truncation')) return undefined;
+  if (event === undefined || !highlights.includes('truncation')) return undefined;
   const isDistant = view.brokers.some(
     ({ log }) => log.endOffset - event.from >= CLUSTER_COLUMNS - 2,
   );

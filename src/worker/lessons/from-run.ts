@@ -58,7 +58,8 @@ export function lessonFromRun(
   const labels = steps.map(({ label }) => label);
   // A mark whose introduction is not among the shared steps would stay hidden for good.
   const introduced = steps.flatMap(({ subject }) => subject?.topics ?? []);
-  const withholds = narrated?.withholds?.filter((topic) => introduced.includes(topic)) ?? [];
+  const withholds =
+    narrated?.withholds?.filter((highlight) => introduced.includes(highlight)) ?? [];
   return {
     ...lesson,
     ...(withholds.length > 0 ? { withholds } : {}),

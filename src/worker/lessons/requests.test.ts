@@ -61,7 +61,7 @@ test('subjects reach the frames, and survive a copy, a branch and an export', as
   }));
   const { frame } = await tab.ask({ type: 'openScenario', scenarioId: id, at: 'append' });
   const { frames } = await tab.ask({ type: 'frames', from: frame, to: frame + 1, columns: 8 });
-  expect(frames[0]?.subject).toMatchObject(subject);
+  expect(frames[0]?.subject).toMatchObject({ highlights: subject.topics, brokers: [2] });
   const exported = async (lesson: { id: string }): Promise<unknown> =>
     JSON.parse((await tab.ask({ type: 'exportLesson', id: lesson.id })).text);
   const steps = [{ beat: { subject } }, {}];

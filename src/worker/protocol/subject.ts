@@ -2,13 +2,13 @@ import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { MetricKind, MetricValue } from '#core/metric';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 
 /** What the still of a frame is about. */
 export interface Subject {
-  readonly topics: readonly Topic[];
+  readonly highlights: readonly Highlight[];
   readonly brokers: readonly BrokerId[];
-  /** An author has named the topics, so notes on anything else are left out. */
+  /** An author has named the highlights, so notes on anything else are left out. */
   readonly isNamed: boolean;
   /** What has just happened, oldest first: the frame's event, or at the end of a step the latest of each kind. */
   readonly events: readonly SimulationEvent[];
@@ -20,10 +20,10 @@ export type CardName = 'producer' | 'consumer' | 'controller';
 export interface Staging {
   /** A lesson shows the least. In a run that the user acts on, every message and link stays within reach. */
   readonly use: 'lesson' | 'comparison' | 'free play';
-  /** The topics that the step names. */
-  readonly named: readonly Topic[];
+  /** The highlights that the step names. */
+  readonly named: readonly Highlight[];
   /** The marks that have not been introduced yet. */
-  readonly withheld: readonly Topic[];
+  readonly withheld: readonly Highlight[];
   /** Of its scenario's internals, those that the step is about; absent for all. */
   readonly internals?: readonly Internal[];
   readonly unusedCards: readonly CardName[];
@@ -31,8 +31,8 @@ export interface Staging {
   readonly hasTiles: boolean;
   /** How many records its longest log will have; null if no lesson about one partition says so. */
   readonly longestLog: number | null;
-  /** The topics that any of its steps names. */
-  readonly lessonTopics: readonly Topic[];
+  /** The highlights that any of its steps names. */
+  readonly lessonHighlights: readonly Highlight[];
   /** Whether leader epochs are drawn, each in its colour. A lesson leaves them out unless it is about them. */
   readonly coloursEpochs: boolean;
   /** The run's only step is the outcome of a Try it. */

@@ -85,15 +85,15 @@ function infoAt(
 
 /** The cards and the width of the records are those of the unvaried run, so that nothing shifts under the slider. */
 function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
-  const topics = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
+  const highlights = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
   const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
     (step) => step?.subject?.topics ?? [],
   );
   const unvaried: Scenario = {
     ...lesson,
     internals: [],
-    withholds: lesson.withholds?.filter((topic) => !taught.includes(topic)) ?? [],
-    start: { label: lesson.start.label, text: '', subject: { topics } },
+    withholds: lesson.withholds?.filter((highlight) => !taught.includes(highlight)) ?? [],
+    start: { label: lesson.start.label, text: '', subject: { topics: highlights } },
     steps: original.commands.map((command) => ({ command })),
   };
   const given = scriptOf(unvaried, original, original.commands.length).stagingAt(0);
@@ -102,7 +102,7 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const { nowMs } = track.rows;
   const firstFrame = nowMs.findIndex((ms) => ms >= (nowMs[point.frame] ?? 0) - NEWS_MS);
   const named = tryIt.regions[point.region]?.subject ?? tryIt.subject;
-  const step = named && { firstFrame, topics: named.topics ?? [], withheld: staging.withheld };
+  const step = named && { firstFrame, highlights: named.topics ?? [], withheld: staging.withheld };
   return {
     ...NO_SCRIPT,
     // The story speaks of the ISR and the high watermark, which the first lessons have not introduced.

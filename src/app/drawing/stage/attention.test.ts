@@ -44,7 +44,7 @@ test.each(scenarios.filter(({ chapter }) => chapter === 'The course'))(
     );
     for (const frame of steps) {
       const paints = paintsIn(frame);
-      const subject = { ...frame.subject, topics: [], brokers: [], isNamed: false };
+      const subject = { ...frame.subject, highlights: [], brokers: [], isNamed: false };
       expect(
         paintsIn({ ...frame, subject, staging: { ...frame.staging, named: [] } }, true),
         `frame ${frame.index}`,

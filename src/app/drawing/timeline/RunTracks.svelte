@@ -5,7 +5,7 @@
 </script>
 
 <script lang="ts">
-  import type { Topic } from '#core/subject';
+  import type { Highlight } from '#core/subject';
   import { reachedStep } from '#engine/reached-step';
   import type { Overview, RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
@@ -75,7 +75,7 @@
       : null,
   );
   const zoom = new TimeZoom({ session, player }, () => wholeMs);
-  // As a text, so that the tracks are laid out again only when a topic is introduced.
+  // As a text, so that the tracks are laid out again only when a highlight is introduced.
   const withheldText = $derived(
     [
       ...(session.moment?.frame.staging.withheld ?? []),
@@ -95,7 +95,7 @@
       details: zoom.details,
       unrevealed: prompts.unrevealed,
       steps,
-      withheld: withheldText.split(',') as Topic[],
+      withheld: withheldText.split(',') as Highlight[],
       isCompact,
       width,
       detailed,

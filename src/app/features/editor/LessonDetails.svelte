@@ -1,7 +1,7 @@
 <script lang="ts">
   import { INTERNALS, type Internal } from '#core/internals';
   import { TITLE_LENGTH_MAX } from '#core/limits';
-  import type { WithheldTopic } from '#core/subject';
+  import type { WithheldHighlight } from '#core/subject';
   import { without } from '#lessons/edit';
   import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import { WITHHOLDABLE } from '#lessons/scenario';
@@ -38,7 +38,7 @@
     editor.type(`internals ${shown.join()}`, { ...lesson, internals: shown });
   }
 
-  function withhold(withholds: readonly WithheldTopic[]): void {
+  function withhold(withholds: readonly WithheldHighlight[]): void {
     const changed =
       withholds.length === 0 ? without(lesson, 'withholds') : { ...lesson, withholds };
     editor.type(`withholds ${withholds.join()}`, changed);
@@ -71,7 +71,7 @@
   legend={subjectForm().withholdsLabel}
   offered={WITHHOLDABLE}
   chosen={lesson.withholds ?? []}
-  nameOf={(topic: WithheldTopic) => subjectForm()[topic]}
+  nameOf={(highlight: WithheldHighlight) => subjectForm()[highlight]}
   onchange={withhold}
 />
 <footer class="inline">

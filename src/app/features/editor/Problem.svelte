@@ -6,7 +6,7 @@
   import { getRunContext } from '../../run/context';
   import type { Edit, LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
-  import { withNextAnswer } from './topics';
+  import { withNextAnswer } from './question-templates';
 
   /** Something that disagrees with the lesson's run, and the ways to fix it. */
   const { editor, problem }: { editor: LessonEditor; problem: LessonProblem } = $props();

@@ -9,7 +9,7 @@
   import QuestionForm from './QuestionForm.svelte';
   import { revealItem } from './reveal';
   import SubjectForm from './SubjectForm.svelte';
-  import TopicPicker from './TopicPicker.svelte';
+  import TemplatePicker from './TemplatePicker.svelte';
 
   interface Props {
     readonly editor: LessonEditor;
@@ -19,7 +19,7 @@
     readonly problems: readonly LessonProblem[];
   }
   const { editor, commandNumber, step, question, problems }: Props = $props();
-  let isPickingTopic = $state(false);
+  let isPickingTemplate = $state(false);
 
   function type(field: 'name' | 'text', value: string): void {
     if (step === undefined) return;
@@ -58,13 +58,15 @@
   {/if}
   {#if question !== undefined}
     <QuestionForm {editor} {commandNumber} {question} />
-  {:else if isPickingTopic}
-    <TopicPicker {editor} {commandNumber} onclose={() => (isPickingTopic = false)} />
+  {:else if isPickingTemplate}
+    <TemplatePicker {editor} {commandNumber} onclose={() => (isPickingTemplate = false)} />
   {/if}
   {#if commandNumber > 0}
     <div class="inline">
-      {#if question === undefined && !isPickingTopic}
-        <button type="button" onclick={() => (isPickingTopic = true)}>{t().addPrediction}</button>
+      {#if question === undefined && !isPickingTemplate}
+        <button type="button" onclick={() => (isPickingTemplate = true)}>
+          {t().addPrediction}
+        </button>
       {/if}
       <button
         type="button"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { jmxNamesOf, metricTitle } from '#core/metric-name';
-  import { METRIC_TILES_MAX, TOPICS, type NamedSubject, type Topic } from '#core/subject';
+  import { METRIC_TILES_MAX, HIGHLIGHTS, type NamedSubject, type Highlight } from '#core/subject';
   import { brokersNamed, series } from '#i18n/words';
   import { withSubject } from '#lessons/edit';
   import { modelOf } from '#models/index';
@@ -15,10 +15,10 @@
   }
   /** What the picture of a step is about. */
   const { editor, commandNumber, subject }: Props = $props();
-  const { topics = [], brokers = [], metrics = [] } = $derived(subject ?? {});
+  const { topics: highlights = [], brokers = [], metrics = [] } = $derived(subject ?? {});
   const model = $derived(modelOf(editor.lesson.modelId));
 
-  const NEED_CONTROLLER: readonly Topic[] = [
+  const NEED_CONTROLLER: readonly Highlight[] = [
     'alterPartition',
     'metadata',
     'heartbeats',
@@ -28,13 +28,13 @@
     'throttle',
     'replicaList',
   ];
-  const offeredTopics = $derived(
-    TOPICS.filter(
-      (topic) =>
-        topics.includes(topic) ||
-        (topic === 'network'
+  const offeredHighlights = $derived(
+    HIGHLIGHTS.filter(
+      (highlight) =>
+        highlights.includes(highlight) ||
+        (highlight === 'network'
           ? model.capabilities.network
-          : model.capabilities.controller || !NEED_CONTROLLER.includes(topic)),
+          : model.capabilities.controller || !NEED_CONTROLLER.includes(highlight)),
     ),
   );
   const offeredMetrics = $derived(jmxNamesOf(model.metrics));
@@ -42,7 +42,7 @@
   const slots = $derived([...metrics, ''].slice(0, METRIC_TILES_MAX));
   const summary = $derived(
     series([
-      ...topics.map((topic) => t()[topic]),
+      ...highlights.map((highlight) => t()[highlight]),
       ...(brokers.length > 0 ? [brokersNamed(brokers)] : []),
       ...metrics.map(metricTitle),
     ]),
@@ -66,10 +66,10 @@
   <div class="stack">
     <p class="fine">{t().subjectHint}</p>
     <Checkboxes
-      legend={t().topicsLabel}
-      offered={offeredTopics}
-      chosen={topics}
-      nameOf={(topic: Topic) => t()[topic]}
+      legend={t().highlightsLabel}
+      offered={offeredHighlights}
+      chosen={highlights}
+      nameOf={(highlight: Highlight) => t()[highlight]}
       columnWidth="9.5em"
       onchange={(chosen) => {
         change({ topics: chosen });

@@ -45,7 +45,7 @@ export function brokerNotes(
         const kind = {
           brokerId,
           testId: 'broker-note',
-          topic: 'produce',
+          highlight: 'produce',
           lasts: 'always',
         } as const;
         if (

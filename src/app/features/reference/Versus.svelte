@@ -1,12 +1,16 @@
 <script lang="ts">
   import { modelPairs } from '#content/comparisons/model-pairs';
-  import { MODEL_TOPICS, topicId, topicTexts } from '#content/comparisons/model-differences';
+  import {
+    MODEL_DIFFERENCES,
+    differenceId,
+    differenceTexts,
+  } from '#content/comparisons/model-differences';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import { versus as t } from './messages/versus';
 
-  /** How MiniKafka differs from Kafka. A topic with an authored pair opens both models where they diverge. */
+  /** How MiniKafka differs from Kafka. A difference with an authored pair opens both models where they diverge. */
   const GROUPS = ['failover', 'producers', 'isr', 'watermark'] as const;
-  const paired = new Set(modelPairs.map(({ topic }) => topic));
+  const paired = new Set(modelPairs.map(({ difference }) => difference));
 </script>
 
 <p>{t().introduction}</p>
@@ -23,14 +27,18 @@
           </tr>
         </thead>
         <tbody>
-          {#each MODEL_TOPICS[group] as topic (topic)}
-            {@const { title, miniKafka, kafka } = topicTexts(topic)}
+          {#each MODEL_DIFFERENCES[group] as difference (difference)}
+            {@const { title, miniKafka, kafka } = differenceTexts(difference)}
             <tr>
               <th scope="row">
-                {#if paired.has(topic)}
+                {#if paired.has(difference)}
                   <a
                     class="option"
-                    href={formatContentRoute({ page: 'versus', id: topicId(topic), at: null })}
+                    href={formatContentRoute({
+                      page: 'versus',
+                      id: differenceId(difference),
+                      at: null,
+                    })}
                   >
                     {title}
                   </a>

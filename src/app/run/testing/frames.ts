@@ -107,7 +107,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
     lastRead: null,
     pausedAtMs: {},
     startMs: 0,
-    subject: { topics: [], brokers: ids, isNamed: false, events: [] },
+    subject: { highlights: [], brokers: ids, isNamed: false, events: [] },
     staging: {
       use: 'free play',
       named: [],
@@ -115,7 +115,7 @@ function frameFrom(picture: StageSnapshot): FrameData {
       unusedCards: [],
       hasTiles: false,
       longestLog: null,
-      lessonTopics: [],
+      lessonHighlights: [],
       coloursEpochs: false,
     },
     tiles: [],

@@ -1,6 +1,6 @@
 import type { EventType } from '#core/event';
 import type { BrokerId, FrameIndex } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { IMPORTANCE, type Importance } from '#engine/importance';
 import { type Meanings, byChange } from '#engine/meaning';
 import { type ModelRows, valueBefore } from '#engine/rows';
@@ -71,7 +71,7 @@ export const CONTROLLER_MEANINGS = {
       if (without(before.isr, after.isr).length > 0) return 'isrShrank';
       return isSame(before.isr, after.isr) ? 'registered' : 'isrGrew';
     },
-    subject: (event) => ['controller', 'isr', ...partitionTopics(event)],
+    subject: (event) => ['controller', 'isr', ...partitionHighlights(event)],
     isNoted: true,
     cause: partitionCause,
     sentence: partitionChangedSentence,
@@ -161,7 +161,7 @@ function isSame(one: readonly BrokerId[], other: readonly BrokerId[]): boolean {
   return one.length === other.length && without(one, other).length === 0;
 }
 
-function partitionTopics({ cause, election }: PartitionChanged): readonly Topic[] {
+function partitionHighlights({ cause, election }: PartitionChanged): readonly Highlight[] {
   if (cause === 'alterPartition') return ['metadata', 'alterPartition'];
   if (cause === 'logDirOffline' || cause === 'logDirAssigned')
     return [election === null ? 'metadata' : 'leaderEpoch', 'logDirs'];

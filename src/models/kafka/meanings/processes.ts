@@ -1,5 +1,5 @@
 import type { EventType } from '#core/event';
-import { topicOfMessage } from '#core/subject';
+import { highlightOfMessage } from '#core/subject';
 import { IMPORTANCE } from '#engine/importance';
 import { type Meanings, previousInCommand, byChange } from '#engine/meaning';
 import { lastKind, lastAbout } from '#engine/search-back';
@@ -66,7 +66,7 @@ export const PROCESS_MEANINGS = {
       delivered: [IMPORTANCE.replication, 'link'],
       sent: [IMPORTANCE.request, 'sent'],
     }),
-    subject: (event) => [topicOfMessage(event)],
+    subject: (event) => [highlightOfMessage(event)],
     sentence: (event, _, after) => messageSentence(event, after),
   },
   ClockAdvanced: SHARED.ClockAdvanced,

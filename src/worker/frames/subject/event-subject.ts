@@ -1,25 +1,27 @@
 /** What every event adds to the subject in its model's entry, by its error and by the brokers that it names. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { ClusterView } from '#core/view';
-import { topicsOfError } from '#engine/story/subject';
+import { highlightsOfError } from '#engine/story/subject';
 
-export function errorTopics(event: SimulationEvent): readonly Topic[] {
-  return 'error' in event && event.error !== null ? topicsOfError(event.error) : [];
+export function errorHighlights(event: SimulationEvent): readonly Highlight[] {
+  return 'error' in event && event.error !== null ? highlightsOfError(event.error) : [];
 }
 
 /** The fields by which events name brokers. Some also hold other nodes. */
 const NAMING_FIELDS = ['broker', 'brokers', 'leader', 'follower', 'node', 'peer'];
 
-/** The brokers that an event with these topics is about; all of them if it concerns the whole partition. */
+/** The brokers that an event with these highlights is about; all of them if it concerns the whole partition. */
 export function brokersOf(
   event: SimulationEvent,
-  topics: readonly Topic[],
+  highlights: readonly Highlight[],
   view: ClusterView,
 ): readonly BrokerId[] {
   const all = view.brokers.map(({ brokerId }) => brokerId);
-  const isAboutAll = topics.some((topic) => topic === 'isr' || topic === 'controller');
+  const isAboutAll = highlights.some(
+    (highlight) => highlight === 'isr' || highlight === 'controller',
+  );
   if (event.type === 'ClusterOpened') return all;
   const isOnALink = event.type === 'LinkChanged' || event.type === 'MessageChanged';
   const fields = isOnALink ? ['from', 'to'] : NAMING_FIELDS;

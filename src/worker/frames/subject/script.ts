@@ -4,7 +4,7 @@ import type { EventType } from '#core/event';
 import { errorIn, isFetch, type Flight } from '#core/flight';
 import type { FrameIndex } from '#core/ids';
 import { jmxNamesOf } from '#core/metric-name';
-import { topicOfMessage, TOPICS, type NamedSubject, type Topic } from '#core/subject';
+import { highlightOfMessage, HIGHLIGHTS, type NamedSubject, type Highlight } from '#core/subject';
 import { DEFAULT_PLAN, type PlaybackPlan } from '#engine/playback/transition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
@@ -27,7 +27,7 @@ const UNSTAGED: Staging = {
   unusedCards: [],
   hasTiles: false,
   longestLog: null,
-  lessonTopics: [],
+  lessonHighlights: [],
   coloursEpochs: true,
 };
 
@@ -79,7 +79,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     firstFrame = found.frame + 1;
     return found;
   });
-  // A question between two steps has the topics of both, and no brokers, which could give the answer away.
+  // A question between two steps has the highlights of both, and no brokers, which could give the answer away.
   const questions = scenario.steps.slice(0, shared).flatMap(({ question }, before) => {
     if (question === undefined) return [];
     const frame = track.lastFrameOf(before);
@@ -87,12 +87,17 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     const earlier = previous?.named.topics;
     const later = steps.find((step) => step.frame > frame)?.named.topics;
     if (previous === undefined || earlier === undefined || later === undefined) return [];
-    const topics = [...new Set([...earlier, ...later])];
-    return { firstFrame: previous.frame + 1, frame, named: { topics }, isQuestion: true };
+    const highlights = [...new Set([...earlier, ...later])];
+    return {
+      firstFrame: previous.frame + 1,
+      frame,
+      named: { topics: highlights },
+      isQuestion: true,
+    };
   });
-  const topicsUpTo = (frame: FrameIndex): readonly Topic[] =>
+  const highlightsUpTo = (frame: FrameIndex): readonly Highlight[] =>
     steps.flatMap((step) => (step.firstFrame <= frame ? (step.named.topics ?? []) : []));
-  const unusedCards = keepsStage ? unusedCardsOf(scenario, track, topicsUpTo(Infinity)) : [];
+  const unusedCards = keepsStage ? unusedCardsOf(scenario, track, highlightsUpTo(Infinity)) : [];
   const known = jmxNamesOf(modelOf(track.modelId).metrics).map((name) => name.split(',')[0]);
   const hasTiles = steps.some(({ named }) =>
     named.metrics?.some((name) => known.includes(name.split(',')[0])),
@@ -106,26 +111,31 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     ...questions.filter(({ frame }) => !steps.some((step) => step.frame === frame)),
   ].sort((one, other) => one.frame - other.frame);
   const lessonSteps = [scenario.start, ...scenario.steps.flatMap(({ beat }) => beat ?? [])];
-  const lessonTopics = [...new Set(lessonSteps.flatMap(({ subject }) => subject?.topics ?? []))];
+  const lessonHighlights = [
+    ...new Set(lessonSteps.flatMap(({ subject }) => subject?.topics ?? [])),
+  ];
   // The essay invents Kafka piece by piece, so its lessons show nothing that they do not name.
   const isFigure = isScripted && isFigureLesson(scenario.id);
   const coloursEpochs =
     !keepsStage ||
-    lessonTopics.length === 0 ||
+    lessonHighlights.length === 0 ||
     lessonSteps.some(({ text }) => /epoch/i.test(text)) ||
-    (!isFigure && lessonTopics.some((topic) => topic === 'truncation' || topic === 'leaderEpoch'));
+    (!isFigure &&
+      lessonHighlights.some(
+        (highlight) => highlight === 'truncation' || highlight === 'leaderEpoch',
+      ));
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
   // The notes on a truncation speak of offsets and epochs, and a proposal is checked by its epoch.
-  const invented: readonly Topic[] = lessonTopics.filter(
-    (topic) => topic !== 'truncation' && (topic !== 'alterPartition' || coloursEpochs),
+  const invented: readonly Highlight[] = lessonHighlights.filter(
+    (highlight) => highlight !== 'truncation' && (highlight !== 'alterPartition' || coloursEpochs),
   );
-  const withheldAt = (frame: FrameIndex): readonly Topic[] =>
+  const withheldAt = (frame: FrameIndex): readonly Highlight[] =>
     isFigure
-      ? TOPICS.filter((topic) => !invented.includes(topic))
+      ? HIGHLIGHTS.filter((highlight) => !invented.includes(highlight))
       : (scenario.withholds ?? []).filter(
-          (topic) => frame <= withholdsUpTo && !topicsUpTo(frame).includes(topic),
+          (highlight) => frame <= withholdsUpTo && !highlightsUpTo(frame).includes(highlight),
         );
   // A user has chosen the internals of a lesson, whose texts can be in any language.
   const isBuiltIn = !isUserLessonId(scenario.id);
@@ -151,7 +161,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       return (
         step && {
           firstFrame: step.firstFrame,
-          topics: step.named.topics ?? [],
+          highlights: step.named.topics ?? [],
           withheld: withheldAt(frame),
         }
       );
@@ -178,7 +188,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       unusedCards,
       hasTiles,
       longestLog: keepsStage && track.partitionNames.length === 0 ? longestLog : null,
-      lessonTopics,
+      lessonHighlights,
       coloursEpochs,
     }),
     stepEndingAt: (frame) =>
@@ -189,10 +199,11 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
 }
 
 /** Orders and fetches travel without their errors and checks, which have Kafka's names on them. */
-function inFigure(flight: Flight, topics: readonly Topic[]): Flight | [] {
+function inFigure(flight: Flight, highlights: readonly Highlight[]): Flight | [] {
   const { message } = flight;
-  const topic = topicOfMessage(message);
-  if (topic !== 'produce' && !isFetch(message)) return topics.includes(topic) ? flight : [];
+  const highlight = highlightOfMessage(message);
+  if (highlight !== 'produce' && !isFetch(message))
+    return highlights.includes(highlight) ? flight : [];
   return errorIn(message) === null && flight.state !== 'failed' ? { ...flight, check: null } : [];
 }
 
@@ -224,10 +235,11 @@ const CONTROLLER_EVENTS: readonly EventType[] = [
 function unusedCardsOf(
   { internals = [], withholds = [] }: Scenario,
   { rows, commands, end }: TrackHandle,
-  named: readonly Topic[],
+  named: readonly Highlight[],
 ): readonly CardName[] {
   const { clients, quorum } = end.view;
-  const names = (...topics: Topic[]): boolean => topics.some((topic) => named.includes(topic));
+  const names = (...highlights: Highlight[]): boolean =>
+    highlights.some((highlight) => named.includes(highlight));
   // The controller's card lists the ISR, so its events alone do not bring it into a lesson that never introduces the ISR.
   const hasIsr = !withholds.includes('isr') || names('isr');
   const isUsed: Record<CardName, boolean> = {

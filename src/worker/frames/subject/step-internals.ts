@@ -1,26 +1,34 @@
 import { INTERNALS, type Internal } from '#core/internals';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 
-/** The topic that implies each detail, and the words by which a built-in scenario's English texts name it. */
-const NAMED_BY: Readonly<Record<Internal, { readonly topic?: Topic; readonly words: RegExp }>> = {
+/** The highlight that implies each detail, and the words by which a built-in scenario's English texts name it. */
+const NAMED_BY: Readonly<
+  Record<Internal, { readonly highlight?: Highlight; readonly words: RegExp }>
+> = {
   metadataLog: { words: /metadata/i },
   partitionEpoch: { words: /partition epoch|maximal ISR|propos|AlterPartition/i },
   eligibleLeaderReplicas: { words: /\bELR\b|eligible|last known/i },
   brokerEpochs: { words: /broker epoch|incarnation|regist/i },
-  sessions: { topic: 'heartbeats', words: /session|heartbeat/i },
-  fetchTimers: { topic: 'lag', words: /caught.up|last fetch|fetch time|fetch\.wait|\blag/i },
+  sessions: { highlight: 'heartbeats', words: /session|heartbeat/i },
+  fetchTimers: { highlight: 'lag', words: /caught.up|last fetch|fetch time|fetch\.wait|\blag/i },
   epochCache: {
     words:
       /epoch cache|start offset|epoch[^.]* (?:start|end|beg)|(?:start|end) of[^.]* epoch|diverg/i,
   },
   savedState: { words: /checkpoint|marker|clean.shutdown|\bsave/i },
-  producerState: { topic: 'sequenceNumbers', words: /sequence|producer (?:id|epoch)|idempoten/i },
+  producerState: {
+    highlight: 'sequenceNumbers',
+    words: /sequence|producer (?:id|epoch)|idempoten/i,
+  },
 };
 
-/** The internals that a step's texts or topics are about. */
-export function internalsNamedBy(text: string, topics: readonly Topic[]): readonly Internal[] {
+/** The internals that a step's texts or highlights are about. */
+export function internalsNamedBy(
+  text: string,
+  highlights: readonly Highlight[],
+): readonly Internal[] {
   return INTERNALS.filter((internal) => {
-    const { topic, words } = NAMED_BY[internal];
-    return words.test(text) || topics.some((each) => each === topic);
+    const { highlight, words } = NAMED_BY[internal];
+    return words.test(text) || highlights.some((each) => each === highlight);
   });
 }

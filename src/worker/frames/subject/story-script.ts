@@ -1,6 +1,6 @@
 /** Lets a run's story direct the picture and its pace wherever no built-in scenario does. */
 import type { FrameIndex } from '#core/ids';
-import type { NamedSubject, Topic } from '#core/subject';
+import type { NamedSubject, Highlight } from '#core/subject';
 import { lastUpTo } from '#engine/last-up-to';
 import type { PlaybackPlan } from '#engine/playback/transition';
 import { Passage, STEP_MS_MAX } from '#engine/story/pace';
@@ -12,7 +12,7 @@ import {
   stepUpTo,
   type StoryStep,
 } from '#engine/story/step';
-import { focused, isInChain, topicsOfStep, type Focus } from '#engine/story/subject';
+import { focused, isInChain, highlightsOfStep, type Focus } from '#engine/story/subject';
 import type { TrackHandle } from '#engine/track-handle';
 import { errorOf } from '../frame-answer';
 import { shownTransition } from '../whole-cluster';
@@ -39,18 +39,18 @@ export function withStory(
 ): Script {
   const { story } = track;
   const subjectOf = (step: StoryStep): NamedSubject => {
-    const topics = topicsOfStep(track, step);
+    const highlights = highlightsOfStep(track, step);
     const { leader } = step.main.after.view.partition;
     // A deposed leader has a high watermark too.
     return {
-      topics,
-      ...(topics[0] === 'highWatermark' && leader !== null && { brokers: [leader] }),
+      topics: highlights,
+      ...(highlights[0] === 'highWatermark' && leader !== null && { brokers: [leader] }),
     };
   };
   // Users can hold the metadata update that announces an ISR change, so that update stays within reach.
-  const reachableIn = (step: StoryStep): readonly Topic[] => {
+  const reachableIn = (step: StoryStep): readonly Highlight[] => {
     const isAnnounced = step.main.event.type === 'PartitionChanged';
-    return [...topicsOfStep(track, step), ...(isAnnounced ? (['metadata'] as const) : [])];
+    return [...highlightsOfStep(track, step), ...(isAnnounced ? (['metadata'] as const) : [])];
   };
   const stepAt = (frame: FrameIndex): StoryStep | undefined => {
     const step = frame < directedFrom ? undefined : stepFrom(story, frame);
@@ -117,17 +117,17 @@ export function withStory(
       const { rejection = null } = stepFrom(story, frame)?.main ?? {};
       const isLapse = isAuthored && passageAt(frame)?.isTimeLapse(frame) === true;
       return isLapse
-        ? { topics: [], rejection: null }
-        : { topics: null, rejection: error === null ? rejection : { error } };
+        ? { highlights: [], rejection: null }
+        : { highlights: null, rejection: error === null ? rejection : { error } };
     }
-    const topics = isAuthored
-      ? [...topicsOfStep(track, step), ...(script.plan.stepAt(frame)?.topics ?? [])]
+    const highlights = isAuthored
+      ? [...highlightsOfStep(track, step), ...(script.plan.stepAt(frame)?.highlights ?? [])]
       : reachableIn(step);
     const soFar = stepUpTo(story, frame);
     // After a rejection, a retry would be mistaken for the rejected request.
     const isRejected = step.main.rejection !== undefined && frame > step.main.frame;
     return {
-      topics: step.isCommanded ? null : isRejected ? [] : topics,
+      highlights: step.isCommanded ? null : isRejected ? [] : highlights,
       rejection: step.main.rejection ?? failureIn(step),
       rejected: soFar?.from === step.from ? soFar.main.count : 1,
     };
@@ -139,7 +139,7 @@ export function withStory(
       if (frame <= authoredTo) return script.plan.stepAt(frame);
       const step = stepAt(frame);
       const { withheld } = script.stagingAt(frame);
-      return step && { firstFrame: step.from, topics: reachableIn(step), withheld };
+      return step && { firstFrame: step.from, highlights: reachableIn(step), withheld };
     },
     drawnAt(frame) {
       if (frame < directedFrom) return undefined;

@@ -4,12 +4,12 @@
  */
 import type { SimulationEvent } from '#core/event';
 import type { FrameIndex } from '#core/ids';
-import type { NamedSubject, Topic } from '#core/subject';
+import type { NamedSubject, Highlight } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Subject } from '../../protocol';
-import { brokersOf, errorTopics } from './event-subject';
+import { brokersOf, errorHighlights } from './event-subject';
 import { IMPORTANCE, mostImportant } from '#engine/importance';
 import { stretchTo } from '#engine/stretch';
 
@@ -26,8 +26,8 @@ export interface EndingStep {
 
 export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): Subject {
   const { index, after } = frame;
-  const { topics: namedTopics = [], brokers: namedBrokers = [] } = step?.named ?? {};
-  const isNamed = step !== undefined && namedTopics.length > 0;
+  const { topics: namedHighlights = [], brokers: namedBrokers = [] } = step?.named ?? {};
+  const isNamed = step !== undefined && namedHighlights.length > 0;
   const given = step?.isAboutFirstFrame === true ? track.frame(step.firstFrame) : null;
   const start = isNamed ? step.firstFrame : (given?.index ?? firstRelevant(track, index, step));
   const from = Math.max(index - FRAMES_BACK_MAX, start);
@@ -40,7 +40,7 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
     main.index < from
       ? track.frame(mostImportant(importances, { from, to: index + 1 }) ?? index)
       : main;
-  const { topics } = track.subjectOf(main.event);
+  const { highlights } = track.subjectOf(main.event);
   // What happens at once, such as the responses to two followers, is one subject.
   let first = main.index;
   while (
@@ -53,16 +53,20 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
     .slice(Math.min(first, from), index + 1)
     .flatMap((kind, at) => (kind === main.event.type ? subjects[Math.min(first, from) + at] : []));
   const cause = track.causeOf(main);
-  const involved = [...brokersOf(main.event, topics, after.view), ...alike, subjects[cause ?? -1]];
-  const causeTopics: Topic[] = cause !== null && marks[cause] === 'link' ? ['network'] : [];
+  const involved = [
+    ...brokersOf(main.event, highlights, after.view),
+    ...alike,
+    subjects[cause ?? -1],
+  ];
+  const causeHighlights: Highlight[] = cause !== null && marks[cause] === 'link' ? ['network'] : [];
   const own = [main, recent].flatMap(({ event }) => [
-    ...track.subjectOf(event).topics,
-    ...errorTopics(event),
+    ...track.subjectOf(event).highlights,
+    ...errorHighlights(event),
   ]);
   const stale = own.includes('isr') && readsOutsideIsr(after.view) ? (['consumer'] as const) : [];
   const all = after.view.brokers.map(({ brokerId }) => brokerId);
   return {
-    topics: isNamed ? namedTopics : [...new Set([...stale, ...own, ...causeTopics])],
+    highlights: isNamed ? namedHighlights : [...new Set([...stale, ...own, ...causeHighlights])],
     brokers:
       namedBrokers.length > 0 ? namedBrokers : all.filter((id) => isNamed || involved.includes(id)),
     isNamed,
@@ -72,21 +76,23 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   };
 }
 
-/** Where a fault or a repair only sets a step up, the most important event on the step's topics. That is what Why has to explain. */
-export function frameOnTopic(
+/** Where a fault or a repair only sets a step up, the most important event on the step's highlights. That is what Why has to explain. */
+export function frameOnHighlight(
   track: TrackHandle,
   index: FrameIndex,
   step?: EndingStep,
 ): Frame | undefined {
-  const topics = step?.named.topics;
-  if (step === undefined || topics === undefined || step.isAboutFirstFrame === true)
+  const highlights = step?.named.topics;
+  if (step === undefined || highlights === undefined || step.isAboutFirstFrame === true)
     return undefined;
   const { importances } = track.rows;
   const main = mostImportant(importances, { from: step.firstFrame, to: index + 1 });
   if (main === null || importances[main] !== IMPORTANCE.fault) return undefined;
   const frames = track
     .frames({ from: Math.max(main, index - FRAMES_BACK_MAX), to: index + 1 })
-    .filter(({ event }) => track.subjectOf(event).topics.some((topic) => topics.includes(topic)));
+    .filter(({ event }) =>
+      track.subjectOf(event).highlights.some((highlight) => highlights.includes(highlight)),
+    );
   const own = frames.map((frame) => importances[frame.index] ?? IMPORTANCE.idle);
   return frames[mostImportant(own, { from: 0, to: own.length }) ?? -1];
 }

@@ -60,7 +60,7 @@ export function rowMark(
   const status = processStatus(frame, broker);
   const wordings = faultWordings(view, brokerId).map((words) => words.join(' '));
   const leads = partitions.filter(({ leader }) => leader === brokerId).length;
-  const showsLoad = staging.use !== 'lesson' || staging.lessonTopics.includes('replicaList');
+  const showsLoad = staging.use !== 'lesson' || staging.lessonHighlights.includes('replicaList');
   const troubles = troublesOf(broker);
   // The words of a fault need the room more.
   const hasFault = troubles.length + wordings.length > 0;

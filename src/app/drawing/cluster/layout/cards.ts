@@ -75,8 +75,8 @@ function keyRoutes(
   { cluster, staging }: FrameData,
   partitions: Partitions,
 ): ReadonlyMap<string, KeyRoute> {
-  const isAside = staging.lessonTopics.some(
-    (topic) => topic === 'logDirs' || topic === 'replicaList',
+  const isAside = staging.lessonHighlights.some(
+    (highlight) => highlight === 'logDirs' || highlight === 'replicaList',
   );
   const keys = isAside ? [] : (cluster?.keys ?? []).filter(({ id }) => id >= 0);
   return new Map(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { sampled } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
 import { describeFrame } from '../../stage/layout/describe';
@@ -68,9 +68,9 @@ const textOf = (texts: readonly { text: string }[] = []): string =>
   texts.map(({ text }) => text).join(' ');
 
 /** The stage of orders-0 at the end of a run, with a subject. */
-async function stageOf(run: Setup, topic: Topic) {
+async function stageOf(run: Setup, highlight: Highlight) {
   const last = defined((await clusterFrames(run, 0)).at(-1));
-  const subject = { ...last.subject, topics: [topic], brokers: run.brokers, isNamed: true };
+  const subject = { ...last.subject, highlights: [highlight], brokers: run.brokers, isNamed: true };
   const frame = { ...last, subject };
   const picture = pictureOf(stillOf(frame));
   const card = picture.cards.find(({ name }) => name === 'consumer');
@@ -137,7 +137,7 @@ describe('the stage', () => {
   test('keeps a consumer in the subject when its replica leaves the ISR', async () => {
     const frames = await clusterFrames(RUNS.stale, 0);
     const shrink = frames.find(({ event }) => event.type === 'PartitionChanged');
-    expect(shrink?.subject.topics[0]).toBe('consumer');
+    expect(shrink?.subject.highlights[0]).toBe('consumer');
   });
 
   test('says when a throttle has been removed', async () => {

@@ -75,7 +75,7 @@ export function clusterOf({ cluster }: FrameData): WholeCluster {
 export function gridContents(
   frame: FrameData,
 ): Omit<GridSize, 'width' | 'height' | 'scale' | 'phone'> {
-  const { lessonTopics } = frame.staging;
+  const { lessonHighlights } = frame.staging;
   return {
     brokers: frame.view.brokers.map(({ brokerId }) => brokerId),
     names: clusterOf(frame).partitions.map(({ name }) => name),
@@ -83,9 +83,9 @@ export function gridContents(
     zones: frame.view.zones?.flatMap(({ name, brokers }) => (brokers.length > 0 ? name : [])) ?? [],
     weights: clusterOf(frame).plan?.weights,
     hasDisks:
-      lessonTopics.includes('logDirs') ||
+      lessonHighlights.includes('logDirs') ||
       frame.view.brokers.some(({ logDirs = [] }) => logDirs.length > 1),
-    hasReplicaLists: lessonTopics.includes('replicaList'),
+    hasReplicaLists: lessonHighlights.includes('replicaList'),
   };
 }
 
@@ -110,7 +110,7 @@ function columnsOf(
   { changed, coloursEpochs }: SceneLook,
 ): readonly Column[] {
   const { view, staging } = frame;
-  const showsLogDirs = staging.lessonTopics.includes('logDirs');
+  const showsLogDirs = staging.lessonHighlights.includes('logDirs');
   const showsUncommitted = !staging.withheld.includes('uncommitted');
   return clusterOf(frame).partitions.flatMap((partition, index): Column | [] => {
     const column = grid.columns[index];

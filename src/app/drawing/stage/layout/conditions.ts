@@ -150,7 +150,12 @@ export function capturedLines({ view, produceRequests }: FrameData): readonly Li
 /** Why a follower with three green lamps is still outside the ISR. */
 export function refreshNotes({ view, isIsrAsked }: FrameData): readonly Note[] {
   if (!view.open || isIsrAsked === true) return [];
-  const kind = { testId: 'awaits-refresh', topic: 'isr', tone: 'ink2', lasts: 'always' } as const;
+  const kind = {
+    testId: 'awaits-refresh',
+    highlight: 'isr',
+    tone: 'ink2',
+    lasts: 'always',
+  } as const;
   return view.brokers.flatMap(({ brokerId }) => {
     const compared = view.partition.isr.includes(brokerId) ? null : isrConditionsOf(view, brokerId);
     return compared !== null && Object.values(compared).every(({ holds }) => holds)

@@ -2,7 +2,7 @@
 import type { ControllerView, MetadataRecord } from '#core/controller-view';
 import type { BrokerId, Ms } from '#core/ids';
 import type { Internal } from '#core/internals';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { lacksQuorum } from '#core/zone-view';
 import { series } from '#i18n/words';
 import { cards as t } from '../messages/cards';
@@ -31,7 +31,7 @@ export function controllerContent(
     isNarrow = false,
   }: {
     internals: readonly Internal[];
-    added: readonly Topic[];
+    added: readonly Highlight[];
     showsEpoch: boolean;
     compact: boolean;
     isNarrow?: boolean;

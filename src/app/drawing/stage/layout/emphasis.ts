@@ -1,6 +1,6 @@
 /** What a keyframe is about. The subject adds notes and a halo. It never changes how anything else looks. */
 import { INTERNALS, type Internal } from '#core/internals';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { FrameData } from '#worker/protocol/index';
 import type { Keyframe } from './keyframe';
 
@@ -8,9 +8,9 @@ export interface Emphasis
   extends
     Pick<
       FrameData['staging'],
-      'use' | 'withheld' | 'unusedCards' | 'lessonTopics' | 'coloursEpochs'
+      'use' | 'withheld' | 'unusedCards' | 'lessonHighlights' | 'coloursEpochs'
     >,
-    Pick<FrameData['subject'], 'topics' | 'brokers' | 'isNamed'>,
+    Pick<FrameData['subject'], 'highlights' | 'brokers' | 'isNamed'>,
     Pick<Keyframe, 'isStop' | 'isLeadIn'> {
   /** Internals: everything is drawn. */
   readonly isComplete: boolean;
@@ -22,8 +22,8 @@ export interface Emphasis
   readonly isOutcome: boolean;
   /** The id of a selected message in flight. */
   readonly selected: number | null;
-  /** The topics whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
-  readonly added: readonly Topic[];
+  /** The highlights whose own marks, such as heartbeats or sequence numbers, are added to the picture. */
+  readonly added: readonly Highlight[];
 }
 
 export interface Attention {
@@ -32,7 +32,7 @@ export interface Attention {
   readonly selected?: number | null;
 }
 
-const ASIDE: readonly Topic[] = ['metadata', 'heartbeats'];
+const ASIDE: readonly Highlight[] = ['metadata', 'heartbeats'];
 
 export function isComplete(internals: readonly Internal[]): boolean {
   return internals.length === INTERNALS.length;
@@ -43,11 +43,12 @@ export function emphasisOf(
   available: readonly Internal[],
   { isOverview = false, selected = null }: Attention = {},
 ): Emphasis {
-  const { named, use, withheld, unusedCards, lessonTopics } = staging;
+  const { named, use, withheld, unusedCards, lessonHighlights } = staging;
   const { brokers, isNamed } = subject;
   // A story's step keeps the controller's traffic within reach, but says nothing about it.
-  const topics = subject.topics.filter(
-    (topic, place) => place === 0 || !isStoryStep({ use, isNamed }) || !ASIDE.includes(topic),
+  const highlights = subject.highlights.filter(
+    (highlight, place) =>
+      place === 0 || !isStoryStep({ use, isNamed }) || !ASIDE.includes(highlight),
   );
   const complete = isComplete(available);
   const internals = available.filter(
@@ -55,21 +56,23 @@ export function emphasisOf(
   );
   return {
     use,
-    topics,
+    highlights,
     brokers,
     isNamed,
     isStop,
     isLeadIn,
     selected,
-    lessonTopics: use === 'lesson' ? lessonTopics : [],
+    lessonHighlights: use === 'lesson' ? lessonHighlights : [],
     coloursEpochs: staging.coloursEpochs || available.includes('epochCache'),
     isComplete: complete,
     internals,
     isOutcome: staging.isTryIt === true && isStop && isNamed && !complete,
     isFocused: isStop && !isOverview,
     added: [
-      ...named.filter((topic) => topics.includes(topic) || !subject.topics.includes(topic)),
-      ...(isStop ? topics : []),
+      ...named.filter(
+        (highlight) => highlights.includes(highlight) || !subject.highlights.includes(highlight),
+      ),
+      ...(isStop ? highlights : []),
       ...(internals.includes('producerState') ? (['sequenceNumbers'] as const) : []),
     ],
     withheld: complete ? [] : withheld,
@@ -77,8 +80,8 @@ export function emphasisOf(
   };
 }
 
-export function isAbout({ topics }: Emphasis, ...wanted: Topic[]): boolean {
-  return wanted.some((topic) => topics.includes(topic));
+export function isAbout({ highlights }: Emphasis, ...wanted: Highlight[]): boolean {
+  return wanted.some((highlight) => highlights.includes(highlight));
 }
 
 /** Whether the picture ends a step of a run that nobody has written words for. */

@@ -1,6 +1,6 @@
-/** At rest, the subject gets one halo: the first thing in the picture that one of its topics stands for. */
+/** At rest, the subject gets one halo: the first thing in the picture that one of its highlights stands for. */
 import type { Box } from '../../../ui/layout/geometry';
-import { topicOfMessage, type Topic } from '#core/subject';
+import { highlightOfMessage, type Highlight } from '#core/subject';
 import type { Placed } from './checks';
 import type { Backdrop } from './backdrop';
 import type { Tone } from './labels';
@@ -8,7 +8,7 @@ import { toneOf } from './message-words';
 import type { Outline, Picture } from './picture';
 
 /** The names of cards and the test ids of labels. */
-const MARKS: Partial<Record<Topic, readonly string[]>> = {
+const MARKS: Partial<Record<Highlight, readonly string[]>> = {
   produce: ['duplicate', 'producer'],
   producer: ['producer'],
   read: ['consumer'],
@@ -31,7 +31,7 @@ export function halosOf(
   marks: Pick<Picture, 'comparisons' | 'labels' | 'watermarks'> & { requests: readonly Placed[] },
   { emphasis, cards }: Backdrop,
 ): readonly Outline[] {
-  const { isFocused, selected, topics, brokers } = emphasis;
+  const { isFocused, selected, highlights, brokers } = emphasis;
   if (!isFocused || selected !== null) return [];
   // A deposed leader has a flag too, so those of the subject's brokers come first.
   const flags = marks.watermarks
@@ -41,7 +41,7 @@ export function halosOf(
     )
     .flatMap(({ flag }) => flag ?? []);
   const labels = [...marks.labels, ...flags];
-  const boxesOf = (topic: Topic): { box: Box; tone?: Tone }[] => [
+  const boxesOf = (highlight: Highlight): { box: Box; tone?: Tone }[] => [
     ...marks.requests
       .filter(({ mark }) => mark.counted === 0)
       .toSorted((one, other) => other.box.x - one.box.x)
@@ -50,23 +50,24 @@ export function halosOf(
         const isOwn = [message.from, message.to].every(
           (end) => typeof end !== 'number' || brokers.includes(end),
         );
-        const own = topicOfMessage(message);
+        const own = highlightOfMessage(message);
         const comparison = marks.comparisons.find(
           (each) => each.request.key === key && !each.isQuiet,
         );
-        const isOnTopic = own === topic || (comparison !== undefined && own.startsWith(topic));
-        return isOwn && isOnTopic && topic !== 'metadata'
+        const isOnHighlight =
+          own === highlight || (comparison !== undefined && own.startsWith(highlight));
+        return isOwn && isOnHighlight && highlight !== 'metadata'
           ? (comparison ?? { box, tone: toneOf(flight) })
           : [];
       }),
-    ...(MARKS[topic] ?? []).flatMap(
+    ...(MARKS[highlight] ?? []).flatMap(
       (name) =>
         cards.find((card) => card.name === name) ??
         labels.find(({ testId }) => testId === name) ??
         [],
     ),
   ];
-  return topics
+  return highlights
     .flatMap(boxesOf)
     .slice(0, 1)
     .map(({ box, tone }) => ({

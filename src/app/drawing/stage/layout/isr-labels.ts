@@ -57,7 +57,7 @@ export function isrLabels(
   layout: StageLayout,
   { emphasis, rulerX, hasControl }: { emphasis: Emphasis; rulerX: number; hasControl: boolean },
 ): readonly Label[] {
-  const { withheld, lessonTopics, added } = emphasis;
+  const { withheld, lessonHighlights, added } = emphasis;
   const { isr } = view.partition;
   const minimum = effectiveMinIsrOf(view);
   const isShort = view.open && isr.length < minimum;
@@ -72,7 +72,7 @@ export function isrLabels(
   // The minimum keeps one place in a run. A lesson about it gives its full name, in the line of the offsets.
   const longest = [t().isr(series(view.partition.replicas)), t().minIsrShort(minimum)];
   const hasTag =
-    !lessonTopics.includes('minIsr') &&
+    !lessonHighlights.includes('minIsr') &&
     sum(longest, (text) => labelSize([{ text, bold: true }], 5).width) <= room.box.width;
   // A single number would read as a count.
   const listed = isr.length === 1 ? braces(isr) : series(isr);

@@ -168,7 +168,7 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
   const showsEpochs =
     emphasis.coloursEpochs &&
     (emphasis.use !== 'free play' || emphasis.isComplete || new Set(epochs).size > 1);
-  const comparesLogs = emphasis.lessonTopics.includes('truncation');
+  const comparesLogs = emphasis.lessonHighlights.includes('truncation');
   return shown.map(({ record, box, truncated }, index): LogCell => {
     const { offset, value, leaderEpoch } = record;
     const deleted = offset < (broker.logStartOffset ?? 0);

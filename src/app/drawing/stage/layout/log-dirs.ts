@@ -55,7 +55,7 @@ export function slowIoWordings(
 export function logDirNotes(view: View): readonly Note[] {
   return view.brokers.flatMap((broker): Note[] => {
     const { brokerId, logDir, slowIo } = broker;
-    const kind = { testId: 'log-dir', topic: 'logDirs' } as const;
+    const kind = { testId: 'log-dir', highlight: 'logDirs' } as const;
     if (slowIo !== undefined) {
       const { operation, startMs, dueMs } = slowIo;
       const ring = Math.min(1, (view.nowMs - startMs) / Math.max(1, dueMs - startMs));

@@ -38,9 +38,9 @@ export function messageWords(
   hasComparison = true,
 ): readonly MessageWords[] {
   const { isFocused, isLeadIn, isComplete, selected } = emphasis;
-  // A step of a story has the topics of its whole chain, and names only the requests of the first.
+  // A step of a story has the highlights of its whole chain, and names only the requests of the first.
   const main = isStoryStep(emphasis)
-    ? { ...emphasis, topics: emphasis.topics.slice(0, 1) }
+    ? { ...emphasis, highlights: emphasis.highlights.slice(0, 1) }
     : emphasis;
   const said = new Set<string>();
   // Of messages that say the same, the one furthest right has the label.

@@ -2,7 +2,7 @@
 import type { MetadataRecord } from '#core/controller-view';
 import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
-import { topicOfMessage } from '#core/subject';
+import { highlightOfMessage } from '#core/subject';
 import type { MessageView } from '#core/view';
 import {
   capitalized,
@@ -34,7 +34,7 @@ export function isOnSubject({ message, state }: Flight, emphasis: Emphasis): boo
       emphasis,
       state === 'waiting' && endsOf(message).requester !== 'client'
         ? 'fetch'
-        : topicOfMessage(message),
+        : highlightOfMessage(message),
     ) &&
     [message.from, message.to].every(
       (end) => typeof end !== 'number' || emphasis.brokers.includes(end),

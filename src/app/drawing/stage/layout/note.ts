@@ -1,17 +1,17 @@
 import type { BrokerId } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { Tone } from './labels';
 
 /** Something that a broker's row can say. */
 export interface Note {
   readonly brokerId: BrokerId;
   readonly testId: string;
-  readonly topic: Topic;
+  readonly highlight: Highlight;
   readonly tone: Tone;
   /** Ways to say it, the longest first. Each is one or more lines. */
   readonly wordings: readonly (readonly string[])[];
   /**
-   * When it is shown while its topic is not the subject. `quiet`: unless an author has named the subject.
+   * When it is shown while its highlight is not the subject. `quiet`: unless an author has named the subject.
    * `always`: in any picture.
    */
   readonly lasts?: 'quiet' | 'always';

@@ -25,7 +25,7 @@ import {
 } from './replicas';
 import { throttleNotes } from './throttle';
 
-/** All notes of a frame. Of two with the same topic, the earlier one matters more. */
+/** All notes of a frame. Of two with the same highlight, the earlier one matters more. */
 export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   const disks = logDirNotes(view);
@@ -35,7 +35,7 @@ export function notesOf(frame: FrameData): readonly Note[] {
     ...readReplicaNotes(frame),
     ...refreshNotes(frame),
     ...unsentProposals(view),
-    ...isrNotes(view, subject.topics.includes('alterPartition')),
+    ...isrNotes(view, subject.highlights.includes('alterPartition')),
     ...disks.filter(({ lasts }) => lasts === 'always'),
     ...lagNotes(view),
     ...disks.filter(({ lasts }) => lasts !== 'always'),
@@ -83,7 +83,7 @@ function eventNotes(
     const isUnclean = election === 'unclean';
     const words = isUnclean ? t().electedUnclean : stage().elected;
     const tone = isUnclean ? 'warn' : 'accent';
-    const kind = { testId: 'election', topic: 'leaderEpoch', tone } as const;
+    const kind = { testId: 'election', highlight: 'leaderEpoch', tone } as const;
     // Until it has heard, its own epoch is still the old one.
     const isUnaware = !isUnclean && actingLeader(view) === undefined;
     const full = isUnaware
@@ -96,7 +96,7 @@ function eventNotes(
     notes.push(note(leader, kind, ...(namesCause && !isUnclean ? full : []), usual, words));
   }
   for (const { brokerId } of view.brokers) {
-    const kind = { testId: 'session-expired', topic: 'heartbeats', tone: 'warn' } as const;
+    const kind = { testId: 'session-expired', highlight: 'heartbeats', tone: 'warn' } as const;
     if (!isExpired(event, view, brokerId) || isr.includes(brokerId)) continue;
     const words = namesCause
       ? t().silentFor(seconds(view.controller.sessionTimeoutMs))
@@ -106,7 +106,7 @@ function eventNotes(
   const { before = [], after = [] } = isrChange(event) ?? {};
   const pending = pendingChanges(view);
   for (const { brokerId: id } of view.brokers) {
-    const kind = { testId: 'isr-change', topic: 'isr' } as const;
+    const kind = { testId: 'isr-change', highlight: 'isr' } as const;
     const isPending = pending.some(({ brokerId }) => brokerId === id);
     if (before.includes(id) && !after.includes(id) && !isr.includes(id) && !isPending)
       notes.push(
@@ -130,7 +130,7 @@ function eventNotes(
       notes.push(note(id, { ...kind, tone: 'accent' }, t().addedShort, t().addedWord));
   }
   if (event.type === 'BecameFollower' && event.deposed) {
-    const kind = { testId: 'stepped-down', topic: 'leaderEpoch', tone: 'accent' } as const;
+    const kind = { testId: 'stepped-down', highlight: 'leaderEpoch', tone: 'accent' } as const;
     if (brokerOf(view, event.broker)?.internals?.role !== 'leader')
       notes.push(
         note(
@@ -142,7 +142,7 @@ function eventNotes(
       );
   }
   if (event.type === 'LogTruncated') {
-    const kind = { testId: 'truncation', topic: 'truncation', tone: 'bad' } as const;
+    const kind = { testId: 'truncation', highlight: 'truncation', tone: 'bad' } as const;
     const isLost = event.cause === 'lostLog';
     const isReplaced = (brokerOf(view, event.broker)?.log.endOffset ?? 0) > event.to;
     const words = isLost
@@ -151,7 +151,7 @@ function eventNotes(
     notes.push(note(event.broker, kind, ...words));
   }
   if (event.type === 'FetchAnswered' && typeof event.diverging?.epoch === 'number') {
-    const kind = { testId: 'epoch-end', topic: 'truncation', tone: 'accent' } as const;
+    const kind = { testId: 'epoch-end', highlight: 'truncation', tone: 'accent' } as const;
     const isUnderWay = view.messages.some(({ summary }) => summary.says === 'diverging');
     if (!isUnderWay)
       notes.push(
@@ -165,14 +165,14 @@ function eventNotes(
   if (event.type === 'ReplicaDeleted') {
     const kind = {
       testId: 'replica-deleted',
-      topic: 'isr',
+      highlight: 'isr',
       tone: 'accent',
       lasts: 'always',
     } as const;
     notes.push(note(event.broker, kind, [t().deletedLog, t().noLongerReplica], t().deletedLog));
   }
   if (event.type === 'RecordsLost') {
-    const kind = { testId: 'lost-records', topic: 'truncation', tone: 'bad' } as const;
+    const kind = { testId: 'lost-records', highlight: 'truncation', tone: 'bad' } as const;
     for (const { brokerId, log } of view.brokers) {
       const held = event.values.filter((lost) => log.records.some(({ value }) => value === lost));
       // A list of only some would read as all of them.
@@ -186,7 +186,7 @@ function eventNotes(
         notes.push(note(brokerId, kind, longest, words, t().notOnLeaderShort));
     }
   }
-  const duplicate = { testId: 'duplicate', topic: 'produce' } as const;
+  const duplicate = { testId: 'duplicate', highlight: 'produce' } as const;
   if (event.type === 'RecordMisplaced' && event.copies > 1 && leader !== null) {
     const copies = t().copies(quoted([event.value]), event.copies);
     notes.push(note(leader, { ...duplicate, tone: 'bad' }, [t().duplicate, copies], t().duplicate));
@@ -199,13 +199,13 @@ function eventNotes(
     notes.push(note(event.broker, { ...duplicate, tone: 'ok' }, [words, t().notAppended], words));
   }
   if (event.type === 'PromotionRejected') {
-    const kind = { testId: 'rejection-error', topic: 'leaderEpoch', tone: 'bad' } as const;
+    const kind = { testId: 'rejection-error', highlight: 'leaderEpoch', tone: 'bad' } as const;
     notes.push(
       note(event.broker, kind, [event.error, t().promotionRejected], t().promotionRejected),
     );
   }
   if (event.type === 'FetchRejected') {
-    const kind = { testId: 'skipped', topic: 'fetch', tone: 'ink2', lasts: 'always' } as const;
+    const kind = { testId: 'skipped', highlight: 'fetch', tone: 'ink2', lasts: 'always' } as const;
     notes.push(...event.notVisited.map((id) => note(id, kind, t().notFetched)));
   }
   return notes;
@@ -222,7 +222,7 @@ function unsentProposals(view: View): readonly Note[] {
     );
     if (!internals?.proposal || state !== 'running' || !isCut || isSent) return [];
     const words = t().proposes(braces(internals.proposal.isr));
-    const kind = { testId: 'unsent-proposal', topic: 'alterPartition', tone: 'warn' } as const;
+    const kind = { testId: 'unsent-proposal', highlight: 'alterPartition', tone: 'warn' } as const;
     return note(brokerId, kind, [words, t().cannotSend], words);
   });
 }
@@ -230,14 +230,19 @@ function unsentProposals(view: View): readonly Note[] {
 /** `isAnnounced`: the picture shows the request or its response. */
 function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
-  const pending = { testId: 'isr-pending', topic: 'isr', tone: 'warn', lasts: 'quiet' } as const;
+  const pending = {
+    testId: 'isr-pending',
+    highlight: 'isr',
+    tone: 'warn',
+    lasts: 'quiet',
+  } as const;
   const moved = {
     testId: 'reassignment',
-    topic: 'operator',
+    highlight: 'operator',
     tone: 'accent',
     lasts: 'always',
   } as const;
-  const outside = { testId: 'outside-isr', topic: 'isr', tone: 'warn' } as const;
+  const outside = { testId: 'outside-isr', highlight: 'isr', tone: 'warn' } as const;
   return [
     ...pendingChanges(view).map(({ brokerId, change }) => {
       const first = t()[`${change}Short`];
@@ -282,7 +287,7 @@ function lagNotes(view: View): readonly Note[] {
       const first = view.capabilities.network ? t().lagging(lag) : t().noFetchFor(lag);
       const kind = {
         testId: 'lag',
-        topic: 'lag',
+        highlight: 'lag',
         tone: lagMs >= limitMs ? 'bad' : 'warn',
         lasts: counts && lagMs > limitMs / 4 ? 'always' : 'quiet',
         ring: limitMs === 0 ? 1 : Math.min(1, lagMs / limitMs),
@@ -305,7 +310,7 @@ function lagNotes(view: View): readonly Note[] {
     if (cap !== null && view.open && behind > cap) {
       const kind = {
         testId: 'behind',
-        topic: 'lag',
+        highlight: 'lag',
         tone: 'ink2',
         lasts: 'quiet',
         tooltip: t().behindTooltip,
@@ -331,7 +336,7 @@ function divergenceNotes({ view, divergences, produceRequests }: FrameData): rea
             value === batch.values[0],
         ),
     );
-    const kind = { topic: 'truncation', lasts: 'quiet' } as const;
+    const kind = { highlight: 'truncation', lasts: 'quiet' } as const;
     const offset = divergences.find(
       ({ brokers }) => brokers.includes(brokerId) && brokers.includes(leader),
     )?.offset;
@@ -365,7 +370,7 @@ function faultNote(view: View, brokerId: BrokerId): readonly Note[] {
   );
   const kind = {
     testId: 'link-label',
-    topic: 'network',
+    highlight: 'network',
     tone: isCut ? 'bad' : 'warn',
     lasts: 'quiet',
   } as const;
@@ -377,7 +382,7 @@ function metadataNotes({ brokers, partition }: View): readonly Note[] {
   return brokers.flatMap((broker) => {
     const known = broker.internals?.applied?.partition?.isr;
     if (known === undefined || isDown(broker) || series(known) !== series(partition.isr)) return [];
-    const kind = { testId: 'metadata-applied', topic: 'metadata', tone: 'accent' } as const;
+    const kind = { testId: 'metadata-applied', highlight: 'metadata', tone: 'accent' } as const;
     return note(
       broker.brokerId,
       kind,
@@ -390,8 +395,8 @@ function metadataNotes({ brokers, partition }: View): readonly Note[] {
 function watermarkNotes(view: View): readonly Note[] {
   const leader = actingLeader(view);
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
-  const kind = { testId: 'held-back', topic: 'highWatermark', tone: 'warn' } as const;
-  const uncommitted = { testId: 'uncommitted', topic: 'uncommitted', tone: 'warn' } as const;
+  const kind = { testId: 'held-back', highlight: 'highWatermark', tone: 'warn' } as const;
+  const uncommitted = { testId: 'uncommitted', highlight: 'uncommitted', tone: 'warn' } as const;
   // A new leader's high watermark can trail what its predecessor had committed.
   const isInherited = leader.log.records.some(
     ({ offset, leaderEpoch }) =>
@@ -411,7 +416,7 @@ function logNotes(view: View): readonly Note[] {
     const notes = [
       note(
         brokerId,
-        { testId: 'log-end-offset', topic: 'logEndOffset', tone: 'accent' },
+        { testId: 'log-end-offset', highlight: 'logEndOffset', tone: 'accent' },
         t().logEnd(log.endOffset),
       ),
     ];
@@ -420,7 +425,7 @@ function logNotes(view: View): readonly Note[] {
     if (log.endOffset > 0 && (unflushed === 0 || !isDown(broker))) {
       const kind = {
         testId: 'flushed',
-        topic: 'disk',
+        highlight: 'disk',
         tone: unflushed > 0 ? 'warn' : 'accent',
       } as const;
       const full = [t().inMemory(unflushed), t().onDisk(flushed)];
@@ -432,7 +437,7 @@ function logNotes(view: View): readonly Note[] {
     }
     const stamp = log.records.findLast(({ producer }) => producer !== undefined)?.producer;
     if (stamp !== undefined && broker === leader) {
-      const kind = { testId: 'sequence', topic: 'sequenceNumbers', tone: 'accent' } as const;
+      const kind = { testId: 'sequence', highlight: 'sequenceNumbers', tone: 'accent' } as const;
       const id = t().producerId(stamp.producerId);
       notes.push(note(brokerId, kind, [id, t().lastSequence(stamp.sequence)], id));
     }
@@ -440,7 +445,7 @@ function logNotes(view: View): readonly Note[] {
     if (start > 0 && (broker === leader || start !== leader?.logStartOffset)) {
       const kind = {
         testId: 'log-start',
-        topic: 'operator',
+        highlight: 'operator',
         tone: 'ink2',
         lasts: 'always',
       } as const;

@@ -53,7 +53,7 @@ export function readReplicaRow(frame: Partitions, consumer: ConsumerClientView):
 export function readReplicaNotes(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   const consumers = view.clients?.consumers ?? [];
-  const topic = subject.topics.includes('consumer') ? 'consumer' : 'read';
+  const highlight = subject.highlights.includes('consumer') ? 'consumer' : 'read';
   return view.brokers.flatMap(({ brokerId }): Note | [] => {
     const here = consumers.filter((one) => one.readReplica === brokerId);
     if (here[0] === undefined) return [];
@@ -65,7 +65,7 @@ export function readReplicaNotes(frame: FrameData): readonly Note[] {
         : t().namedReadsHere(listed(here.map(({ name }) => name)));
     return note(
       brokerId,
-      { testId: 'read-replica', topic, tone, lasts: 'quiet' },
+      { testId: 'read-replica', highlight, tone, lasts: 'quiet' },
       lag === null ? words : [words, lag.text],
       ...(lag?.tone === 'warn' ? [series([words, lag.text])] : []),
       ...(lag?.short === undefined

@@ -2,7 +2,7 @@
 import { sort, sum } from 'd3';
 import { endsOf, errorIn, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
-import { topicOfMessage } from '#core/subject';
+import { highlightOfMessage } from '#core/subject';
 import { brokerOf } from '#core/view';
 import { boxAt, rightOf, type Box, type Point, type Size } from '../../../ui/layout/geometry';
 import type { Backdrop } from './backdrop';
@@ -53,11 +53,11 @@ export function chosenRequests(flights: readonly Flight[], emphasis: Emphasis): 
   return sort(flights, (flight) => rankOf(flight, emphasis)).filter(({ message, state }) => {
     if (message.id === emphasis.selected) return true;
     const isOfController = message.from === 'controller' || message.to === 'controller';
-    if (emphasis.isOutcome && isOfController && !isAbout(emphasis, topicOfMessage(message)))
+    if (emphasis.isOutcome && isOfController && !isAbout(emphasis, highlightOfMessage(message)))
       return false;
     if (state !== 'held') return true;
     const isAside =
-      topicOfMessage(message) === 'heartbeats' ||
+      highlightOfMessage(message) === 'heartbeats' ||
       (message.kind === 'Metadata' && !isAbout(emphasis, 'metadata', 'controller'));
     if (isAside && emphasis.use === 'lesson' && !emphasis.isComplete) return false;
     return piles.size < piles.add(`${message.kind} ${message.from} ${message.to}`).size;

@@ -30,7 +30,8 @@ export function rowNotes(
     );
     const [first] = own;
     const ring = own.find((note) => note.ring !== undefined);
-    const isJoined = first && ring && first.ring === undefined && isAbout(emphasis, first.topic);
+    const isJoined =
+      first && ring && first.ring === undefined && isAbout(emphasis, first.highlight);
     const joined = isJoined
       ? first.wordings.map((lines) =>
           lines.length > 1 || ring.brief === undefined ? lines : [...lines, ring.brief],
@@ -42,7 +43,7 @@ export function rowNotes(
       const placed = rooms.row(brokerId)?.note.label(note);
       // What a story's step is about stands out from the flags around it.
       const isMain =
-        isStoryStep(emphasis) && note.topic === emphasis.topics[0] && NEWS.includes(testId);
+        isStoryStep(emphasis) && note.highlight === emphasis.highlights[0] && NEWS.includes(testId);
       const look = isMain ? ('flag' as const) : ('note' as const);
       if (placed) return { ...placed, key: `${testId} ${brokerId}`, testId, look, tooltip };
     }
@@ -50,15 +51,15 @@ export function rowNotes(
   });
 }
 
-/** The notes that a row may show, the most important first. Those on the subject come in the order of its topics. */
+/** The notes that a row may show, the most important first. Those on the subject come in the order of its highlights. */
 function candidates(notes: readonly Note[], emphasis: Emphasis): readonly Note[] {
-  const { topics, brokers, isFocused, isNamed, isComplete, withheld } = emphasis;
-  const own = notes.filter(({ topic }) => !withheld.includes(topic));
-  const placeOf = ({ topic }: Note): number => [...topics, topic].indexOf(topic);
+  const { highlights, brokers, isFocused, isNamed, isComplete, withheld } = emphasis;
+  const own = notes.filter(({ highlight }) => !withheld.includes(highlight));
+  const placeOf = ({ highlight }: Note): number => [...highlights, highlight].indexOf(highlight);
   const main = own
     .filter(
-      ({ topic, brokerId, testId }) =>
-        (isAbout(emphasis, topic) || (isStoryStep(emphasis) && testId === 'session-expired')) &&
+      ({ highlight, brokerId, testId }) =>
+        (isAbout(emphasis, highlight) || (isStoryStep(emphasis) && testId === 'session-expired')) &&
         (brokers.includes(brokerId) || (testId === 'held-back' && emphasis.use === 'free play')),
     )
     .filter(({ lasts, testId }) => isFocused || lasts !== undefined || NEWS.includes(testId))

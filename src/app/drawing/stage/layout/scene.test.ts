@@ -126,7 +126,7 @@ describe('a still says what has changed', () => {
 
   test('where a truncated record was, once another has taken its place', async () => {
     const frames = await framesOf('unclean-leader-election');
-    const replaced = frames.findLast(({ subject }) => subject.topics.includes('truncation'));
+    const replaced = frames.findLast(({ subject }) => subject.highlights.includes('truncation'));
     const picture = pictureOf(momentAt(frames, (frame) => frame === replaced));
     expect(picture.lanes[0]?.cells.map(({ text }) => text)).toEqual(['a', 'c', 'b']);
     const [, replacement, dropped] = defined(picture.lanes[0]).cells.map(({ box }) => box);

@@ -159,7 +159,7 @@ export function sceneOf(
     rooms,
   );
   const notes = [...(attention?.wording?.notes(frame) ?? []), ...notesOf(frame)].filter(
-    ({ topic }) => topic !== 'lag' || conditions.length === 0,
+    ({ highlight }) => highlight !== 'lag' || conditions.length === 0,
   );
   const hasOffsets = !emphasis.withheld.includes('logEndOffset');
   const caption: Text = {

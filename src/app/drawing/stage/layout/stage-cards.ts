@@ -1,6 +1,6 @@
 /** Chooses the cards and tiles of a picture. */
 import type { Flight } from '#core/flight';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { CardName, FrameData } from '#worker/protocol/index';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { withConsumers, withProducers } from './applications';
@@ -20,7 +20,7 @@ const TILE_COMFORT = 1.4;
 const LEAST_CARD = { rows: 84, title: 28 };
 
 /** In a lesson, the controller's card has these rows only if a step is about them. */
-const ROW_TOPICS: Readonly<Record<string, readonly Topic[]>> = {
+const ROW_HIGHLIGHTS: Readonly<Record<string, readonly Highlight[]>> = {
   fenced: ['heartbeats', 'leaderEpoch'],
 };
 
@@ -119,13 +119,13 @@ export function cardsOf(
 function trimmed(
   name: CardName,
   content: CardContent,
-  { lessonTopics, isComplete }: Emphasis,
+  { lessonHighlights, isComplete }: Emphasis,
 ): CardContent {
-  if (lessonTopics.length === 0 || isComplete) return content;
+  if (lessonHighlights.length === 0 || isComplete) return content;
   const hasRead = content.rows.some(({ key }) => key === 'last-read');
   const matters = ({ key }: Row): boolean =>
     name === 'consumer'
       ? key !== 'readable' || !hasRead
-      : (ROW_TOPICS[key]?.some((topic) => lessonTopics.includes(topic)) ?? true);
+      : (ROW_HIGHLIGHTS[key]?.some((highlight) => lessonHighlights.includes(highlight)) ?? true);
   return { ...content, rows: content.rows.filter(matters) };
 }

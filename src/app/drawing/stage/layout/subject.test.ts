@@ -135,7 +135,7 @@ describe('a still has one subject', () => {
   test('and from its cause', async () => {
     const frames = await framesOf('slow-follower', { isFreePlay: true });
     const { frame } = momentAt(frames, ({ event }) => event.type === 'IsrChangeProposed');
-    expect(frame.subject.topics).toEqual(['alterPartition', 'isr', 'lag', 'network']);
+    expect(frame.subject.highlights).toEqual(['alterPartition', 'isr', 'lag', 'network']);
   });
 
   test('after a wait, it is the most telling event of that wait', async () => {
@@ -155,7 +155,7 @@ describe('a still has one subject', () => {
     const frames = await framesOf('slow-follower', { isFreePlay: true });
     const moment = momentAt(frames, ({ event }) => event.type === 'IsrCommitted');
     const { id } = defined(moment.frame.view.messages.find(({ kind }) => kind === 'Metadata'));
-    expect(moment.frame.subject.topics).not.toContain('metadata');
+    expect(moment.frame.subject.highlights).not.toContain('metadata');
     expect(messageIds(pictureOf(moment))).toContain(id);
   });
 });

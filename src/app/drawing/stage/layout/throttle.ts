@@ -23,7 +23,7 @@ export function throttleNotes({ view, subject }: FrameData): readonly Note[] {
   const { throttle, partition } = view;
   const leader = brokerOf(view, partition.leader);
   if (leader === undefined) return [];
-  const kind = { testId: 'throttle', topic: 'throttle' } as const;
+  const kind = { testId: 'throttle', highlight: 'throttle' } as const;
   if (throttle === undefined) {
     const wasRemoved = subject.events.some(({ type }) => type === 'ThrottleChanged');
     return wasRemoved ? [note(leader.brokerId, { ...kind, tone: 'accent' }, t().removed)] : [];

@@ -11,9 +11,10 @@ export function truncatedIn(
   { subject, event }: FrameData,
   { brokerId }: Broker,
 ): readonly LogRecord[] {
-  const found = [...(subject.topics.includes('truncation') ? subject.events : []), event].findLast(
-    (each) => each.type === 'LogTruncated' && each.broker === brokerId,
-  );
+  const found = [
+    ...(subject.highlights.includes('truncation') ? subject.events : []),
+    event,
+  ].findLast((each) => each.type === 'LogTruncated' && each.broker === brokerId);
   return found?.type === 'LogTruncated' ? found.removed : [];
 }
 

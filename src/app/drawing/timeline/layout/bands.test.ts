@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { openScenario } from '#worker/testing/opened';
 import { bandOf, type Segment } from './bands';
@@ -89,7 +89,7 @@ describe('bandOf', () => {
 it('a band uses no term that the lesson has not introduced', () => {
   const { frames, brokers } = chapterOverview;
   const scale = frameScale({ left: 0, width: 2_000, frames });
-  const wordsWithout = (...withheld: Topic[]) =>
+  const wordsWithout = (...withheld: Highlight[]) =>
     brokers
       .flatMap((broker) => bandOf(chapterOverview, broker, scale, { until: frames, withheld }))
       .map(({ label }) => label)

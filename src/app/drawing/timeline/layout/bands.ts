@@ -1,6 +1,6 @@
 import { bisector } from 'd3';
 import type { BrokerId, FrameIndex, LeaderEpoch } from '#core/ids';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
 import { timeline as t } from '../messages/timeline';
@@ -37,12 +37,12 @@ const DENSE_WIDTH = 8;
 
 const byStart = bisector(({ from }: Overview['isrBands'][number]) => from);
 
-/** One broker's band, without gaps from frame 0 to `until` (exclusive). It uses no term of a topic in `withheld`. */
+/** One broker's band, without gaps from frame 0 to `until` (exclusive). It uses no term of a highlight in `withheld`. */
 export function bandOf(
   overview: Overview,
   broker: BrokerId,
   scale: FrameScale,
-  { until, withheld = [] }: { until: number; withheld?: readonly Topic[] },
+  { until, withheld = [] }: { until: number; withheld?: readonly Highlight[] },
 ): readonly Segment[] {
   const edges = new Set([0]);
   const lookup = <Range extends Overview['isrBands'][number]>(all: readonly Range[]) => {

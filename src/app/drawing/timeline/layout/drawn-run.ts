@@ -1,4 +1,4 @@
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Overview, QuestionInfo, RunInfo } from '#worker/protocol/index';
 import { timeline as t } from '../messages/timeline';
@@ -32,8 +32,8 @@ interface Given {
   readonly unrevealed: readonly QuestionInfo[];
   /** Those that concern what is shown. */
   readonly steps: RunInfo['steps'];
-  /** The topics that the lesson has not introduced. */
-  readonly withheld: readonly Topic[];
+  /** The highlights that the lesson has not introduced. */
+  readonly withheld: readonly Highlight[];
   readonly width: number;
   readonly detailed: boolean;
   readonly touch: boolean;

@@ -1,6 +1,6 @@
 /** The few events that tell a run's story, in a row above the bands. */
 import { groups } from 'd3';
-import type { Topic } from '#core/subject';
+import type { Highlight } from '#core/subject';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 import type { Mark } from '#engine/mark';
 import type { Overview } from '#worker/protocol/index';
@@ -22,7 +22,7 @@ const NAMES = {
   truncated: 'truncatedKey',
   lost: 'lostKey',
 } as const;
-const TOPICS: Partial<Record<Mark, Topic>> = {
+const HIGHLIGHTS: Partial<Record<Mark, Highlight>> = {
   highWatermark: 'highWatermark',
   isrShrank: 'isr',
   isrGrew: 'isr',
@@ -39,9 +39,9 @@ export function isKey({ mark, importance }: Overview['marks'][number]): boolean 
 
 export function isIntroduced(
   { mark }: Overview['marks'][number],
-  withheld: readonly Topic[],
+  withheld: readonly Highlight[],
 ): boolean {
-  return !withheld.some((topic) => topic === TOPICS[mark]);
+  return !withheld.some((highlight) => highlight === HIGHLIGHTS[mark]);
 }
 
 /** Each mark has its name after it, or else before it, where no other mark and no fast-forward is in the way. From `until` on, a name could give an answer away. */

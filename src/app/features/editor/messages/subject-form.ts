@@ -5,7 +5,7 @@ export const subjectForm = messages('subject-form', {
   subjectLabel: 'Subject of the picture:',
   automatic: 'Automatic',
   subjectHint: 'The subject gets a halo and notes. Two or three highlights are enough.',
-  topicsLabel: 'What to highlight',
+  highlightsLabel: 'What to highlight',
   brokersLabel: 'Brokers',
   brokerName: (broker: Value) => `Broker ${broker}`,
   metricLabel: (place: Value, most: Value) => `Metric ${place} of ${most}`,

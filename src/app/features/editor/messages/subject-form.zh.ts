@@ -5,7 +5,7 @@ export const subjectForm: Translation<typeof english> = {
   subjectLabel: '画面重点：',
   automatic: '自动',
   subjectHint: '重点会带有光晕和说明。选两三项即可。',
-  topicsLabel: '要突出的内容',
+  highlightsLabel: '要突出的内容',
   brokersLabel: '涉及的 broker',
   brokerName: (broker) => `Broker ${broker}`,
   metricLabel: (place, most) => `指标 ${place}（最多 ${most} 个）`,

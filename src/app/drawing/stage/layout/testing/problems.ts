@@ -1,6 +1,6 @@
 /** What makes a picture hard to read. It looks only at the shapes, and knows nothing of how they were placed. */
 import { endsOf, isFetch, isResponse, type Flight } from '#core/flight';
-import { topicOfMessage } from '#core/subject';
+import { highlightOfMessage } from '#core/subject';
 import { defined } from '#core/testing/defined';
 import type { FrameData } from '#worker/protocol/index';
 import { boxAt, grow, square, type Box, type Point } from '../../../../ui/layout/geometry';
@@ -226,7 +226,7 @@ export function missingFrom(
   const drawn = [...picture.fetches.filter(isCounted), ...picture.requests];
   const errors = errorsIn(picture);
   const isSubject = ({ message }: Flight): boolean =>
-    subject.isNamed && topicOfMessage(message) === subject.topics[0];
+    subject.isNamed && highlightOfMessage(message) === subject.highlights[0];
   const needed = transition.flights.filter((flight) => {
     const { message, check, state } = flight;
     const { requester, receiver } = endsOf(message);

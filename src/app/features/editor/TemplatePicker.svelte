@@ -6,7 +6,7 @@
   import { common } from '../../ui/messages/common';
   import type { LessonEditor } from './editor.svelte';
   import { editor as t } from './messages/editor';
-  import { topicsOf } from './topics';
+  import { templatesOf } from './question-templates';
 
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */
   const {
@@ -16,17 +16,17 @@
   }: { editor: LessonEditor; commandNumber: number; onclose: () => void } = $props();
   const { session } = getRunContext();
   let awaited = $state.raw<AwaitedRecord | null>(null);
-  const topics = $derived(topicsOf(editor.lesson, awaited, session.run?.partitions));
-  let chosen = $state(untrack(() => topics[0]?.name));
+  const templates = $derived(templatesOf(editor.lesson, awaited, session.run?.partitions));
+  let chosen = $state(untrack(() => templates[0]?.name));
 
   onMount(() => {
     void editor.awaited(commandNumber).then((record) => (awaited = record));
   });
 
   async function add(): Promise<void> {
-    const topic = topics.find(({ name }) => name === chosen);
-    if (topic === undefined) return;
-    const { ask, about } = topic;
+    const template = templates.find(({ name }) => name === chosen);
+    if (template === undefined) return;
+    const { ask, about } = template;
     onclose();
     await editor.edit(async () => {
       const choices = (await editor.answers(commandNumber, about)).map((answer) => ({ answer }));
@@ -43,9 +43,9 @@
 
 <div class="inline">
   <label class="field">
-    {t().topicLabel}
+    {t().templateLabel}
     <select bind:value={chosen} {@attach focus}>
-      {#each topics as { name } (name)}<option value={name}>{name}</option>{/each}
+      {#each templates as { name } (name)}<option value={name}>{name}</option>{/each}
     </select>
   </label>
   <button type="button" onclick={add}>{t().add}</button>

@@ -17,47 +17,55 @@ import { editor as t } from './messages/editor';
 const VALUE_SHOWN = 40;
 
 /** Something that a prediction can ask about, with a question to start from. */
-export interface Topic {
+export interface QuestionTemplate {
   readonly name: string;
   readonly ask: string;
   readonly about: Probe;
 }
 
 /**
- * The topics for a step. The response to a write is among them only if the step has an `awaited` record. `partitions`
+ * The templates for a step. The response to a write is among them only if the step has an `awaited` record. `partitions`
  * has the names of a run's partitions if it has several.
  */
-export function topicsOf(
+export function templatesOf(
   { modelId, config }: Scenario,
   awaited: AwaitedRecord | null,
   partitions: readonly string[] = [],
-): readonly Topic[] {
+): readonly QuestionTemplate[] {
   if (partitions.length > 0) {
     return [
-      ...clusterTopics(config.brokers),
-      ...responseTopics(awaited),
-      ...partitions.flatMap(partitionTopics),
+      ...clusterTemplates(config.brokers),
+      ...responseTemplates(awaited),
+      ...partitions.flatMap(partitionTemplates),
     ];
   }
   const { controller, network } = modelOf(modelId).capabilities;
-  const elr: Topic = { name: t().elrTopic, ask: t().elrQuestion, about: { of: 'elr' } };
-  const outcome: Topic = {
-    name: t().outcomeTopic,
+  const elr: QuestionTemplate = {
+    name: t().elrTemplate,
+    ask: t().elrQuestion,
+    about: { of: 'elr' },
+  };
+  const outcome: QuestionTemplate = {
+    name: t().outcomeTemplate,
     ask: t().outcomeQuestion,
     about: { of: 'outcome' },
   };
   return [
-    { name: t().leaderTopic, ask: t().leaderQuestion, about: { of: 'leader' } },
-    { name: t().isrTopic, ask: t().isrQuestion, about: { of: 'isr' } },
-    { name: t().watermarkTopic, ask: t().watermarkQuestion, about: { of: 'highWatermark' } },
-    { name: t().epochTopic, ask: t().epochQuestion, about: { of: 'leaderEpoch' } },
-    ...(network ? responseTopics(awaited) : [outcome]),
-    { name: t().readTopic, ask: t().readQuestion, about: { of: 'readValues' } },
+    { name: t().leaderTemplate, ask: t().leaderQuestion, about: { of: 'leader' } },
+    { name: t().isrTemplate, ask: t().isrQuestion, about: { of: 'isr' } },
+    { name: t().watermarkTemplate, ask: t().watermarkQuestion, about: { of: 'highWatermark' } },
+    { name: t().epochTemplate, ask: t().epochQuestion, about: { of: 'leaderEpoch' } },
+    ...(network ? responseTemplates(awaited) : [outcome]),
+    { name: t().readTemplate, ask: t().readQuestion, about: { of: 'readValues' } },
     ...(controller ? [elr] : []),
-    ...config.brokers.flatMap((broker): Topic[] => [
-      { name: t().logTopic(broker), ask: t().logQuestion(broker), about: { of: 'values', broker } },
+    ...config.brokers.flatMap((broker): QuestionTemplate[] => [
       {
-        name: t().endOffsetTopic(broker),
+        name: t().logTemplate(broker),
+        ask: t().logQuestion(broker),
+        about: { of: 'values', broker },
+      },
+      {
+        name: t().endOffsetTemplate(broker),
         ask: t().endOffsetQuestion(broker),
         about: { of: 'logEndOffset', broker },
       },
@@ -65,42 +73,42 @@ export function topicsOf(
   ];
 }
 
-function clusterTopics(brokers: readonly BrokerId[]): readonly Topic[] {
+function clusterTemplates(brokers: readonly BrokerId[]): readonly QuestionTemplate[] {
   return [
     ...PARTITION_COUNTS.map((of) => ({
-      name: t()[`${of}Topic`],
+      name: t()[`${of}Template`],
       ask: t()[`${of}Question`],
       about: { of },
     })),
-    ...brokers.map((broker): Topic => ({
-      name: t().leaderCountTopic(broker),
+    ...brokers.map((broker): QuestionTemplate => ({
+      name: t().leaderCountTemplate(broker),
       ask: t().leaderCountQuestion(broker),
       about: { of: 'leaderCount', broker },
     })),
   ];
 }
 
-function partitionTopics(partition: string): readonly Topic[] {
-  const topics = [
-    ['leader', t().leaderTopic, t().leaderQuestion],
-    ['isr', t().isrTopic, t().isrQuestion],
-    ['highWatermark', t().watermarkTopic, t().watermarkQuestion],
-    ['leaderEpoch', t().epochTopic, t().epochQuestion],
+function partitionTemplates(partition: string): readonly QuestionTemplate[] {
+  const templates = [
+    ['leader', t().leaderTemplate, t().leaderQuestion],
+    ['isr', t().isrTemplate, t().isrQuestion],
+    ['highWatermark', t().watermarkTemplate, t().watermarkQuestion],
+    ['leaderEpoch', t().epochTemplate, t().epochQuestion],
   ] as const;
-  return topics.map(([of, name, ask]) => ({
+  return templates.map(([of, name, ask]) => ({
     name: targets().about(partition, name),
     ask: targets().about(partition, ask),
     about: { of, partition },
   }));
 }
 
-function responseTopics(awaited: AwaitedRecord | null): readonly Topic[] {
+function responseTemplates(awaited: AwaitedRecord | null): readonly QuestionTemplate[] {
   if (awaited === null) return [];
   const { values, about } = awaited;
   // A batch has one response, so its first record names it.
   const record = inQuotes(String(values[0]).slice(0, VALUE_SHOWN));
   const ask = about.of === 'callback' ? t().callbackQuestion(record) : t().responseQuestion(record);
-  return [{ name: t().responseTopic(record), ask, about }];
+  return [{ name: t().responseTemplate(record), ask, about }];
 }
 
 /** Adds the first of some answers that a question does not offer yet. In a full question it replaces the last choice. */
