@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
-import { LIBRARY } from '#content/library/order';
+import { SCENARIO_ORDER } from '#content/scenarios/order';
 import { buildStamp } from './vite/build-stamp.ts';
 import { documents } from './vite/documents.ts';
 import { lessons } from './vite/lessons.ts';
@@ -49,7 +49,7 @@ const scenariosByChapter = {
   name: (id: string) => {
     const [, folder, name = ''] = /content[\\/].*?(\w+)[\\/]([\w-]+)\.md$/.exec(id) ?? [];
     if (folder === 'course') return 'kafka-course-scenarios';
-    const prefix = LIBRARY.find(({ names }) => names.includes(name))?.prefix.toLowerCase();
+    const prefix = SCENARIO_ORDER.find(({ names }) => names.includes(name))?.prefix.toLowerCase();
     return prefix === undefined ? null : `${folder}-${prefix}-scenarios`;
   },
   debugName: 'scenarios',

@@ -97,7 +97,7 @@ test('a whole scenario can be learned with the keyboard alone @rest', async ({ s
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Learn', level: 1 })).toBeFocused();
   await expect(page.locator('a[data-scenario]').first()).toBeVisible();
-  // Through the library by Tab, with a visible ring on each stop.
+  // Through Learn by Tab, with a visible ring on each stop.
   for (let stop = 0; stop < 60; stop += 1) {
     await page.keyboard.press('Tab');
     const at = await page.evaluate(() => {
@@ -247,7 +247,7 @@ test('forced colours keep the page usable', async ({ simulator, page }) => {
       .evaluateAll((rects) => rects.map((rect) => getComputedStyle(rect).fill));
     expect(fills.length).toBeGreaterThan(0);
     expect(fills.filter((fill) => /rgba|\/ 0/.test(fill))).toEqual([]);
-    const half = (await simulator.library()).locator('[aria-current] svg.begun path');
+    const half = (await simulator.openLearn()).locator('[aria-current] svg.begun path');
     await expect(half).not.toHaveCSS('fill', 'none');
   });
 });

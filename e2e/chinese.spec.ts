@@ -84,7 +84,7 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     await expect(page.getByRole('dialog')).toBeHidden();
   });
 
-  await test.step('MiniKafka: the stage, the timeline, every tab, the space-time view, the menu and the library', async () => {
+  await test.step('MiniKafka: the stage, the timeline, every tab, the space-time view, the menu and Learn', async () => {
     await open(simulator, '#/minikafka/shrink-recover-fence/5');
     const words = (): Promise<readonly string[]> => untranslatedTexts(page);
     expect(await words(), 'first').toEqual([]);
@@ -98,8 +98,8 @@ test('no English is left in the main layout or its dialogs', async ({ simulator,
     expect(await words(), 'space-time').toEqual([]);
     await page.getByTestId('more').click();
     expect(await words(), 'menu').toEqual([]);
-    await simulator.library();
-    expect(await words(), 'library').toEqual([]);
+    await simulator.openLearn();
+    expect(await words(), 'Learn').toEqual([]);
   });
 });
 

@@ -52,7 +52,7 @@ test('Why shows no other answer while it waits for its code', async ({ page }) =
 
 for (const [chunk, url, key] of [
   ['ContentPage', '#/glossary'],
-  ['LibraryPage', '#/library'],
+  ['LearnPage', '#/library'],
   ['Presenter', `?presenter${LESSON}`],
   ['SpaceTimeView', `${LESSON}?view=space-time`],
   ['InspectorPanel', LESSON, 'w'],

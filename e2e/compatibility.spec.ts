@@ -76,7 +76,7 @@ test('the runs, progress and playlist that 6bab38c stored open', async ({ simula
   await simulator.resume();
   await expect(simulator.title).toContainText('Branch 1 of Shrink, recover, fence');
   // This visit has not opened the scenario, so its progress mark comes from localStorage.
-  const visited = await simulator.libraryRow('slow-follower');
+  const visited = await simulator.learnRow('slow-follower');
   await expect(visited.locator('.begun')).toHaveCount(1);
 
   await expectRunsAndPlaylist(simulator, RELEASE_0_1);

@@ -47,7 +47,7 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   await paste(page, 'body', TYPED_RUN);
   await expect(simulator.title).toContainText('Untitled run');
 
-  await simulator.library();
+  await simulator.openLearn();
   await paste(
     page,
     'input[type="search"]',
@@ -61,6 +61,6 @@ test('any kind of file opens by drop, paste and either picker @rest', async ({ s
   await expect(simulator.title).toContainText('picked');
 
   // The text that was pasted into the search field opened nothing.
-  await simulator.library();
+  await simulator.openLearn();
   await expect(page.getByRole('button', { name: /^Save .* as a file/ })).toHaveCount(3);
 });

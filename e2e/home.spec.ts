@@ -22,12 +22,12 @@ test('a newcomer starts the course, and is offered the same step on the next vis
 
   await page.getByRole('button', { name: 'Crash the leader' }).click();
 
-  // Neither the run on the home page nor a look at the library counts as a visit.
-  await simulator.library();
+  // Neither the run on the home page nor a look at Learn counts as a visit.
+  await simulator.openLearn();
   await expect(page.getByTestId('course').getByRole('link', { name: /^\d+ \w/ })).toHaveCount(
     COURSE.length,
   );
-  expect(await violationsInBothThemes(page), 'library').toEqual([]);
+  expect(await violationsInBothThemes(page), 'Learn').toEqual([]);
   await goBack(page);
   await page.reload();
   await simulator.idle();
@@ -49,7 +49,7 @@ test('a newcomer starts the course, and is offered the same step on the next vis
   await expect(page.getByTestId('resume')).toContainText('Step 2 of');
   await simulator.resume();
   expect(await simulator.frame()).toBe(frame);
-  await simulator.library();
+  await simulator.openLearn();
   await expect(page.getByTestId('course').getByRole('img', { name: 'Started' })).toHaveCount(1);
 });
 

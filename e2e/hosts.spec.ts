@@ -155,7 +155,7 @@ test('another application on the same port opens, and stored runs survive it', a
   expect(await page.evaluate(() => caches.keys())).toEqual([]);
   host.release('release-two');
   await page.reload();
-  await expect(await simulator.library()).toContainText(/Branch 1 of/);
+  await expect(await simulator.openLearn()).toContainText(/Branch 1 of/);
 });
 
 test.describe('on plain HTTP', () => {

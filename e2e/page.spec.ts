@@ -69,14 +69,14 @@ test('a lesson is calm and readable', async ({ simulator, page }) => {
     }
   });
 
-  await test.step('Back returns from the library to the same frame, also after another scenario', async () => {
+  await test.step('Back returns from Learn to the same frame, also after another scenario', async () => {
     await simulator.open(`${LESSON}/38`);
     await simulator.press('ArrowRight');
-    const library = await simulator.library();
-    await (await simulator.libraryRow('dead-follower')).click();
+    const learn = await simulator.openLearn();
+    await (await simulator.learnRow('dead-follower')).click();
     await expect(simulator.title).toContainText('removes a crashed follower');
     await goBack(page);
-    await expect(library).toBeVisible();
+    await expect(learn).toBeVisible();
     await goBack(page);
     await expect(simulator.title).toContainText('A lagging follower is removed');
     await expect.poll(() => simulator.frame()).toBe(39);

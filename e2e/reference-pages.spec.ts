@@ -38,7 +38,7 @@ test('each reference page opens by URL and by link, is accessible, and Back retu
   await simulator.open('#/kafka/slow-follower/proposed');
   const frame = await simulator.frame();
   for (const [hash, title] of PAGES) {
-    await (await simulator.library()).getByTestId('reference').getByText(title).click();
+    await (await simulator.openLearn()).getByTestId('reference').getByText(title).click();
     await expect(heading).toHaveText(title);
     await expect(heading).toBeFocused();
     expect(new URL(page.url()).hash).toBe(hash);
@@ -134,7 +134,11 @@ test('reference pages lead to runs and back', async ({ simulator, page, browserN
     }
     await expect(page.getByTestId('compared')).toHaveCount(2);
     await simulator.open('#/kafka/slow-follower/proposed');
-    await (await simulator.library()).getByRole('link', { name: 'Questions', exact: true }).click();
+    await (
+      await simulator.openLearn()
+    )
+      .getByRole('link', { name: 'Questions', exact: true })
+      .click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Questions');
   });
 });

@@ -61,7 +61,7 @@ test('on a phone the stage, the menu and the branches fit @rest', async ({ simul
       await expect(item).toBeInViewport({ ratio: 1 });
       expect((await boxOf(item)).height).toBeGreaterThanOrEqual(44);
     }
-    const row = await simulator.libraryRow('dead-follower');
+    const row = await simulator.learnRow('dead-follower');
     expect((await boxOf(row)).height).toBeGreaterThanOrEqual(44);
     await row.click();
     await expect(simulator.title).toContainText('removes a crashed follower');

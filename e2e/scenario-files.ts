@@ -9,7 +9,7 @@ const CONTENT = fileURLToPath(new URL('../src/content/', import.meta.url));
 /** Every scenario as it is in its document; the page has them from its worker. */
 function allScenarios(): readonly Scenario[] {
   return readdirSync(CONTENT, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /^(course|library[\\/]\w+)[\\/][\w-]+\.md$/.test(file))
+    .filter((file) => /^(course|scenarios[\\/]\w+)[\\/][\w-]+\.md$/.test(file))
     .sort()
     .map(
       (file) =>

@@ -128,31 +128,31 @@ export class SimulatorPage {
     await this.idle();
   }
 
-  /** Goes to the library of scenarios and own runs, and returns it. */
-  async library(): Promise<Locator> {
-    const library = this.page.getByTestId('library');
-    if (!(await library.isVisible())) {
+  /** Goes to Learn, and returns it. */
+  async openLearn(): Promise<Locator> {
+    const learn = this.page.getByTestId('library');
+    if (!(await learn.isVisible())) {
       const unfold = this.page.locator('header > button[aria-expanded="false"]');
       if (await unfold.isVisible()) await unfold.click();
       await this.page.locator('header nav a[href="#/library"]').click();
     }
-    await expect(library).toBeVisible();
+    await expect(learn).toBeVisible();
     await this.idle();
-    return library;
+    return learn;
   }
 
-  /** Goes to the library, expands the chapter of a scenario and returns the scenario's link. */
-  async libraryRow(scenarioId: string): Promise<Locator> {
+  /** Goes to Learn, expands the chapter of a scenario and returns the scenario's link. */
+  async learnRow(scenarioId: string): Promise<Locator> {
     const selector = `a[data-scenario="${scenarioId}"]`;
-    const library = await this.library();
-    await library.locator(selector).waitFor({ state: 'attached' });
-    const collapsed = library.locator(`details:not([open]):has(${selector}) summary`);
+    const learn = await this.openLearn();
+    await learn.locator(selector).waitFor({ state: 'attached' });
+    const collapsed = learn.locator(`details:not([open]):has(${selector}) summary`);
     if ((await collapsed.count()) > 0) await collapsed.click();
-    return library.locator(selector);
+    return learn.locator(selector);
   }
 
-  /** Goes from the library back to the open run. */
-  async leaveLibrary(): Promise<void> {
+  /** Goes from Learn back to the open run. */
+  async leaveLearn(): Promise<void> {
     await this.page.locator('header a.title').click();
     await expect(this.stage).toBeVisible();
     await this.idle();

@@ -93,7 +93,7 @@ export function installTools() {
     lastFrame: () => Number(slider().ariaValueMax),
 
     /** Shows the list of scenarios and runs. */
-    async showLibrary() {
+    async showLearn() {
       location.hash = '#/library';
       await until(() => document.querySelector('a[data-scenario]') !== null);
       await settle();
@@ -215,7 +215,7 @@ export function installTools() {
       const title = () => document.querySelector('[data-testid="title"]')?.textContent;
       const before = title();
       const open = `/${location.hash.split('/')[2]}/`;
-      await window.bench.showLibrary();
+      await window.bench.showLearn();
       const rows = [...document.querySelectorAll('a[data-scenario][href^="#/kafka/"]')].filter(
         (row) => !row.hash.includes(open),
       );

@@ -9,7 +9,7 @@ function problemsOf(from: string, to: string, keyword = 'import type'): string {
 }
 
 test.each([
-  ['app/features/tour/A.svelte', 'app/features/library/progress.svelte.ts', 'along an arrow'],
+  ['app/features/tour/A.svelte', 'app/features/learn/progress.svelte.ts', 'along an arrow'],
   ['app/features/why/A.svelte', 'app/features/tour/tour-steps.ts', 'along an arrow'],
   ['app/features/why/A.svelte', 'app/drawing/stage/layout/layout.ts', 'have one interface'],
   ['app/drawing/stage/A.svelte', 'app/features/tour/tour-steps.ts', 'knows no feature'],
@@ -37,7 +37,7 @@ test.each([
 
 test.each([
   ['app/features/tour/A.svelte', 'app/features/tour/tour-steps.ts'],
-  ['app/features/home/A.svelte', 'app/features/library/progress.svelte.ts'],
+  ['app/features/home/A.svelte', 'app/features/learn/progress.svelte.ts'],
   ['tools/logs/page/A.svelte', 'tools/logs/evidence.ts'],
   ['worker/runs/a.ts', 'worker/storage/a.ts'],
   ['core/a.test.ts', 'models/kafka/model.ts'],

@@ -8,7 +8,7 @@ import { EXPORTED_RUN, PLAYLIST, TYPED_RUN } from '#files/testing/samples';
 import { writeLesson } from '#files/lesson-format';
 import { identify, readAs } from '#files/read-file';
 import { scenarios } from '#content/catalogue';
-import scenario from '#content/library/minikafka/shrink-recover-fence.md';
+import scenario from '#content/scenarios/minikafka/shrink-recover-fence.md';
 import { sampled } from '#testing/sweep';
 import { openTab } from '#worker/testing/worlds';
 import { printRun } from './run';

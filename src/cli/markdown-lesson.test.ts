@@ -89,8 +89,8 @@ test('JSON may still have a wait that gives up', async () => {
 
 test.each([
   'course/moving-a-replica',
-  'library/kafka/isolated-leader',
-  'library/minikafka/min-insync',
+  'scenarios/kafka/isolated-leader',
+  'scenarios/minikafka/min-insync',
 ])('the built-in document %s is a lesson file like any other', async (name) => {
   expect(await cli(['run', `src/content/${name}.md`])).toMatchObject({ code: 0, stderr: '' });
 });

@@ -7,7 +7,7 @@ import { commandNumberOfLabel } from '#lessons/check';
 import { probeCommand, sameValue, valuesOf } from '#lessons/probe';
 import type { Probe } from '#lessons/scenario';
 
-/** The library's questions whose answer is the value on the stage, because the point is that it does not change. By reason. */
+/** The scenarios' questions whose answer is the value on the stage, because the point is that it does not change. By reason. */
 const UNCHANGED_ON_PURPOSE: Record<string, readonly string[]> = {
   'A follower’s fetch alone, or its having the record, does not move a high watermark': [
     'second-fetch/stored',

@@ -2,17 +2,17 @@ import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
 import { COURSE } from './course/order';
 import { byScenario } from './document-name';
-import { LIBRARY } from './library/order';
+import { SCENARIO_ORDER } from './scenarios/order';
 
 const documents = byScenario(
-  import.meta.glob<Scenario>(['./course/*.md', './library/*/*.md', '!**/*.*.md'], {
+  import.meta.glob<Scenario>(['./course/*.md', './scenarios/*/*.md', '!**/*.*.md'], {
     import: 'default',
   }),
 );
 
 const places = [
   ...COURSE.map((id, at) => ({ id, number: `${at + 1}`, chapter: 'The course' as const })),
-  ...LIBRARY.flatMap(({ chapter, prefix, names }) =>
+  ...SCENARIO_ORDER.flatMap(({ chapter, prefix, names }) =>
     names.map((name, at) => ({ id: scenarioIdOf(name), number: `${prefix}.${at + 1}`, chapter })),
   ),
 ];

@@ -18,7 +18,7 @@ import { testDataOf } from './course/testing/lesson-data';
 import { linkNameOf } from '#input/scenario-aliases';
 import { SITUATIONS } from '#lessons/situations';
 import { probeCommand, sameValue } from '#lessons/probe';
-import experiment from './library/minikafka/shrink-recover-fence.md';
+import experiment from './scenarios/minikafka/shrink-recover-fence.md';
 import { CHAPTERS, type Scenario } from '#lessons/scenario';
 import type { TimelineModel } from '#engine/timeline-model';
 
@@ -208,7 +208,7 @@ describe('the chapters', () => {
 function goldenOf({ id, modelId, chapter }: Scenario, text: string): string | undefined {
   const mayWrite = process.env.CI === undefined;
   if (chapter !== 'The course') {
-    const file = new URL(`library/${modelId}/golden/${linkNameOf(id)}.txt`, import.meta.url);
+    const file = new URL(`scenarios/${modelId}/golden/${linkNameOf(id)}.txt`, import.meta.url);
     if (mayWrite && !existsSync(file)) writeFileSync(file, text);
     return readFileSync(file, 'utf8');
   }

@@ -17,7 +17,7 @@ describe.each(
 )('the wording of %s', (_name, scenario) => {
   const steps = lessonStepsOf(scenario).map(({ step }) => step);
 
-  it('fits the library and the list of steps', () => {
+  it('fits Learn and the list of steps', () => {
     expect(scenario.title.length, scenario.title).toBeLessThanOrEqual(TITLE_CHARACTERS);
     expect(scenario.summary.length, scenario.summary).toBeLessThanOrEqual(SUMMARY_CHARACTERS);
     const names = steps.map(({ name }) => name ?? '');

@@ -3,10 +3,13 @@ import type { LessonTexts, ScenarioTexts } from '#i18n/lesson-texts';
 import { byScenario } from './document-name';
 import { exercises } from './exercises.zh';
 
-const translations = import.meta.glob<ScenarioTexts>(['./course/*.zh.md', './library/*/*.zh.md'], {
-  eager: true,
-  import: 'default',
-});
+const translations = import.meta.glob<ScenarioTexts>(
+  ['./course/*.zh.md', './scenarios/*/*.zh.md'],
+  {
+    eager: true,
+    import: 'default',
+  },
+);
 
 const chapters: Readonly<Record<Chapter, string>> = {
   Templates: '模板',
@@ -25,7 +28,7 @@ const chapters: Readonly<Record<Chapter, string>> = {
   'Counterexamples found by random testing': '随机测试发现的反例',
 };
 
-/** The Chinese lesson texts: chapter titles, exercises, the course and some of the library’s scenarios. */
+/** The Chinese lesson texts: chapter titles, exercises, the course and some of the other scenarios. */
 export const lessons: LessonTexts = {
   chapters,
   exercises,

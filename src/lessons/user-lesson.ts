@@ -1,6 +1,6 @@
 import type { Scenario } from './scenario';
 
-/** The id of a lesson in the user's library starts with this. */
+/** The id of a lesson in My lessons starts with this. */
 export const OWN_PREFIX = 'my-';
 /** The id of a lesson that came with a link is this, followed by a hash of its content. */
 export const GUEST_PREFIX = 'guest-';

@@ -248,11 +248,11 @@ function articleAt(url: string): Article | null {
   const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
   const position = hash === '#section-try' ? 'try' : (frame ?? label);
   const isScenario = name !== undefined && name !== 'glossary' && name !== 'questions';
-  // The library's search gives a known message's answer too.
-  const library = message === undefined ? 'library' : `library?q=${message}`;
+  // Learn's search gives a known message's answer too.
+  const learn = message === undefined ? 'library' : `library?q=${message}`;
   const route = isScenario
     ? [model, name, position]
-    : [name ?? library, name && /^#(\w.*)/.exec(hash)?.[1]];
+    : [name ?? learn, name && /^#(\w.*)/.exec(hash)?.[1]];
   return {
     url: urlOf(`${folder}/`),
     lacksSlash: end === undefined,

@@ -12,7 +12,7 @@ import { questionGroups } from '#content/questions/index';
 import { chosen, type Language } from '#i18n/messages';
 import { questionPath } from '#input/article-path';
 import { registerTools } from '#input/tool';
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import { essayPage } from './essay/essay-page';
 import type { Excerpt } from './excerpt';
 import { articleOfEntry, contents, playerAt } from './links';
@@ -35,7 +35,7 @@ const SHARED_PREVIEW_LESSON = 'follower-leaves-the-isr';
 /** What many pages of one language need. */
 interface Edition {
   readonly language: Language;
-  readonly entries: readonly LibraryEntry[];
+  readonly entries: readonly LearnEntry[];
   readonly glossary: readonly TermPart[];
   readonly findTerms: ReturnType<typeof termFinder>;
   readonly tools: readonly SiteTool[];
@@ -72,7 +72,7 @@ async function editionIn(
   tools: readonly SiteTool[],
 ): Promise<Edition> {
   await reader.choose(language);
-  const { entries } = await reader.ask({ type: 'library', ids: null });
+  const { entries } = await reader.ask({ type: 'learnEntries', ids: null });
   const glossary = glossaryParts(await glossaryText(language));
   return { language, entries, glossary, findTerms: termFinder(glossary), tools };
 }
@@ -89,7 +89,7 @@ async function scenarioPages(
   for (const edition of editions) {
     await reader.choose(edition.language);
     const entry = edition.entries.find((each) => each.id === id);
-    if (entry === undefined) throw new Error(`The library lacks ${id}.`);
+    if (entry === undefined) throw new Error(`Learn lacks ${id}.`);
     const isLesson = entry.group === 'course';
     if (latest === undefined || isArticleTranslated(id)) {
       const content = await reader.article(id);
@@ -112,7 +112,7 @@ async function scenarioPages(
 }
 
 function articlePage(
-  entry: LibraryEntry,
+  entry: LearnEntry,
   content: ArticleContent,
   { entries, findTerms, tools }: Edition,
 ): Page {
@@ -157,7 +157,7 @@ async function questionPages(
 }
 
 /** A lesson's preview is its first figure, which shows its problem. */
-function previewsOf({ id, number, title }: LibraryEntry, { run, steps }: ArticleContent) {
+function previewsOf({ id, number, title }: LearnEntry, { run, steps }: ArticleContent) {
   const moment = steps[0]?.moment ?? null;
   if (moment === null) throw new Error(`${id} has no first figure.`);
   const draw = (label: string, heading: string): string =>

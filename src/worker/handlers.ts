@@ -24,7 +24,7 @@ import {
   type WorkerContext,
 } from './handler';
 import type * as Investigate from './investigate';
-import { lastVisit } from './library/last-visit';
+import { lastVisit } from './learn/last-visit';
 import type { OfPartition, SimulatorRequests } from './protocol';
 import { advanceLive, skipAheadResponse, trimLive, trimUnstored } from './runs/live-play';
 import { scriptOf, type Script } from './frames/subject/script';
@@ -53,7 +53,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     // Outside the queue, so that frames do not wait for the network.
     const [found, { catalogueOf }] = await Promise.all([
       scenarios.loadAll(),
-      loaded(import('./library/catalogue')),
+      loaded(import('./learn/catalogue')),
     ]);
     return await queue.run(async () => {
       await repository.refresh();
@@ -61,13 +61,13 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
       return { type: 'catalogue', catalogue: catalogueOf(all, exercises, repository) } as const;
     });
   },
-  library: async ({ queue, scenarios }, { ids }) => {
-    const [found, { libraryEntryOf }] = await Promise.all([
+  learnEntries: async ({ queue, scenarios }, { ids }) => {
+    const [found, { learnEntryOf }] = await Promise.all([
       scenarios.loadAll(ids ?? undefined),
-      loaded(import('./library/library')),
+      loaded(import('./learn/entries')),
     ]);
     return await queue.run(
-      () => ({ type: 'library', entries: found.map(libraryEntryOf) }) as const,
+      () => ({ type: 'learnEntries', entries: found.map(learnEntryOf) }) as const,
     );
   },
   prefetch: investigating(() => () => Promise.resolve(DONE)),

@@ -9,7 +9,7 @@ import {
   expectText,
   field,
   fill,
-  library,
+  openLearn,
   link,
   open,
   savedFile,
@@ -22,7 +22,7 @@ async function fileWithWork(): Promise<string> {
   await open('#/playlists');
   await click(button('New talk'));
   await fill(field('Title'), 'Monday');
-  const text = await savedFile(button('Save all my work', library()));
+  const text = await savedFile(button('Save all my work', openLearn()));
   await expectText('message', /saved as isrscope-work-[\d-]+\.json/);
   await emptyProfile();
   await open('#/library');

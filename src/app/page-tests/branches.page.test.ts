@@ -16,8 +16,8 @@ import {
   find,
   frame,
   idle,
-  leaveLibrary,
-  library,
+  leaveLearn,
+  openLearn,
   link,
   load,
   open,
@@ -42,7 +42,7 @@ test('a command in the middle starts a branch and keeps both futures', async () 
   await expectText('title', /^MiniKafka 6\.1/);
   await press('End');
   expect(frame()).toBe(10);
-  await click(button(/^Branch 1/, library()));
+  await click(button(/^Branch 1/, openLearn()));
   await expectText('title', 'Branch 1');
 });
 
@@ -52,12 +52,12 @@ test('a command at the end of a branch continues it, and the open run can be del
   await command('produce', { Records: 'b', acks: '1' });
   await expectText('title', 'Branch 1');
   await expectSentence('“b”');
-  const remove = await button(/^Delete Branch 1/, library());
+  const remove = await button(/^Delete Branch 1/, openLearn());
   await click(remove);
   await expectText(dialog(), 'It is open');
   await click(button('Delete', dialog()));
   await expect.poll(() => remove).not.toBeInTheDocument();
-  await leaveLibrary();
+  await leaveLearn();
   await expectText('title', /^MiniKafka 6\.1 · ISR shrink, recovery and fencing in MiniKafka$/);
 });
 
@@ -128,7 +128,7 @@ test('exercise 1: near and timely is not enough', async () => {
   await command('produce', { Records: 'a', acks: '1' });
   await command('remove from ISR', { Broker: '2' });
   await command('refresh ISR');
-  await expectText(library(), '1 of 3 solved');
+  await expectText(openLearn(), '1 of 3 solved');
 });
 
 test('exercise 2: with min.insync.replicas 1 the second append gets an offset', async () => {
@@ -141,11 +141,11 @@ test('exercise 2: with min.insync.replicas 1 the second append gets an offset', 
   await expectSentence('“two” at offset 1');
   await tab('Events');
   await expectText('events', 'acknowledges “two” at offset 1');
-  await expectText(library(), '1 of 3 solved');
+  await expectText(openLearn(), '1 of 3 solved');
 });
 
 async function startExercise(number: number): Promise<void> {
-  await click(link(/\(0 of 3 solved\)/, library()));
+  await click(link(/\(0 of 3 solved\)/, openLearn()));
   await button(/not solved yet/, 'exercises');
   await click(screen.getAllByRole('button', { name: /not solved yet/ })[number - 1] ?? '');
   await click(button('Open the scenario'));
@@ -172,7 +172,7 @@ test('exercise 3 opens its scenario from any run, and says when it is solved @fu
   await open(`${EXPERIMENT}/10`);
   await click(button('Done', 'task'));
   await expectAbsent('task');
-  await expectText(library(), '1 of 3 solved');
+  await expectText(openLearn(), '1 of 3 solved');
 });
 
 test('an exercise’s task takes the caption’s place until it is left', async () => {
@@ -201,13 +201,13 @@ test('a run is saved as a file and opened again; a damaged file names the field'
   const save = /^Save .* as a file/;
   await open(`${EXPERIMENT}/refuse`);
   await command('produce', { Records: 'kept', acks: '1' });
-  const text = await savedFile(button(save, library()));
+  const text = await savedFile(button(save, openLearn()));
   await upload(field('Open a file'), 'run.json', text);
   await find('stage');
   await idle();
   await press('End');
   await expectSentence('“kept”');
-  await button(save, library());
+  await button(save, openLearn());
   expect(screen.getAllByRole('button', { name: save })).toHaveLength(2);
   const damaged = '{"format":"isrscope-run/1","title":"x","modelId":"minikafka","scenarioId":null}';
   await upload(field('Open a file'), 'bad.json', damaged);

@@ -11,7 +11,7 @@ import {
   find,
   frame,
   lastFrame,
-  library,
+  openLearn,
   link,
   load,
   open,
@@ -238,9 +238,9 @@ test('Why gives the reason behind a step, and is not offered where it has none',
   await button('Events', 'caption');
 });
 
-test('the library names the model of each scenario, and the position in the open one', async () => {
+test('Learn names the model of each scenario, and the position in the open one', async () => {
   await open('#/kafka/leader-crash/elected');
-  const list = await library();
+  const list = await openLearn();
   await expectText('current-step', /^Open at step 9 of 19$/);
   const labels = all('model', list).map(textOf);
   expect(labels.length).toBeGreaterThan(100);

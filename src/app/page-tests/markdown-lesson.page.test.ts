@@ -33,7 +33,7 @@ test('a document opens, a step without text gets a caption, and the editor saves
     '## A new leader {#elected}\n\n```run\ncrash 1\nwait until leaderChange\n',
   );
   await openFile(saved);
-  // The library has that very lesson already.
+  // Learn has that very lesson already.
   await expect.poll(() => location.hash).toContain(address);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import scenario from '#content/library/kafka/dead-follower.md';
+import scenario from '#content/scenarios/kafka/dead-follower.md';
 import { Moments } from './moments';
 import { Session } from './session.svelte';
 import { realSimulator } from './testing/real-simulator';

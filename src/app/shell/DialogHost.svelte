@@ -6,8 +6,8 @@
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
-  import { library } from '../features/library/messages/library';
-  import RunList from '../features/library/RunList.svelte';
+  import { learn } from '../features/learn/messages/learn';
+  import RunList from '../features/learn/RunList.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import LegendDialog from './LegendDialog.svelte';
   import EmbedDialog from '../features/embed/EmbedDialog.svelte';
@@ -81,7 +81,7 @@
     {/each}
   </Dialog>
 {:else if dialog?.kind === 'runs'}
-  <Dialog title={library().myRuns} onclose={dialogs.close}><RunList isAlone /></Dialog>
+  <Dialog title={learn().myRuns} onclose={dialogs.close}><RunList isAlone /></Dialog>
 {:else if dialog?.kind === 'compare' && session.run !== null}
   <CompareDialog run={session.run} onclose={dialogs.close} />
 {:else if dialog?.kind === 'embed' && session.run !== null}

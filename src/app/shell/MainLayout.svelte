@@ -10,7 +10,7 @@
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
-  import type { LessonProgress } from '../features/library/progress.svelte';
+  import type { LessonProgress } from '../features/learn/progress.svelte';
   import LessonConclusion from '../features/lesson/LessonConclusion.svelte';
   import Prediction from '../features/lesson/Prediction.svelte';
   import { isLiveSandbox } from '../features/sandbox/new-sandbox';

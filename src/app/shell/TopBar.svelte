@@ -3,7 +3,7 @@
   import { innerWidth } from 'svelte/reactivity/window';
   import { COURSE } from '#content/course/order';
   import { basicsOf } from '#models/basics';
-  import type { LessonProgress } from '../features/library/progress.svelte';
+  import type { LessonProgress } from '../features/learn/progress.svelte';
   import { shareRun } from '../features/share/share';
   import { getRunContext } from '../run/context';
   import { pageTools } from '../run/page-tool';

@@ -1,6 +1,6 @@
 import { editing } from '../features/editor/editing.svelte';
 import { ActiveExercise } from '../run/active-exercise.svelte';
-import { LessonProgress } from '../features/library/progress.svelte';
+import { LessonProgress } from '../features/learn/progress.svelte';
 import { PresentationMode } from '#present/mode.svelte.ts';
 import { TourState } from '../features/tour/tour-state.svelte';
 import { createRunContext, type RunContext } from '../run/context';

@@ -22,7 +22,7 @@ const contentPage: PageChunk = new Chunk(() => withTalkEndings(import('./Content
 
 const sitePages: Partial<Record<ContentRoute['page'], PageChunk>> = {
   home: new Chunk(() => import('./HomePage.svelte')),
-  library: new Chunk(() => import('./LibraryPage.svelte')),
+  library: new Chunk(() => import('./LearnPage.svelte')),
   teach: new Chunk(() => import('./TeachPage.svelte')),
   'your-cluster': new Chunk(() => import('./YourClusterPage.svelte')),
   recap: new Chunk(() => import('./RecapPage.svelte')),

@@ -1,5 +1,5 @@
 import type { ActiveExercise } from '../run/active-exercise.svelte';
-import type { LessonProgress } from '../features/library/progress.svelte';
+import type { LessonProgress } from '../features/learn/progress.svelte';
 import type { PlaylistPosition } from '#lessons/playlist';
 import type { ContentRoute } from '../ui/routes/content-route';
 import type { Router } from './router.svelte';

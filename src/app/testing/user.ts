@@ -159,7 +159,7 @@ export async function more(name: string): Promise<void> {
   await click(within(await find('more-menu')).findByText(name));
 }
 
-export async function library(): Promise<HTMLElement> {
+export async function openLearn(): Promise<HTMLElement> {
   if (all('library').length === 0) await click(link('Learn', byRole('navigation', 'Main')));
   return await find('library');
 }
@@ -197,8 +197,8 @@ export async function valueOf(part: Part): Promise<string> {
   return ((await find(part)) as HTMLInputElement).value;
 }
 
-/** Goes from the library back to the open run. */
-export async function leaveLibrary(): Promise<void> {
+/** Goes from Learn back to the open run. */
+export async function leaveLearn(): Promise<void> {
   await click(document.querySelector('header a.title') ?? 'a link to the open run');
   await find('stage');
 }

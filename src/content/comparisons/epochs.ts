@@ -1,11 +1,11 @@
 import { type Comparison, timed } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import deadFollower from '../library/kafka/dead-follower.md';
-import cutToHighWatermark from '../library/kafka/truncation-to-high-watermark.md';
-import answerWithoutEpoch from '../library/kafka/response-without-leader-epoch.md';
-import behindTheEpochStart from '../library/kafka/rejoin-before-leader-epoch-start.md';
-import fetchWithoutEpoch from '../library/kafka/fetch-without-epoch.md';
-import lateAnswer from '../library/kafka/stale-fetch-response.md';
+import deadFollower from '../scenarios/kafka/dead-follower.md';
+import cutToHighWatermark from '../scenarios/kafka/truncation-to-high-watermark.md';
+import answerWithoutEpoch from '../scenarios/kafka/response-without-leader-epoch.md';
+import behindTheEpochStart from '../scenarios/kafka/rejoin-before-leader-epoch-start.md';
+import fetchWithoutEpoch from '../scenarios/kafka/fetch-without-epoch.md';
+import lateAnswer from '../scenarios/kafka/stale-fetch-response.md';
 import { ruleOf } from './rules';
 
 /** Changes to how followers truncate their logs and how leader epochs are checked. */

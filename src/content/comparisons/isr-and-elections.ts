@@ -1,12 +1,12 @@
 import { GENERATIONS } from '#models/kafka/versions';
 import { type Comparison, timed } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import unconfirmedShrink from '../library/kafka/unconfirmed-shrink.md';
-import fencedInTheIsr from '../library/kafka/fenced-in-the-isr.md';
-import earlierStart from '../library/kafka/fetch-with-stale-broker-epoch.md';
-import committedByOne from '../library/kafka/commit-below-min-isr.md';
-import lastReplica from '../library/kafka/last-replica-standing.md';
-import fencedLeader from '../library/kafka/fenced-last-known-leader.md';
+import unconfirmedShrink from '../scenarios/kafka/unconfirmed-shrink.md';
+import fencedInTheIsr from '../scenarios/kafka/fenced-in-the-isr.md';
+import earlierStart from '../scenarios/kafka/fetch-with-stale-broker-epoch.md';
+import committedByOne from '../scenarios/kafka/commit-below-min-isr.md';
+import lastReplica from '../scenarios/kafka/last-replica-standing.md';
+import fencedLeader from '../scenarios/kafka/fenced-last-known-leader.md';
 import { ruleOf } from './rules';
 
 const KAFKA_4_0 = GENERATIONS['4.0'];

@@ -3,7 +3,7 @@ import type { BrokerId, Ms } from '#core/ids';
 import { GENERATIONS } from '#models/kafka/versions';
 import { timed, type Comparison } from '#lessons/comparison';
 import { kafkaCluster } from '#models/kafka/scenario-config';
-import lostRecord from '../library/kafka/truncation-to-high-watermark.md';
+import lostRecord from '../scenarios/kafka/truncation-to-high-watermark.md';
 
 /** The timeouts of most recorded runs: a dead broker is detected after 3 s. */
 const FAST = { brokerSessionTimeoutMs: 3_000, brokerHeartbeatIntervalMs: 500 };

@@ -1,4 +1,4 @@
-/** Library scenarios that give the same commands to two configurations, and are meant to be seen side by side. */
+/** Scenarios that give the same commands to two configurations, and are meant to be seen side by side. */
 export const SCENARIO_PAIRS: readonly (readonly [string, string])[] = [
   ['rack-aware-placement', 'placement-without-racks'],
 ];

@@ -47,7 +47,7 @@ describe.each(COURSE)('the lesson %s', (id) => {
     const deeper = scenarios.slice(COURSE.length).map((scenario) => scenario.id);
     expect(
       related.filter((each) => !deeper.includes(each)),
-      'not in the library',
+      'not on Learn',
     ).toEqual([]);
   });
 

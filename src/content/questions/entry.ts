@@ -18,7 +18,7 @@ export interface AskedQuestion {
   readonly belief: string;
   readonly verdict: Verdict;
   readonly exact: string;
-  /** Symptoms and other words for its subject, for the library’s search. */
+  /** Symptoms and other words for its subject, for Learn’s search. */
   readonly keywords?: readonly string[];
   readonly covers: readonly string[];
   readonly shown: readonly Shown[];

@@ -44,7 +44,7 @@ export async function portablePlaylist(
 
 /**
  * Gives the worker the lessons that a playlist carries, and returns the playlist with the ids that they have here. With
- * `keep` they enter the library. Rejects with RejectedRequest.
+ * `keep` they are added to Learn. Rejects with RejectedRequest.
  */
 export async function adoptPlaylist(
   session: Session,
@@ -60,7 +60,7 @@ export async function adoptPlaylist(
 }
 
 /**
- * Items for a stored playlist. A lesson that came with a link is deleted after a while, so it enters the library first.
+ * Items for a stored playlist. A lesson that came with a link is deleted after a while, so it is added to Learn first.
  * Rejects with RejectedRequest.
  */
 export async function lastingItems(

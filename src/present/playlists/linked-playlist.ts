@@ -9,7 +9,7 @@ import { adoptPlaylist } from './carried-lessons';
 import { readPlaylist } from './playlist-file';
 import type { SavedPlaylist } from './store.svelte';
 
-/** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries enter the library. */
+/** The playlist of a link, or why it cannot be read. With `keep`, the lessons that it carries are added to Learn. */
 export async function linkedPlaylist(
   session: Session,
   code: string,

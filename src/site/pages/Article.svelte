@@ -1,6 +1,6 @@
 <script lang="ts">
   import { withUnitsJoined } from '#app/drawing/layout';
-  import { library } from '#app/features/library/messages/library';
+  import { learn } from '#app/features/learn/messages/learn';
   import type { Marked } from '#app/ui/glossary/glossary';
   import { lessonEnding } from '#app/ui/messages/lesson-ending';
   import { commentaryOf } from '#content/commentary';
@@ -9,7 +9,7 @@
   import { firstSentence } from '#i18n/words';
   import { stepSection, TRY_SECTION } from '#input/article-link';
   import { TRY_LABEL } from '#input/try-position';
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, contents, playerAt } from '../links';
   import { site as t } from '../messages/site';
   import { articleWordsOf } from '../article-words';
@@ -26,9 +26,9 @@
   interface Props {
     readonly root: string;
     readonly translation: string | null;
-    readonly entry: LibraryEntry;
-    /** Every scenario, in the library's order. */
-    readonly entries: readonly LibraryEntry[];
+    readonly entry: LearnEntry;
+    /** Every scenario, in Learn's order. */
+    readonly entries: readonly LearnEntry[];
     readonly content: ArticleContent;
     readonly findTerms: (text: string) => readonly Marked[];
     readonly tools: readonly SiteTool[];
@@ -79,7 +79,7 @@
 <Layout {root} {translation}>
   <p class="place">
     <a href={root + contents()}>
-      {lessonId === undefined ? library()[`${entry.group}Heading`] : t().bookTitle}
+      {lessonId === undefined ? learn()[`${entry.group}Heading`] : t().bookTitle}
     </a>
     ·
     {lessonId === undefined
@@ -90,7 +90,7 @@
   <p><a class="button primary" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a></p>
   <Outline {sections} />
   {#if problem === ''}<p>{withUnitsJoined(entry.summary)}</p>{/if}
-  {#if entry.group === 'minikafka'}<p class="aside">{library().minikafkaDescription}</p>{/if}
+  {#if entry.group === 'minikafka'}<p class="aside">{learn().minikafkaDescription}</p>{/if}
 
   {#each steps as step, index (step.label)}
     {@render commentsBefore(step.label)}

@@ -1,14 +1,14 @@
 <script lang="ts">
-  import EssayLink from '#app/features/library/EssayLink.svelte';
-  import { courseParts } from '#app/features/library/messages/course-parts';
-  import { library } from '#app/features/library/messages/library';
+  import EssayLink from '#app/features/learn/EssayLink.svelte';
+  import { courseParts } from '#app/features/learn/messages/course-parts';
+  import { learn } from '#app/features/learn/messages/learn';
   import { common } from '#app/ui/messages/common';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '#content/course/order';
   import { alertMethod } from '#content/questions/messages/alert-method';
   import { METHOD_QUESTION } from '#core/method-question';
   import { questionPath } from '#input/article-path';
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry } from '../links';
   import { site as t } from '../messages/site';
   import type { SiteTool } from '../site-tool';
@@ -18,7 +18,7 @@
   interface Props {
     readonly root: string;
     readonly translation: string | null;
-    readonly entries: readonly LibraryEntry[];
+    readonly entries: readonly LearnEntry[];
     readonly tools: readonly SiteTool[];
   }
   const { root, translation, entries, tools }: Props = $props();
@@ -56,8 +56,8 @@
   {#each GROUPS as group (group)}
     {@const members = entries.filter((entry) => entry.group === group)}
     {#if members.length > 0}
-      <h2>{library()[`${group}Heading`]}</h2>
-      <p>{library()[`${group}Description`]}</p>
+      <h2>{learn()[`${group}Heading`]}</h2>
+      <p>{learn()[`${group}Description`]}</p>
       {#each new Set(members.map(({ chapter }) => chapter)) as chapter (chapter)}
         <h3>{chapter}</h3>
         <ul>

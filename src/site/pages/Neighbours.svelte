@@ -1,18 +1,18 @@
 <script lang="ts">
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, contents } from '../links';
   import { site as t } from '../messages/site';
 
   /** The links at the end of an article. Before the first article and after the last, they lead to the contents. */
   interface Props {
     readonly root: string;
-    readonly previous: LibraryEntry | undefined;
-    readonly next: LibraryEntry | undefined;
+    readonly previous: LearnEntry | undefined;
+    readonly next: LearnEntry | undefined;
   }
   const { root, previous, next }: Props = $props();
 </script>
 
-{#snippet link(rel: 'prev' | 'next', label: string, entry: LibraryEntry | undefined)}
+{#snippet link(rel: 'prev' | 'next', label: string, entry: LearnEntry | undefined)}
   <a
     class="card field {rel}"
     {rel}

@@ -4,7 +4,7 @@
   import Sections from '#app/features/home/Sections.svelte';
   import { home } from '#app/features/home/messages/home';
   import { OrderPlayer } from '#app/features/home/order-player.svelte.ts';
-  import { startHash } from '#app/features/library/entries.svelte.ts';
+  import { startHash } from '#app/features/learn/entries.svelte.ts';
   import SitePage from '#app/shell/SitePage.svelte';
   import { createUiContext, setUiContext } from '#app/ui/context';
   import { COURSE } from '#content/course/order';

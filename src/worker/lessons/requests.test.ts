@@ -113,7 +113,7 @@ test('a deleted lesson can be restored under its id', async () => {
   );
 });
 
-test('a lesson from a link opens, survives a reload, and stays out of the library', async () => {
+test('a lesson from a link opens, survives a reload, and stays out of Learn', async () => {
   const { tab, newTab } = await browserWithCopy();
   const scenarioId = await linkCode(writeLesson({ ...template, title: 'From a link' }));
   const { run } = await tab.ask({ type: 'openScenario', scenarioId, at: 0 });
@@ -126,7 +126,7 @@ test('a lesson from a link opens, survives a reload, and stays out of the librar
   expect(await tab.fail(cutShort)).toMatchObject({ kind: 'input', field: 'link' });
 });
 
-test('opening the file of a lesson that the library has adds nothing', async () => {
+test('opening the file of a lesson that Learn has adds nothing', async () => {
   const { tab, id } = await browserWithCopy();
   const { text, name } = await tab.ask({ type: 'exportLesson', id });
   expect(await tab.ask({ type: 'addLesson', text, name, keep: true })).toMatchObject({ id });

@@ -17,7 +17,7 @@ import { breaksOf } from '#lessons/problems';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '#lessons/user-lesson';
 import { checkTitle } from '../validation/check-input';
-import { libraryEntryOf } from '../library/library';
+import { learnEntryOf } from '../learn/entries';
 import { ownLessons as t } from '../messages/own-lessons';
 import type { TextFile } from '../protocol';
 import type { EditedLesson, GoalChoice, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
@@ -40,19 +40,19 @@ import { wordsFor } from '../runs/chosen-steps';
 
 /** The requests about the user's lessons. */
 
-/** The lessons in the user's library. */
+/** The user's lessons that Learn lists. */
 export async function ownLessons(context: RunContext): Promise<OwnLessons> {
   const { scenarios } = context;
   await tidyGuests(context, null);
   const own = (await scenarios.lessonStore.list()).filter(({ id }) => isOwnLessonId(id));
   return {
     type: 'ownLessons',
-    entries: own.flatMap(({ lesson }) => (lesson === null ? [] : libraryEntryOf(lesson))),
+    entries: own.flatMap(({ lesson }) => (lesson === null ? [] : learnEntryOf(lesson))),
     damaged: own.flatMap(({ id, problem }) => (problem === null ? [] : { id, problem })),
   };
 }
 
-/** Adds a lesson with the commands of an open run, and steps at its important events, to the library. */
+/** Adds a lesson with the commands of an open run, and steps at its important events, to Learn. */
 export async function lessonFromOpenRun(
   context: RunContext,
   { runId }: { runId: string },
@@ -65,18 +65,18 @@ export async function lessonFromOpenRun(
     }));
   }
   const lesson = lessonFromRun(run.title, track, await context.scenarios.find(run.scenarioId));
-  return await addToLibrary(context, await withProposedSteps(lesson, track));
+  return await addToMyLessons(context, await withProposedSteps(lesson, track));
 }
 
-/** Adds a copy of any scenario to the library. */
+/** Adds a copy of any scenario to Learn. */
 export async function copyLesson(context: RunContext, { id }: OfLesson): Promise<LessonId> {
   const copy = localizedCopy(await find(context, id));
-  return await addToLibrary(context, { ...copy, title: t().copyTitle(copy.title) });
+  return await addToMyLessons(context, { ...copy, title: t().copyTitle(copy.title) });
 }
 
 /**
- * Makes the lesson in a file or link available as a scenario. With `keep` it enters the library, unless the library has
- * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not in the library.
+ * Makes the lesson in a file or link available as a scenario. With `keep` it is added to Learn, unless Learn has
+ * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not on Learn.
  * With `isServed`, the guest is a version of the file that a local server has, and shares no id with a link's lesson.
  */
 export async function addLesson(
@@ -264,7 +264,7 @@ async function find({ scenarios }: RunContext, id: string): Promise<Scenario> {
   return lesson;
 }
 
-async function addToLibrary(context: RunContext, lesson: Scenario): Promise<LessonId> {
+async function addToMyLessons(context: RunContext, lesson: Scenario): Promise<LessonId> {
   const store = context.scenarios.lessonStore;
   const taken = new Set((await ownLessons(context)).entries.map(({ title }) => title));
   let title = lesson.title.slice(0, TITLE_LENGTH_MAX);

@@ -44,7 +44,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a run enters the library once, however often its links are opened', async () => {
+test('a run is added to Learn once, however often its links are opened', async () => {
   const { sender, run, code } = await sharedRun();
   const { tab, newTab } = browser();
   expect(await tab.ask(opening(code))).toMatchObject({ frame: 2, run: { frames: run.frames } });

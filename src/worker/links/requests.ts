@@ -44,7 +44,7 @@ export async function portableId(
 }
 
 /**
- * Opens what a share code carries, at `at` or else at the code's own frame. A run enters the library unless the library
+ * Opens what a share code carries, at `at` or else at the code's own frame. A run is added to Learn unless Learn
  * has it, and a lesson is stored as a guest.
  */
 export function openLink(
@@ -99,7 +99,7 @@ async function idOfSameRun(
   file: RunFile,
 ): Promise<string | null> {
   await repository.refresh();
-  // The library numbers a title that it already has, and may shorten it for that.
+  // Learn numbers a title that it already has, and may shorten it for that.
   const stemOf = (title: string): string => title.replace(/ \(\d+\)$/, '').slice(0, 100);
   for (const { runId, title, commandCount, problem } of repository.summaries()) {
     const head = repository.head(runId);

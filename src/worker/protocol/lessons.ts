@@ -1,7 +1,7 @@
 import type { FrameIndex, Ms } from '#core/ids';
 import type { LessonProblem } from '#lessons/problems';
 import type { Challenge, Scenario } from '#lessons/scenario';
-import type { LibraryEntry } from './library';
+import type { LearnEntry } from './learn';
 
 /** What the model says about a user's lesson. */
 export interface LessonReview {
@@ -32,10 +32,10 @@ export interface EditedLesson {
   readonly isStored: boolean;
 }
 
-/** The lessons in the user's library. */
+/** The user's lessons that Learn lists. */
 export interface OwnLessons {
   readonly type: 'ownLessons';
-  readonly entries: readonly LibraryEntry[];
+  readonly entries: readonly LearnEntry[];
   readonly damaged: readonly { readonly id: string; readonly problem: string }[];
 }
 

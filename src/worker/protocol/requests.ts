@@ -33,7 +33,7 @@ import type {
   ProposedChallenge,
 } from './lessons';
 import type { OrderAcks, OrderStill } from './home';
-import type { LastVisit, LibraryEntry } from './library';
+import type { LastVisit, LearnEntry } from './learn';
 import type {
   Answer,
   Catalogue,
@@ -104,10 +104,10 @@ export interface SimulatorRequests {
   /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
   catalogue: Call<unknown, Tagged<'catalogue', { catalogue: Catalogue }>>;
 
-  /** Describes some scenarios for the library, or (null) all of them. No other scenario is loaded. */
-  library: Call<
+  /** Describes some scenarios for Learn, or (null) all of them. No other scenario is loaded. */
+  learnEntries: Call<
     { ids: readonly string[] | null },
-    Tagged<'library', { entries: readonly LibraryEntry[] }>
+    Tagged<'learnEntries', { entries: readonly LearnEntry[] }>
   >;
 
   /** The stills of the home page's run. */

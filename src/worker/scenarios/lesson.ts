@@ -55,7 +55,7 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: G
   };
 }
 
-/** The course and the library announce each step under a label. The home page and a user's captions have none. */
+/** The built-in scenarios announce each step under a label. The home page and a user's captions have none. */
 function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[]) {
   if (scenarioId === ONE_MINUTE.scenarioId)
     return withEventFrames(track, steps, { keepsPrevious: true });

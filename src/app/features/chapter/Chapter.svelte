@@ -4,9 +4,9 @@
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';
   import { contentTitle } from '../../ui/routes/content-pages';
-  import { libraryEntries, requestLocalized, startHash } from '../library/entries.svelte';
-  import type { LessonProgress } from '../library/progress.svelte';
-  import ScenarioList from '../library/ScenarioList.svelte';
+  import { learnEntries, requestLocalized, startHash } from '../learn/entries.svelte';
+  import type { LessonProgress } from '../learn/progress.svelte';
+  import ScenarioList from '../learn/ScenarioList.svelte';
   import Objective from './Objective.svelte';
   import { chapter as t } from './messages/chapter';
 
@@ -15,7 +15,7 @@
   const { session } = getRunContext();
   const { dialogs } = getUiContext();
 
-  const entries = libraryEntries(session, null);
+  const entries = learnEntries(session, null);
   const scenarios = $derived(
     (entries.value ?? []).filter(
       ({ group, id }) =>

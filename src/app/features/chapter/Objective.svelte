@@ -2,9 +2,9 @@
   import { firstSentence } from '#i18n/words';
   import { Stage } from '../../drawing';
   import { getRunContext } from '../../run/context';
-  import { requestLocalized, startHash } from '../library/entries.svelte';
-  import type { LessonProgress } from '../library/progress.svelte';
-  import ProgressMark from '../library/ProgressMark.svelte';
+  import { requestLocalized, startHash } from '../learn/entries.svelte';
+  import type { LessonProgress } from '../learn/progress.svelte';
+  import ProgressMark from '../learn/ProgressMark.svelte';
 
   /** One of the chapter's objectives, with its scenario's problem and the picture of that. */
   const { id, name, progress }: { id: string; name: string; progress: LessonProgress } = $props();

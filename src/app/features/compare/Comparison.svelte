@@ -108,7 +108,7 @@
   <div class="message flow">
     <h1 tabindex="-1">{t().notFoundTitle}</h1>
     <p role="alert">{comparison.problem}</p>
-    <p><a href={overview?.href ?? '#/library'}>{overview?.text ?? t().libraryLink}</a></p>
+    <p><a href={overview?.href ?? '#/library'}>{overview?.text ?? t().learnLink}</a></p>
   </div>
 {:else if info === null || moment === null}
   <p class="message muted" role="status">{t().loading}</p>

@@ -20,7 +20,7 @@ export interface Edit {
   readonly commandNumber?: CommandNumber;
 }
 
-/** The editor that was open last. It keeps its undo history while the user presents the lesson or visits the library. */
+/** The editor that was open last. It keeps its undo history while the user presents the lesson or visits Learn. */
 let latest: LessonEditor | null = null;
 
 /** A lesson with its undo history. Every change is saved at once, and saves run one after the other. */

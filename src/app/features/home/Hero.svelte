@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { OrderAcks } from '#worker/protocol/home';
   import Segmented from '../../ui/Segmented.svelte';
-  import EssayLink from '../library/EssayLink.svelte';
+  import EssayLink from '../learn/EssayLink.svelte';
   import { home as t } from './messages/home';
   import type { OrderPlayer } from './order-player.svelte';
   import OrderPicture from './OrderPicture.svelte';

@@ -4,8 +4,8 @@
   import ChunkOutlet from '../../ui/ChunkOutlet.svelte';
   import { Chunk } from '../../ui/chunk.svelte';
   import { scenarioHash } from '../../ui/routes/route';
-  import { requestLocalized, startHash } from '../library/entries.svelte';
-  import type { LessonProgress } from '../library/progress.svelte';
+  import { requestLocalized, startHash } from '../learn/entries.svelte';
+  import type { LessonProgress } from '../learn/progress.svelte';
   import Hero from './Hero.svelte';
   import OneMinute from './OneMinute.svelte';
   import Sections from './Sections.svelte';

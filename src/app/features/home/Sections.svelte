@@ -2,7 +2,7 @@
   import { siteSections } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import SketchCard from '../../ui/SketchCard.svelte';
-  import { library } from '../library/messages/library';
+  import { learn } from '../learn/messages/learn';
   import { home as t } from './messages/home';
 
   const SKETCH_OF = {
@@ -23,7 +23,7 @@
 <section class="stack" data-testid="next-steps">
   <div class="inline spread">
     <h2>{t().sectionsHeading}</h2>
-    <a href={CLUSTER_SANDBOX_HASH}>{library().clusterLink}</a>
+    <a href={CLUSTER_SANDBOX_HASH}>{learn().clusterLink}</a>
   </div>
   <ul class="cards">
     {#each links as { page, sketch, title, summary } (page)}

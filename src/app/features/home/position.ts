@@ -1,5 +1,5 @@
 import { reachedStep } from '#engine/reached-step';
-import type { LastVisit } from '#worker/protocol/library';
+import type { LastVisit } from '#worker/protocol/learn';
 import { home as t } from './messages/home';
 
 /** The position in the last run: a scenario's step, or a frame of the user's own run. */

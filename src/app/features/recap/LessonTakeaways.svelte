@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { LibraryEntry } from '#worker/protocol/library';
-  import { startHash } from '../library/entries.svelte';
-  import type { LessonProgress } from '../library/progress.svelte';
+  import type { LearnEntry } from '#worker/protocol/learn';
+  import { startHash } from '../learn/entries.svelte';
+  import type { LessonProgress } from '../learn/progress.svelte';
   import { recap as t } from './messages/recap';
 
-  const { lessons, progress }: { lessons: readonly LibraryEntry[]; progress: LessonProgress } =
+  const { lessons, progress }: { lessons: readonly LearnEntry[]; progress: LessonProgress } =
     $props();
 </script>
 

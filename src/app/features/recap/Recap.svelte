@@ -4,9 +4,9 @@
   import { getRunContext } from '../../run/context';
   import { contentTitle } from '../../ui/routes/content-pages';
   import Sections from '../home/Sections.svelte';
-  import { libraryEntries, startHash } from '../library/entries.svelte';
-  import { courseParts } from '../library/messages/course-parts';
-  import type { LessonProgress } from '../library/progress.svelte';
+  import { learnEntries, startHash } from '../learn/entries.svelte';
+  import { courseParts } from '../learn/messages/course-parts';
+  import type { LessonProgress } from '../learn/progress.svelte';
   import LessonTakeaways from './LessonTakeaways.svelte';
   import { recap as t } from './messages/recap';
   import WrongPredictions from './WrongPredictions.svelte';
@@ -24,7 +24,7 @@
     COURSE_PARTS[0];
   const ids: readonly string[] = part.lessons;
   const following = COURSE_PARTS.find(({ number }) => number === part.number + 1);
-  const lessons = libraryEntries(getRunContext().session, ids);
+  const lessons = learnEntries(getRunContext().session, ids);
   const unfinished = $derived(ids.filter((id) => progress.progressOf(id) !== 'finished'));
   const next = $derived(
     unfinished[0] ?? following?.lessons.find((id) => progress.progressOf(id) !== 'finished'),

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { getRunContext } from '../../run/context';
   import { answeredPredictions } from './answered-predictions';
   import { recap as t } from './messages/recap';
 
-  const { lessons }: { lessons: readonly LibraryEntry[] } = $props();
+  const { lessons }: { lessons: readonly LearnEntry[] } = $props();
   const { predictions } = getRunContext();
   const count = $derived(lessons.flatMap(({ recap }) => recap?.questions ?? []).length);
   const answered = $derived(answeredPredictions(lessons, predictions.firstAnswers));

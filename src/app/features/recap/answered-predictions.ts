@@ -1,12 +1,12 @@
 import { labelOf } from '#lessons/grading';
 import type { Probe } from '#lessons/scenario';
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import type { FirstAnswers } from '../../run/first-answers';
 import { scenarioHash } from '../../ui/routes/route';
 
 /** A prediction with the user's first answer, in the page's language. */
 export interface AnsweredPrediction {
-  readonly lesson: LibraryEntry;
+  readonly lesson: LearnEntry;
   readonly ask: string;
   readonly given: string;
   readonly right: string;
@@ -16,7 +16,7 @@ export interface AnsweredPrediction {
 
 /** In the order of the lessons. An answer that its question cannot have counts as not given. */
 export function answeredPredictions(
-  lessons: readonly LibraryEntry[],
+  lessons: readonly LearnEntry[],
   answers: FirstAnswers,
 ): readonly AnsweredPrediction[] {
   return lessons.flatMap((lesson) =>

@@ -7,9 +7,9 @@
   import { contentTitle } from '../../ui/routes/content-pages';
   import SketchCard from '../../ui/SketchCard.svelte';
   import { startEditing } from '../editor/start-editing';
-  import { libraryEntries } from '../library/entries.svelte';
-  import MyLessons from '../library/MyLessons.svelte';
-  import { OwnLessonList } from '../library/own-lessons.svelte';
+  import { learnEntries } from '../learn/entries.svelte';
+  import MyLessons from '../learn/MyLessons.svelte';
+  import { OwnLessonList } from '../learn/own-lessons.svelte';
   import { teach as t } from './messages/teach';
   import Showcase from './Showcase.svelte';
 
@@ -19,7 +19,7 @@
   const { session } = context;
   const { dialogs } = getUiContext();
 
-  const lessons = libraryEntries(session, COURSE);
+  const lessons = learnEntries(session, COURSE);
   const own = new OwnLessonList(context);
   const chosen = $state({
     video: 'follower-leaves-the-isr',

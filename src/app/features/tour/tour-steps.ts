@@ -16,5 +16,5 @@ export const tourSteps = (showsCluster: boolean): readonly TourStep[] => [
   { part: '[data-testid="caption"]', title: t().captionTitle, text: t().captionText },
   { part: '#why-button', title: t().inspectorTitle, text: t().inspectorText },
   { part: '[data-testid="timeline-area"]', title: t().timelineTitle, text: t().timelineText },
-  { part: 'header nav', title: t().libraryTitle, text: t().libraryText },
+  { part: 'header nav', title: t().learnTitle, text: t().learnText },
 ];

@@ -23,7 +23,7 @@
   import { observeSize } from '../../ui/observe-size';
   import { setRunContext } from '../../run/context';
   import { setUiContext } from '../../ui/context';
-  import { LessonProgress } from '../../features/library/progress.svelte';
+  import { LessonProgress } from '../../features/learn/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
   import { spaceTimeView, tryPanel } from '../chunks';
   import ChunkOutlet, { loadFailure } from '../../ui/ChunkOutlet.svelte';

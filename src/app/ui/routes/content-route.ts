@@ -48,7 +48,7 @@ export interface ContentRoute {
     | keyof ToolPages;
   readonly id: string | null;
   readonly at: number | null;
-  /** The library's search, or the whole query string of a route that carries settings. */
+  /** Learn's search, or the whole query string of a route that carries settings. */
   readonly query?: string;
 }
 

@@ -17,7 +17,7 @@ import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { commandSentence } from '#models/index';
-import { libraryEntryOf } from '#worker/library/library';
+import { learnEntryOf } from '#worker/learn/entries';
 import { drillWork as t } from './messages/drill-work';
 import type { Progress } from '#worker/protocol/index';
 import { replayInput } from '#worker/runs/replay';
@@ -127,7 +127,7 @@ async function gradeChallenge(scenarios: Scenarios, work: Of<'challenge'>): Prom
   const isSolved = (progressOf(lesson, track)?.solvedAt ?? null) !== null;
   return {
     work,
-    title: libraryEntryOf(lesson).title,
+    title: learnEntryOf(lesson).title,
     task: conclusionOf(lesson, track)?.task ?? '',
     solved: isSolved ? 'yes' : 'no',
     shortfalls: [],

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import AnswerRow from '#app/features/library/AnswerRow.svelte';
+  import AnswerRow from '#app/features/learn/AnswerRow.svelte';
   import { foreign } from '#i18n/format';
   import { messagePath } from '../known-messages/path';
   import { knownMessageFor } from './known-message';

@@ -33,7 +33,7 @@ export class Browser {
     const tab = openTab({ openStore: () => IndexedDbKeyValue.open(), ...this.options });
     const work = new SavedWork();
     work.open();
-    await Promise.all([work.settled(), tab.ask({ type: 'library', ids: [] })]);
+    await Promise.all([work.settled(), tab.ask({ type: 'learnEntries', ids: [] })]);
     try {
       return await act(tab, work);
     } finally {

@@ -8,7 +8,7 @@ export const compare = messages('compare', {
   notFoundTitle: 'This comparison cannot be opened',
   allChangesLink: 'All changes',
   allDifferencesLink: 'MiniKafka versus Kafka',
-  libraryLink: 'Choose another run',
+  learnLink: 'Choose another run',
   shareButton: 'Share',
   presentButton: 'Present',
   exportButton: 'Export video',

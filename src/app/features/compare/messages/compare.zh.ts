@@ -8,7 +8,7 @@ export const compare: Translation<typeof english> = {
   notFoundTitle: '无法打开这个比较',
   allChangesLink: '所有变更',
   allDifferencesLink: 'MiniKafka 与 Kafka 对比',
-  libraryLink: '选择另一个运行',
+  learnLink: '选择另一个运行',
   shareButton: '分享',
   presentButton: '演示',
   exportButton: '导出视频',

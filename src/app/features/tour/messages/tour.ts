@@ -22,7 +22,7 @@ export const tour = messages('tour', {
   timelineTitle: 'The timeline',
   timelineText:
     'Drag the playhead to any moment. Space plays and pauses, and ← and → move by one event. Going back changes nothing.',
-  libraryTitle: 'More to explore',
-  libraryText:
+  learnTitle: 'More to explore',
+  learnText:
     'Learn leads to the course, and the sandbox gives you a cluster of your own. Teach has talks and videos, and Your cluster checks your own settings and logs.',
 });

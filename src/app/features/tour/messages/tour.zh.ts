@@ -20,7 +20,7 @@ export const tour: Translation<typeof english> = {
   inspectorText: '检查器显示每个事件背后的规则和它比较的数字，还有事件、指标、配置和不变式。',
   timelineTitle: '时间线',
   timelineText: '把播放头拖到任意时刻。空格播放或暂停，← 和 → 逐个事件移动。后退不会改变任何东西。',
-  libraryTitle: '更多内容',
-  libraryText:
+  learnTitle: '更多内容',
+  learnText:
     '“学习”通向教程，沙盒给你一个自己的集群。“教学”里有讲座和视频，“你的集群”可以检查你自己的配置和日志。',
 };

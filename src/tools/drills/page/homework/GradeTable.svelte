@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { libraryEntries } from '#app/features/library/entries.svelte.ts';
+  import { learnEntries } from '#app/features/learn/entries.svelte.ts';
   import { getRunContext } from '#app/run/context';
   import { saveFile } from '#app/run/run-files';
   import { inQuotes, paragraph } from '#i18n/words';
@@ -20,7 +20,7 @@
     .flatMap(({ work, solved }) =>
       work.kind === 'challenge' && solved !== 'damaged' ? work.id : [],
     );
-  const lessons = libraryEntries(getRunContext().session, [...new Set(challenges)]);
+  const lessons = learnEntries(getRunContext().session, [...new Set(challenges)]);
 
   function titleOf(id: string): string {
     const drill = drillById(id);

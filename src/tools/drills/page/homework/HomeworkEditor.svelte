@@ -8,14 +8,14 @@
   import { getRunContext } from '#app/run/context';
   import { parseSaved } from '#app/ui/saved-work/parse';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-  import { libraryEntries } from '#app/features/library/entries.svelte.ts';
+  import { learnEntries } from '#app/features/learn/entries.svelte.ts';
   import { DRAFT_KEY, draftSchema } from './draft';
   import { limitedReachOf } from './link-reach';
   import LinkField from './LinkField.svelte';
   import { homework as t } from './messages/homework';
   import TextPage from './TextPage.svelte';
 
-  const lessons = libraryEntries(getRunContext().session, COURSE);
+  const lessons = learnEntries(getRunContext().session, COURSE);
   type Draft = v.InferOutput<typeof draftSchema>;
   const draftOf = (text: string | null): Draft =>
     parseSaved(text, draftSchema) ?? { title: '', drill: [], challenge: [] };

@@ -1,6 +1,6 @@
 import { messages } from '#i18n/messages';
 
-/** The known messages in the library's search. */
+/** The known messages in Learn's search. */
 export const messageSearch = messages('message-search', {
   messageLabel: 'Kafka message',
 });

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { scenarios } from '#content/catalogue';
 import { COURSE } from '#content/course/order';
-import { libraryEntryOf } from './library';
+import { learnEntryOf } from './entries';
 import { MemoryKeyValue } from '../storage/memory-key-value';
 import { breaking, lesson } from '../testing/lesson';
 import { openTab } from '../testing/worlds';
 
-const entries = scenarios.map(libraryEntryOf);
+const entries = scenarios.map(learnEntryOf);
 const entry = (id: string) => entries.find((each) => each.id === id);
 
 test('the course has its lessons in order, and each takes three to five minutes', () => {
@@ -27,7 +27,10 @@ test('describing some scenarios loads no other', async () => {
     [lesson.id, () => Promise.resolve(lesson)],
     [breaking.id, loadOther],
   ]);
-  const { entries: listed } = await openTab({ loaders }).ask({ type: 'library', ids: [lesson.id] });
+  const { entries: listed } = await openTab({ loaders }).ask({
+    type: 'learnEntries',
+    ids: [lesson.id],
+  });
   expect(listed.map(({ title }) => title)).toEqual([lesson.title]);
   expect(loadOther).not.toHaveBeenCalled();
 });

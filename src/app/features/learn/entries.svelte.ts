@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import type { Session } from '../../run/session.svelte';
 import { pageLanguage } from '../../ui/language.svelte';
 import { scenarioHash } from '../../ui/routes/route';
@@ -36,18 +36,18 @@ export function requestLocalized<Value>(
   };
 }
 
-/** The library's entries for some scenarios, or (null) for all. */
-export function libraryEntries(
+/** Learn's entries for some scenarios, or (null) for all. */
+export function learnEntries(
   session: Session,
   ids: readonly string[] | null,
-): Localized<readonly LibraryEntry[]> {
+): Localized<readonly LearnEntry[]> {
   return requestLocalized(
     session,
-    async () => (await session.request({ type: 'library', ids })).entries,
+    async () => (await session.request({ type: 'learnEntries', ids })).entries,
   );
 }
 
 /** The URL of a scenario's first frame. */
-export function startHash({ modelId, id }: Pick<LibraryEntry, 'modelId' | 'id'>): string {
+export function startHash({ modelId, id }: Pick<LearnEntry, 'modelId' | 'id'>): string {
   return scenarioHash({ modelId, scenarioId: id, at: 0 });
 }

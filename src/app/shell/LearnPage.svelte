@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Library from '../features/library/Library.svelte';
+  import Learn from '../features/learn/Learn.svelte';
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 
@@ -7,7 +7,7 @@
 </script>
 
 <SitePage page="library">
-  <Library
+  <Learn
     {progress}
     part={route.id}
     onreached={() => (router.content = { ...route, id: null })}

@@ -3,15 +3,15 @@ import type { Language } from '#i18n/messages';
 import type { KafkaVersion } from '#lessons/kafka-version';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 
-/** The parts of the library. */
-export type LibraryGroup = 'course' | 'kafka' | 'minikafka' | 'history';
+/** The parts of Learn. */
+export type LearnGroup = 'course' | 'kafka' | 'minikafka' | 'history';
 
-/** A scenario as the library and the home page list it. */
-export interface LibraryEntry {
+/** A scenario as Learn and the home page list it. */
+export interface LearnEntry {
   readonly id: string;
   readonly modelId: string;
   readonly number: string;
-  readonly group: LibraryGroup;
+  readonly group: LearnGroup;
   readonly chapter: string;
   readonly title: string;
   readonly summary: string;

@@ -4,7 +4,7 @@ import glossary from 'virtual:glossary';
 import { scenarios } from '#content/catalogue';
 import { questionGroups } from '#content/questions/index';
 import { waitUntil } from '#testing/wait-until';
-import { libraryEntryOf } from '#worker/library/library';
+import { learnEntryOf } from '#worker/learn/entries';
 import { PAGE_TOOLS } from '../../../../tools';
 import { glossaryParts } from '../../../../ui/glossary/glossary';
 import { leftOutSubjects } from '../left-out';
@@ -18,7 +18,7 @@ const tools = await Promise.all(
 
 /** Everything that the English page searches. */
 export const SOURCES: SearchSources = {
-  entries: scenarios.map(libraryEntryOf),
+  entries: scenarios.map(learnEntryOf),
   glossary: glossaryParts(glossary),
   questions: questionGroups,
   pages: tools.flatMap(({ pages }) => pages()),

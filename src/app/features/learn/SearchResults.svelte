@@ -6,7 +6,7 @@
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import AnswerRow from './AnswerRow.svelte';
-  import { library as t } from './messages/library';
+  import { learn as t } from './messages/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
   import { LEFT_OUT_HEADING } from './search/left-out';

@@ -1,14 +1,14 @@
 import type { TrackHandle } from '#engine/track-handle';
 import { localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
-import type { LastVisit } from '../protocol/library';
+import type { LastVisit } from '../protocol/learn';
 import { runOf } from '../runs/load-run';
 import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';
 
 /**
  * Where the user left off, read without opening the run, so it takes no lock and stores nothing. Null on a first
- * visit, and if the run cannot be read: the library lists such a run with the reason.
+ * visit, and if the run cannot be read: Learn lists such a run with the reason.
  */
 export async function lastVisit({ repository, scenarios }: RunContext): Promise<LastVisit | null> {
   try {

@@ -4,7 +4,7 @@ import type { RunContext } from '../../run/context';
 import { dependOn } from '../../ui/depend-on';
 import { myLessons as t } from './messages/my-lessons';
 
-/** The user's lessons in the library, and what can be done to them there. */
+/** The user's lessons on Learn, and what can be done to them there. */
 export class OwnLessonList {
   entries = $state.raw<OwnLessons['entries']>([]);
   damaged = $state.raw<OwnLessons['damaged']>([]);

@@ -3,16 +3,16 @@
   import { reachedStep } from '#engine/reached-step';
   import { foreign } from '#i18n/format';
   import { modelOf } from '#models/index';
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { getRunContext } from '../../run/context';
   import { comparisonHash } from '../../ui/routes/comparison-route';
   import { startHash } from './entries.svelte';
-  import { library as t } from './messages/library';
+  import { learn as t } from './messages/learn';
   import type { LessonProgress } from './progress.svelte';
   import ProgressMark from './ProgressMark.svelte';
 
   interface Props {
-    readonly entry: LibraryEntry;
+    readonly entry: LearnEntry;
     readonly progress: LessonProgress;
     /** For a search result: the text that matched. */
     readonly excerpt?: string | null;
@@ -23,7 +23,7 @@
   const isOpen = $derived(open?.scenarioId === entry.id);
   const counterpart = $derived(counterpartOf(entry.id));
 
-  function versionOf({ version, modelId }: LibraryEntry): string {
+  function versionOf({ version, modelId }: LearnEntry): string {
     if (version === null) return modelOf(modelId).name;
     const { release, olderRules } = version;
     return olderRules === 0

@@ -69,7 +69,7 @@ test.each([
 
 test('a title ranks above a caption, and only the caption is quoted', () => {
   const [first, second] = entries.filter(({ group }) => group === 'kafka');
-  if (first === undefined || second === undefined) throw new Error('The library is empty.');
+  if (first === undefined || second === undefined) throw new Error('Learn lists nothing.');
   const results = new Search({
     ...SOURCES,
     entries: [

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
 
   interface Props {
-    readonly entries: readonly LibraryEntry[];
+    readonly entries: readonly LearnEntry[];
     readonly progress: LessonProgress;
   }
   const { entries, progress }: Props = $props();

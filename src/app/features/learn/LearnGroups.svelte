@@ -6,19 +6,19 @@
 </script>
 
 <script lang="ts">
-  import type { LibraryEntry, LibraryGroup } from '#worker/protocol/library';
+  import type { LearnEntry, LearnGroup } from '#worker/protocol/learn';
   import { getRunContext } from '../../run/context';
-  import { library as t } from './messages/library';
+  import { learn as t } from './messages/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioList from './ScenarioList.svelte';
 
   /** The scenarios outside the course, by group and chapter. Only the chapter of the open run starts expanded. */
-  const { entries, progress }: { entries: readonly LibraryEntry[]; progress: LessonProgress } =
+  const { entries, progress }: { entries: readonly LearnEntry[]; progress: LessonProgress } =
     $props();
   const { session } = getRunContext();
-  const GROUPS: readonly LibraryGroup[] = ['kafka', 'minikafka', 'history'];
+  const GROUPS: readonly LearnGroup[] = ['kafka', 'minikafka', 'history'];
 
-  function chaptersOf(group: LibraryGroup) {
+  function chaptersOf(group: LearnGroup) {
     const members = entries.filter((entry) => entry.group === group);
     return members
       .filter((entry, at) => entry.chapter !== members[at - 1]?.chapter)
@@ -29,7 +29,7 @@
       }));
   }
 
-  function countOf(scenarios: readonly LibraryEntry[]): string {
+  function countOf(scenarios: readonly LearnEntry[]): string {
     const finished = scenarios.filter(({ id }) => progress.progressOf(id) === 'finished').length;
     return finished === 0
       ? t().scenarioCount(scenarios.length)

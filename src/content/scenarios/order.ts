@@ -1,7 +1,11 @@
 import type { Chapter } from '#lessons/scenario';
 
 /** The scenarios outside the course, by the names of their documents. A number such as K2.1 is a prefix and a position. */
-export const LIBRARY: readonly { chapter: Chapter; prefix: string; names: readonly string[] }[] = [
+export const SCENARIO_ORDER: readonly {
+  chapter: Chapter;
+  prefix: string;
+  names: readonly string[];
+}[] = [
   {
     chapter: 'MiniKafka: ISR and fencing',
     prefix: '6',

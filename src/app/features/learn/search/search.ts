@@ -1,6 +1,6 @@
 import type { QuestionGroup } from '#content/questions/entry';
 import { METHOD_QUESTION } from '#core/method-question';
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import type { AdvicePage } from '../../../run/page-tool';
 import type { Document } from '../../../ui/documents/document';
 import type { TermPart } from '../../../ui/glossary/glossary';
@@ -25,7 +25,7 @@ import { wordsOf } from './words';
 import { asksAboutAppearance, legendEntriesFor, type LegendEntry } from './appearance';
 
 export interface SearchSources {
-  readonly entries: readonly LibraryEntry[];
+  readonly entries: readonly LearnEntry[];
   readonly glossary: readonly TermPart[];
   readonly questions: readonly QuestionGroup[];
   readonly pages?: readonly AdvicePage[];
@@ -36,7 +36,7 @@ export interface SearchSources {
 export type SearchResult =
   | Exclude<Findable, { kind: 'scenario' | 'essay' }>
   | { readonly kind: 'essay'; readonly section: EssaySection; readonly excerpt: string }
-  | { readonly kind: 'scenario'; readonly entry: LibraryEntry; readonly excerpt: string | null }
+  | { readonly kind: 'scenario'; readonly entry: LearnEntry; readonly excerpt: string | null }
   | { readonly kind: 'legend'; readonly found: readonly LegendEntry[] }
   | { readonly kind: 'left-out'; readonly subject: LeftOutSubject };
 

@@ -1,6 +1,6 @@
 import { commentaryOf } from '#content/commentary';
 import type { AskedQuestion, QuestionGroup } from '#content/questions/entry';
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import type { AdvicePage } from '../../../run/page-tool';
 import { plainText } from '../../../ui/documents/document';
 import type { Term, TermPart } from '../../../ui/glossary/glossary';
@@ -10,7 +10,7 @@ import type { Fields } from './ranking';
 
 /** What a document stands for. */
 export type Findable =
-  | { readonly kind: 'scenario'; readonly entry: LibraryEntry }
+  | { readonly kind: 'scenario'; readonly entry: LearnEntry }
   | { readonly kind: 'page'; readonly page: AdvicePage }
   | { readonly kind: 'essay'; readonly section: EssaySection }
   | { readonly kind: 'term'; readonly term: Term }
@@ -28,7 +28,7 @@ const LEVEL_FACTORS = { beginner: 1.05, intermediate: 1, advanced: 0.9 };
 /** Few questions are about the terms of isrscope and MiniKafka, and many of those are everyday words. */
 const OWN_TERM_FACTOR = 0.6;
 
-export function scenarioDocument(entry: LibraryEntry): SearchDocument {
+export function scenarioDocument(entry: LearnEntry): SearchDocument {
   return {
     found: { kind: 'scenario', entry },
     fields: {

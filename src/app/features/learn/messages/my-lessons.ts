@@ -1,6 +1,6 @@
 import { messages, type Value } from '#i18n/messages';
 
-/** The user’s own lessons in the library. */
+/** The user’s own lessons on Learn. */
 export const myLessons = messages('my-lessons', {
   heading: 'My lessons',
   empty:

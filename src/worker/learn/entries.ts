@@ -4,9 +4,9 @@ import { labelOf } from '#lessons/grading';
 import { kafkaVersionOf } from '#lessons/kafka-version';
 import { localizeChapter, localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Chapter, Scenario, Source } from '#lessons/scenario';
-import type { LessonRecap, LibraryEntry, LibraryGroup } from '../protocol/library';
+import type { LessonRecap, LearnEntry, LearnGroup } from '../protocol/learn';
 
-const GROUP_OF_CHAPTER: Partial<Record<Chapter, LibraryGroup>> = {
+const GROUP_OF_CHAPTER: Partial<Record<Chapter, LearnGroup>> = {
   'The course': 'course',
   'MiniKafka: ISR and fencing': 'minikafka',
   'Bugs fixed in earlier Kafka releases': 'history',
@@ -15,8 +15,8 @@ const GROUP_OF_CHAPTER: Partial<Record<Chapter, LibraryGroup>> = {
 
 const ERROR_NAME = /\b[A-Z]+(?:_[A-Z]+)+\b/g;
 
-/** A scenario's entry in the library, in the current language. */
-export function libraryEntryOf(scenario: Scenario): LibraryEntry {
+/** A scenario's entry on Learn, in the current language. */
+export function learnEntryOf(scenario: Scenario): LearnEntry {
   const { id, modelId, number, chapter, level = null } = scenario;
   const { title, summary, language } = localizeScenario(scenario);
   return {

@@ -1,7 +1,7 @@
 import type { Translation } from '#i18n/messages';
-import type { library as english } from './library';
+import type { learn as english } from './learn';
 
-export const library: Translation<typeof english> = {
+export const learn: Translation<typeof english> = {
   searchLabel: '搜索场景、词汇表和问题',
   searchPlaceholder: '提一个问题，或粘贴一行日志、错误或配置项',
   searchExamples: '试试：',

@@ -3,17 +3,17 @@
   import { foreign } from '#i18n/format';
   import { chosen } from '#i18n/messages';
   import { contentsPath } from '#input/article-path';
-  import type { LibraryEntry } from '#worker/protocol/library';
+  import type { LearnEntry } from '#worker/protocol/learn';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from './entries.svelte';
   import { courseParts } from './messages/course-parts';
   import type { LessonProgress } from './progress.svelte';
   import ProgressMark from './ProgressMark.svelte';
-  import { library as t } from './messages/library';
+  import { learn as t } from './messages/learn';
 
   interface Props {
-    readonly lessons: readonly LibraryEntry[];
+    readonly lessons: readonly LearnEntry[];
     /** The id of the first lesson that is not finished. */
     readonly next: string | undefined;
     readonly progress: LessonProgress;

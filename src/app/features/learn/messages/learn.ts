@@ -1,7 +1,7 @@
 import { messages, type Value } from '#i18n/messages';
 
-/** The library of scenarios, its search, and the list of the user's runs. */
-export const library = messages('library', {
+/** Learn, its search, and the list of the user's runs. */
+export const learn = messages('learn', {
   searchLabel: 'Search the scenarios, the glossary and the questions',
   searchPlaceholder: 'Ask a question, or paste a log line, an error or a setting',
   searchExamples: 'Try:',

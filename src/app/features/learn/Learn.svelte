@@ -13,10 +13,10 @@
   import { contentTitle } from '../../ui/routes/content-pages';
   import AllWork from '../all-work/AllWork.svelte';
   import CourseList from './CourseList.svelte';
-  import { libraryEntries, requestLocalized, startHash } from './entries.svelte';
+  import { learnEntries, requestLocalized, startHash } from './entries.svelte';
   import EssayLink from './EssayLink.svelte';
-  import LibraryGroups from './LibraryGroups.svelte';
-  import { library as t } from './messages/library';
+  import LearnGroups from './LearnGroups.svelte';
+  import { learn as t } from './messages/learn';
   import { OwnLessonList } from './own-lessons.svelte';
   import type { LessonProgress } from './progress.svelte';
   import RunList from './RunList.svelte';
@@ -50,7 +50,7 @@
     'transcript',
   ] as const;
 
-  const entries = libraryEntries(session, null);
+  const entries = learnEntries(session, null);
   const glossary = requestLocalized(session, async () =>
     glossaryParts(await glossaryText(pageLanguage.current)),
   );
@@ -118,7 +118,7 @@
 </script>
 
 <div
-  class="library"
+  class="learn"
   {@attach entries.load}
   {@attach glossary.load}
   {@attach own.follow}
@@ -175,7 +175,7 @@
           lessons={entries.value.filter(({ group }) => group === 'course')}
           {progress}
         />
-        <LibraryGroups entries={entries.value} {progress} />
+        <LearnGroups entries={entries.value} {progress} />
       {:else if count > 0}
         <div class="card flush" data-testid="search-results">
           <SearchResults {query} tools={answering} {results} {progress} />
@@ -220,7 +220,7 @@
 </div>
 
 <style>
-  .library {
+  .learn {
     display: grid;
     grid-template-columns: 100%;
     gap: var(--space-5) var(--space-6);
@@ -234,7 +234,7 @@
     gap: 0 var(--space-1);
   }
   @media (width >= 1024px) {
-    .library {
+    .learn {
       grid-template-columns: minmax(0, 1fr) 300px;
     }
   }

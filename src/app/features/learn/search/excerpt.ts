@@ -1,9 +1,9 @@
-import type { LibraryEntry } from '#worker/protocol/library';
+import type { LearnEntry } from '#worker/protocol/learn';
 import { tokensOf } from './tokens';
 
 /** The keyword or sentence that shows why a scenario was found, or null if its title and summary show that. */
 export function excerptOf(
-  entry: LibraryEntry,
+  entry: LearnEntry,
   query: readonly string[],
   rarityOf: (token: string) => number,
 ): string | null {
@@ -37,6 +37,6 @@ export function mostRelevant(
   return best.text;
 }
 
-function shownText({ number, title, summary }: LibraryEntry): string {
+function shownText({ number, title, summary }: LearnEntry): string {
   return `${number} ${title} ${summary}`;
 }
