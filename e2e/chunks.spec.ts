@@ -54,7 +54,7 @@ for (const [chunk, url, key] of [
   ['ContentPage', '#/glossary'],
   ['LearnPage', '#/library'],
   ['Presenter', `?presenter${LESSON}`],
-  ['SpaceTimeView', `${LESSON}?view=space-time`],
+  ['SpaceTimeDiagram', `${LESSON}?view=space-time`],
   ['InspectorPanel', LESSON, 'w'],
   ['investigate', '#/sandbox'],
   ['start', `?embed=1${LESSON}`],

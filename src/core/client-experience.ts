@@ -21,7 +21,6 @@ export type ClientExperience =
   | 'underReplicated'
   | 'healthy';
 
-type View = ClusterView<unknown>;
 type Broker = BrokerView<unknown>;
 
 /** A link or a disk that is slower than this makes writes wait. */
@@ -29,13 +28,17 @@ const NOTICEABLE_MS = 100;
 /** By default, a follower that works fetches twice in this time. */
 const SILENCE_MS = 1_000;
 
-function linksBetween({ links }: View, one: EndPoint, other: EndPoint): View['links'] {
+function linksBetween(
+  { links }: ClusterView<unknown>,
+  one: EndPoint,
+  other: EndPoint,
+): ClusterView<unknown>['links'] {
   return links.filter(
     ({ from, to }) => (from === one && to === other) || (from === other && to === one),
   );
 }
 
-function isHindered(view: View, one: EndPoint, other: EndPoint): boolean {
+function isHindered(view: ClusterView<unknown>, one: EndPoint, other: EndPoint): boolean {
   return linksBetween(view, one, other).some(
     ({ state, delayMs }) => state !== 'open' || (delayMs ?? 0) > NOTICEABLE_MS,
   );
@@ -47,7 +50,7 @@ function hasBrokenDisk(broker: Broker): boolean {
 }
 
 /** Whether it runs, knows the current leader, and has no slow disk in its way. */
-function isReady({ partition }: View, broker: Broker): boolean {
+function isReady({ partition }: ClusterView<unknown>, broker: Broker): boolean {
   return (
     broker.state === 'running' &&
     broker.believes?.leader === partition.leader &&
@@ -57,7 +60,7 @@ function isReady({ partition }: View, broker: Broker): boolean {
   );
 }
 
-function canCopy(view: View, follower: Broker, leader: Broker): boolean {
+function canCopy(view: ClusterView<unknown>, follower: Broker, leader: Broker): boolean {
   // TH-4: even an ISR member throttles itself until a response has told it that it does not lag.
   const isThrottled =
     view.throttle !== undefined &&
@@ -72,7 +75,11 @@ function canCopy(view: View, follower: Broker, leader: Broker): boolean {
 }
 
 /** Whether a follower's fetch or its response is held, delayed or lost. One fetch can serve several partitions. */
-function hasStalledFetch(views: readonly View[], follower: BrokerId, leader: BrokerId): boolean {
+function hasStalledFetch(
+  views: readonly ClusterView<unknown>[],
+  follower: BrokerId,
+  leader: BrokerId,
+): boolean {
   const [message] = views.flatMap(({ messages }) =>
     messages.filter(({ kind, from, to }) =>
       kind === 'Fetch'
@@ -99,7 +106,7 @@ function hasStalledFetch(views: readonly View[], follower: BrokerId, leader: Bro
 
 /** Whether the metadata that a leader has applied says that a broker is fenced or shutting down. */
 function isKnownInactive(
-  { controller }: View,
+  { controller }: ClusterView<unknown>,
   { applied, metadataOffset }: BrokerInternals,
   brokerId: BrokerId,
 ): boolean {
@@ -112,7 +119,11 @@ function isKnownInactive(
 }
 
 /** The high watermark waits for the maximal ISR, and for any active replica that was caught up lately. */
-function isAwaited(view: View, leader: BrokerInternals, { brokerId }: Broker): boolean {
+function isAwaited(
+  view: ClusterView<unknown>,
+  leader: BrokerInternals,
+  { brokerId }: Broker,
+): boolean {
   if (leader.maximalIsr.includes(brokerId)) return true;
   const known = leader.followers.find((each) => each.brokerId === brokerId);
   return (
@@ -122,7 +133,11 @@ function isAwaited(view: View, leader: BrokerInternals, { brokerId }: Broker): b
   );
 }
 
-function waitsForFollower(view: View, views: readonly View[], leaderId: BrokerId): boolean {
+function waitsForFollower(
+  view: ClusterView<unknown>,
+  views: readonly ClusterView<unknown>[],
+  leaderId: BrokerId,
+): boolean {
   const leader = brokerOf(view, leaderId);
   const internals = leader?.internals ?? null;
   if (leader === undefined || internals === null) return false;
@@ -135,13 +150,16 @@ function waitsForFollower(view: View, views: readonly View[], leaderId: BrokerId
 }
 
 /** A producer can still be waiting in a partition that would accept its write, as it does for a deposed leader. */
-function hasWaitingProducer({ clients }: View): boolean {
+function hasWaitingProducer({ clients }: ClusterView<unknown>): boolean {
   if (clients === undefined || clients.scoreboard.outageSinceMs === null) return false;
   return clients.producers.some(({ pending }) => pending > 0);
 }
 
 /** `views` has every partition at the same moment. */
-export function experienceOf(view: View, views: readonly View[]): ClientExperience {
+export function experienceOf(
+  view: ClusterView<unknown>,
+  views: readonly ClusterView<unknown>[],
+): ClientExperience {
   const leader = brokerOf(view, view.partition.leader);
   if (leader === undefined) return 'offline';
   const { brokerId, state, internals } = leader;

@@ -1,8 +1,6 @@
 /** The lags and the sessions that run towards a limit. The stage draws each as a ring, and playback gives it time to fill. */
-import type { BrokerId, Ms, Offset } from './ids';
-import { brokerOf, type ClusterView } from './view';
-
-type View = ClusterView<{ readonly endOffset: Offset }>;
+import type { BrokerId, Ms } from './ids';
+import { brokerOf, type ClusterView, type LogEnd } from './view';
 
 export interface Timeout {
   readonly brokerId: BrokerId;
@@ -14,7 +12,7 @@ export interface Timeout {
 
 /** A time between a view and the next. Heartbeats and empty fetches make no frames, so only the later view has their times. */
 interface Between {
-  readonly later: View;
+  readonly later: ClusterView<LogEnd>;
   readonly nowMs: Ms;
 }
 
@@ -25,7 +23,7 @@ const MISSED_AFTER = 1.5;
 
 /** The followers that lag noticeably behind the registered leader. */
 export function lagsOf(
-  view: View,
+  view: ClusterView<LogEnd>,
   { later, nowMs }: Between = { later: view, nowMs: view.nowMs },
 ): readonly Timeout[] {
   const { partition, settings, capabilities } = view;
@@ -65,7 +63,7 @@ function latest(wasMs: Ms, willBeMs: Ms | undefined, nowMs: Ms): Ms {
 
 /** The brokers whose heartbeat the controller has missed. */
 export function silencesOf(
-  view: View,
+  view: ClusterView<LogEnd>,
   { later, nowMs }: Between = { later: view, nowMs: view.nowMs },
 ): readonly Timeout[] {
   const { controller } = view;

@@ -328,6 +328,17 @@ export interface WindowRecord extends LogRecord {
   readonly producer?: RecordSequence;
 }
 
+/** The view that the page gets with each frame. */
+export type FrameView = ClusterView<LogWindow>;
+
+/** A view's zones and controller quorum. */
+export type TopologyView = Pick<ClusterView, 'zones' | 'quorum'>;
+
+/** What a whole log and a window of one have in common. The end is exclusive. */
+export interface LogEnd {
+  readonly endOffset: Offset;
+}
+
 /** The part of a log that a page asked for: as many records as fit from `from` on, and the log's exclusive end. */
 export interface LogWindow {
   readonly from: Offset;

@@ -34,7 +34,6 @@ export interface AskedFault {
   readonly target: NodeId | 'cluster';
 }
 
-type View = ClusterView<unknown>;
 /** A fault has no commands where it would change nothing, and is absent where the model lacks it. */
 type Offers = Partial<Record<WhatIfFault, readonly Command[]>>;
 
@@ -43,7 +42,10 @@ export function readSetting(setting: string): { readonly name: string; readonly 
   return { name, value };
 }
 
-export function targetsIn({ brokers, capabilities }: View): readonly AskedFault['target'][] {
+export function targetsIn({
+  brokers,
+  capabilities,
+}: ClusterView<unknown>): readonly AskedFault['target'][] {
   return [
     ...brokers.map(({ brokerId }) => brokerId),
     capabilities.network ? 'controller' : 'cluster',
@@ -53,7 +55,7 @@ export function targetsIn({ brokers, capabilities }: View): readonly AskedFault[
 /** The faults that would change something. An id can also name a network fault that is in effect already. */
 export function offeredFaults(
   target: AskedFault['target'],
-  view: View,
+  view: ClusterView<unknown>,
   hasSeveralPartitions: boolean,
 ): readonly WhatIfFault[] {
   const offers = faultsFor(target, view, hasSeveralPartitions);
@@ -70,7 +72,7 @@ export function offeredFaults(
 /** Of several partitions, `view` can show any one, so nothing that depends on the partition is offered then. */
 export function faultsFor(
   target: AskedFault['target'],
-  view: View,
+  view: ClusterView<unknown>,
   hasSeveralPartitions: boolean,
 ): Offers {
   if (!targetsIn(view).includes(target)) return {};
@@ -126,7 +128,11 @@ export function faultsFor(
   };
 }
 
-function processFaults(node: NodeId, state: BrokerView['state'] | undefined, view: View) {
+function processFaults(
+  node: NodeId,
+  state: BrokerView['state'] | undefined,
+  view: ClusterView<unknown>,
+) {
   const crash = faults.crash(view, node);
   const pause = faults.pause(view, node);
   const isolation = faults.isolation(view, node);

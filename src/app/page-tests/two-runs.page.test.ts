@@ -2,7 +2,7 @@ import { mount, unmount } from 'svelte';
 import { expect, onTestFinished, test } from 'vitest';
 import { createRunContext } from '../run/context';
 import { startSimulator } from '../run/worker-client';
-import RunView from '../testing/RunView.svelte';
+import RunScreen from '../testing/RunScreen.svelte';
 import { all, button, click, pressOn } from '../testing/user';
 import { createUiContext } from '../ui/context';
 
@@ -16,7 +16,7 @@ async function openRuns(...scenarioIds: [string, string]): Promise<[HTMLElement,
       asksQuestions: () => false,
     });
     context.runs.openScenario(scenarioId);
-    const view = mount(RunView, { target: document.body, props: { context } });
+    const view = mount(RunScreen, { target: document.body, props: { context } });
     onTestFinished(() => unmount(view));
   }
   await expect.poll(() => document.querySelectorAll('svg.stage').length).toBe(2);

@@ -18,7 +18,7 @@ import { Selector } from './selector.svelte';
 import { Session } from './session.svelte';
 import type { Simulator } from './simulator';
 import { StoryPlayer } from './story-player.svelte';
-import { ViewSetting } from './view-setting.svelte';
+import { DiagramSetting } from './diagram-setting.svelte';
 
 /** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
 export interface RunContext {
@@ -37,7 +37,7 @@ export interface RunContext {
   readonly opening: Opening;
   readonly prompts: Prompts;
   readonly discovery: Discovery;
-  readonly view: ViewSetting;
+  readonly diagram: DiagramSetting;
   readonly detail: Detail;
   readonly runs: RunActions;
   /** Shows a toast. A rejection of earlier input is out of date by then, so it is cleared. */
@@ -126,7 +126,7 @@ export function createRunContext(options: RunOptions): RunContext {
     opening,
     prompts,
     discovery,
-    view: new ViewSetting(session),
+    diagram: new DiagramSetting(session),
     detail: new Detail(session),
     runs: new RunActions(session, player, ui, onopen),
     notify,

@@ -25,7 +25,7 @@
     prefetched,
     presentationViews,
     servedLesson,
-    spaceTimeView,
+    spaceTimeDiagram,
   } from './chunks';
   import { performKeyAction } from './key-actions';
   import LiveRegion from './LiveRegion.svelte';
@@ -75,7 +75,7 @@
   );
   const isMainLayoutLoaded = $derived(
     prefetched.every(({ settled }) => settled) &&
-      (app.run.view.current !== 'space-time' || spaceTimeView.settled),
+      (app.run.diagram.current !== 'space-time' || spaceTimeDiagram.settled),
   );
   const idle = $derived(
     !session.isBusy &&

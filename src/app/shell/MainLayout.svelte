@@ -26,7 +26,7 @@
   import SegmentedSwitch from '../ui/SegmentedSwitch.svelte';
   import { inspectorPanel, lessonEditor, prefetched, investigate, tryPanel } from './chunks';
   import type { Inspector } from './inspector.svelte';
-  import MainView from './MainView.svelte';
+  import MainDiagram from './MainDiagram.svelte';
   import { shell as t } from './messages/shell';
   import { stackedLayout } from './stacked-layout';
   import LegendButton from '../ui/LegendButton.svelte';
@@ -42,7 +42,7 @@
   const { inspector, tour, exercise, progress, hasGoals }: Props = $props();
   const context = getRunContext();
   const { dialogs } = getUiContext();
-  const { session, view, detail, opening, prompts, debriefing, commands, story } = context;
+  const { session, diagram, detail, opening, prompts, debriefing, commands, story } = context;
   const { run, moment } = $derived(session);
 
   /** Phones and upright tablets stack the parts. Only phones need the narrow stage. */
@@ -60,7 +60,7 @@
   let mainWidth = $state(innerWidth);
   const isSideways = $derived(stacked.current && low.current && mainWidth >= SIDEWAYS_WIDTH);
   const isPhone = $derived(phone.current && !isSideways);
-  const inSpaceTime = $derived(view.current === 'space-time');
+  const inSpaceTime = $derived(diagram.current === 'space-time');
   /** The frames that the space-time view shows. */
   let shown = $state.raw<{ readonly from: number; readonly to: number } | null>(null);
   let below = $state<HTMLElement>();
@@ -236,7 +236,7 @@
           { value: 'stage', name: t().stage },
           { value: 'space-time', name: t().spaceTime },
         ]}
-        bind:value={view.current}
+        bind:value={diagram.current}
       />
     {:else if moment?.frame.cluster === undefined || detail.level === 'internals'}
       <button
@@ -306,7 +306,7 @@
   <section class="picture" aria-label={t().stage} style:--stacked-height="{stageHeight}px">
     <div class="stage" data-testid="stage" {@attach observeSize(resized)}>
       {#if moment !== null && run !== null}
-        <MainView
+        <MainDiagram
           {run}
           {moment}
           {width}

@@ -32,7 +32,7 @@
   const { showsRun, inSandbox, picture, runActions, ontour, onlogs, first }: Props = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { commands, view } = context;
+  const { commands, diagram } = context;
   const { dialogs, theme } = ui;
   const phone = new MediaQuery('width < 700px');
   const article = $derived(currentSectionLink(context));
@@ -65,9 +65,9 @@
     ...(phone.current || inSandbox ? [picture] : []),
     ...runActions,
     {
-      name: view.current === 'stage' ? t().showSpaceTime : t().showStage,
+      name: diagram.current === 'stage' ? t().showSpaceTime : t().showStage,
       key: 's',
-      perform: view.toggle,
+      perform: diagram.toggle,
     },
     { name: t().showLogs, perform: onlogs },
     { name: t().runCommand, key: '/', perform: commands.choose.bind(null, null, {}) },

@@ -11,9 +11,9 @@ export const presentationViews: Record<
   'audience' | 'presenter' | 'recording',
   Chunk<{ default: Component<WindowProps> | Component }>
 > = {
-  audience: new Chunk(() => import('#present/AudienceView.svelte')),
+  audience: new Chunk(() => import('#present/AudienceScreen.svelte')),
   presenter: new Chunk(() => import('#present/Presenter.svelte')),
-  recording: new Chunk(() => import('#video/RecordingView.svelte')),
+  recording: new Chunk(() => import('#video/RecordingScreen.svelte')),
 };
 
 type PageChunk = Chunk<{ default: Component<SitePageProps> }>;
@@ -41,7 +41,9 @@ export const lessonEditor = new Chunk(() => import('../features/editor/EditorPan
 
 export const tryPanel = new Chunk(() => import('../features/try-it/TryPanel.svelte'));
 
-export const spaceTimeView = new Chunk(() => import('../features/space-time/SpaceTimeView.svelte'));
+export const spaceTimeDiagram = new Chunk(
+  () => import('../features/space-time/SpaceTimeDiagram.svelte'),
+);
 
 export const inspectorPanel = new Chunk(() => import('./InspectorPanel.svelte'));
 

@@ -6,7 +6,7 @@ import type { AppState } from './app-state';
 /** Performs the action of a keyboard shortcut. */
 export function performKeyAction(app: AppState, action: KeyAction): void {
   const { run, ui, inspector, presentation } = app;
-  const { player, commands, view } = run;
+  const { player, commands, diagram } = run;
   switch (action.do) {
     case 'frame':
     case 'step':
@@ -41,7 +41,7 @@ export function performKeyAction(app: AppState, action: KeyAction): void {
       return;
     case 'view':
       // A presentation only shows the stage.
-      if (!presentation.active) view.toggle();
+      if (!presentation.active) diagram.toggle();
       return;
     case 'present':
       if (presentation.active) presentation.stop();
@@ -83,5 +83,5 @@ function escape({ run, ui, inspector, presentation, tour, router }: AppState): v
   else if (session.failure !== null) session.failure = null;
   else if (router.content !== null) return;
   else if (inspector.isOpen) inspector.close();
-  else if (run.view.current === 'stage') void session.openPartition(null);
+  else if (run.diagram.current === 'stage') void session.openPartition(null);
 }

@@ -15,11 +15,11 @@ export class Router {
   content = $state.raw<ContentRoute | null>(null);
   /** The hash of the run's current frame, even while a content page is shown. */
   readonly runHash: string | null = $derived.by(() => {
-    const { session, player, view } = this.run;
+    const { session, player, diagram } = this.run;
     // During a what-if, the URL stays at the step of the talk.
     if (session.run === null || session.run.whatIf) return null;
     // Without a frame, a reload opens a live run at its stored playhead.
-    return frameHash(session.run, player.isLive ? null : session.index, view.display);
+    return frameHash(session.run, player.isLive ? null : session.index, diagram.display);
   });
   readonly hash: string | null = $derived.by(() =>
     this.content === null ? this.runHash : formatContentRoute(this.content),
@@ -45,7 +45,7 @@ export class Router {
     const { session } = this.run;
     const link = readRoute(hash);
     const { route, view } = link;
-    this.run.view.current = view;
+    this.run.diagram.current = view;
     if (!needsRun && (hasHome || route.kind !== 'none')) this.content = contentOf(route);
     if (pageLanguage.current !== 'en') await session.setWorkerLanguage(pageLanguage.current);
     if (route.kind === 'sandbox') await this.openSandbox(link);
@@ -62,7 +62,7 @@ export class Router {
     const link = readRoute(hash);
     const { route, view } = link;
     this.content = contentOf(route);
-    if (this.content === null) this.run.view.current = view;
+    if (this.content === null) this.run.diagram.current = view;
     this.run.player.stop();
     this.ui.dialogs.close();
     this.ui.toast.dismiss();

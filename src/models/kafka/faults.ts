@@ -16,45 +16,43 @@ const REQUEST: FaultKind = { repair: [], isRequest: true };
 
 export const FAULT_RULES: FaultRules<KafkaConfig> = { faultOf, covers, partsOf };
 
-type View = ClusterView<unknown>;
-
 interface Disk {
   readonly broker: BrokerId;
   readonly dir?: number;
 }
 
 export const KAFKA_FAULTS = {
-  crash: (view: View, node: NodeId) =>
+  crash: (view: ClusterView<unknown>, node: NodeId) =>
     fault({ type: 'crash', node }, !isUp(stateOf(view, node)) && 'needsUp'),
-  shutdown: (view: View, broker: BrokerId) =>
+  shutdown: (view: ClusterView<unknown>, broker: BrokerId) =>
     fault({ type: 'shutdown', broker }, stateOf(view, broker) !== 'running' && 'needsRunning'),
-  pause: (view: View, node: NodeId) =>
+  pause: (view: ClusterView<unknown>, node: NodeId) =>
     fault({ type: 'pause', node }, stateOf(view, node) !== 'running' && 'needsRunning'),
 
-  isolation: (view: View, node: NodeId) =>
+  isolation: (view: ClusterView<unknown>, node: NodeId) =>
     fault(
       { type: 'disconnect', node, holds: true },
       [...view.brokers.map(({ brokerId }) => brokerId), 'controller' as const].every(
         (peer) => peer === node || isDisconnected(view, node, peer),
       ) && 'isIsolated',
     ),
-  disconnection: (view: View, node: NodeId, peer: EndPoint) =>
+  disconnection: (view: ClusterView<unknown>, node: NodeId, peer: EndPoint) =>
     fault(
       { type: 'disconnect', node, peer, holds: true },
       isDisconnected(view, node, peer) && 'isDisconnected',
     ),
-  droppedConnection: (view: View, node: NodeId, peer: EndPoint) =>
+  droppedConnection: (view: ClusterView<unknown>, node: NodeId, peer: EndPoint) =>
     fault(
       { type: 'disconnect', node, peer },
       [linkOf(view, node, peer), linkOf(view, peer, node)].every(losesMessages) && 'isDisconnected',
     ),
   allConnectionsDropped: (node: NodeId) => fault({ type: 'disconnect', node }),
-  droppedMessages: (view: View, from: EndPoint, to: EndPoint) =>
+  droppedMessages: (view: ClusterView<unknown>, from: EndPoint, to: EndPoint) =>
     fault(
       { type: 'setLink', from, to, state: 'cut' },
       losesMessages(linkOf(view, from, to)) && 'isDisconnected',
     ),
-  heldMessages: (view: View, from: EndPoint, to: EndPoint) =>
+  heldMessages: (view: ClusterView<unknown>, from: EndPoint, to: EndPoint) =>
     fault(
       { type: 'setLink', from, to, state: 'held' },
       linkOf(view, from, to)?.state === 'held' && 'isHeld',
@@ -70,26 +68,26 @@ export const KAFKA_FAULTS = {
     fault({ type: 'partitionZone', zone }, partitioned && 'zoneIsPartitioned'),
   voterCrash: (voter: number) => fault({ type: 'crashVoter', voter }),
 
-  slowDisk: (view: View, disk: Disk, delayMs = stallingDelayMs(view)) =>
+  slowDisk: (view: ClusterView<unknown>, disk: Disk, delayMs = stallingDelayMs(view)) =>
     fault({ type: 'slowLogDir', ...disk, delayMs }, diskObstacle(view, disk)),
-  fullDisk: (view: View, disk: Disk) =>
+  fullDisk: (view: ClusterView<unknown>, disk: Disk) =>
     fault({ type: 'fillLogDir', ...disk }, diskObstacle(view, disk)),
-  failedDisk: (view: View, disk: Disk) =>
+  failedDisk: (view: ClusterView<unknown>, disk: Disk) =>
     fault({ type: 'failLogDir', ...disk }, diskObstacle(view, disk)),
-  failedFetcher(view: View, broker: BrokerId) {
+  failedFetcher(view: ClusterView<unknown>, broker: BrokerId) {
     const { state, internals } = brokerOf(view, broker) ?? {};
     const isFetching =
       state === 'running' && internals?.role === 'follower' && !internals.fetchFailed;
     return fault({ type: 'failFetcherPartition', broker }, !isFetching && 'needsFetcher');
   },
-  lostLog: (view: View, broker: BrokerId) =>
+  lostLog: (view: ClusterView<unknown>, broker: BrokerId) =>
     fault({ type: 'loseLog', broker }, isUp(stateOf(view, broker)) && 'needsDown'),
-  lostMarker: (view: View, broker: BrokerId) =>
+  lostMarker: (view: ClusterView<unknown>, broker: BrokerId) =>
     fault({ type: 'loseCleanShutdownFile', broker }, isUp(stateOf(view, broker)) && 'needsDown'),
 };
 
 /** A disk this slow takes a follower out of the ISR, for which the leader may need one and a half times the limit. */
-export function stallingDelayMs({ settings }: View): Ms {
+export function stallingDelayMs({ settings }: ClusterView<unknown>): Ms {
   return Math.min(CLUSTER_TIME_MAX_MS, 2 * settings.replicaLagTimeMaxMs);
 }
 
@@ -104,15 +102,15 @@ function fault<Obstacle extends string = never>(
   };
 }
 
-function stateOf(view: View, node: NodeId) {
+function stateOf(view: ClusterView<unknown>, node: NodeId) {
   return (node === 'controller' ? view.controller : brokerOf(view, node))?.state;
 }
 
-function isDisconnected(view: View, one: EndPoint, other: EndPoint): boolean {
+function isDisconnected(view: ClusterView<unknown>, one: EndPoint, other: EndPoint): boolean {
   return linkOf(view, one, other)?.state === 'cut' && linkOf(view, other, one)?.state === 'cut';
 }
 
-function diskObstacle(view: View, { broker, dir = 0 }: Disk) {
+function diskObstacle(view: ClusterView<unknown>, { broker, dir = 0 }: Disk) {
   const logDir = brokerOf(view, broker)?.logDirs?.[dir];
   if (logDir?.fault) return logDir.fault === 'full' ? 'isFull' : 'hasFailed';
   return logDir?.isOffline === true && 'awaitsRestart';

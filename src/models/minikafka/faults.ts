@@ -4,8 +4,6 @@ import type { FaultKind, FaultRules, PossibleFault } from '#core/fault';
 import type { BrokerId } from '#core/ids';
 import type { ClusterView } from '#core/view';
 
-type View = ClusterView<unknown>;
-
 const REQUEST: FaultKind = { repair: [], isRequest: true };
 const OPERATOR_COMMANDS: ReadonlySet<CommandType> = new Set([
   'promote',
@@ -23,14 +21,14 @@ export const FAULT_RULES: FaultRules<unknown> = {
 
 export const MINIKAFKA_FAULTS = {
   restart: (how: 'crash' | 'clean') => request({ type: 'restartCluster', how }, null),
-  promotion: ({ partition: { leader } }: View, broker: BrokerId) =>
+  promotion: ({ partition: { leader } }: ClusterView<unknown>, broker: BrokerId) =>
     request({ type: 'promote', broker }, broker === leader ? 'isLeader' : null),
-  removal: ({ partition: { leader, isr } }: View, broker: BrokerId) =>
+  removal: ({ partition: { leader, isr } }: ClusterView<unknown>, broker: BrokerId) =>
     request(
       { type: 'removeFromIsr', broker },
       broker !== leader && isr.includes(broker) ? null : 'needsFollowerInIsr',
     ),
-  rejoin: ({ partition: { isr } }: View, broker: BrokerId) =>
+  rejoin: ({ partition: { isr } }: ClusterView<unknown>, broker: BrokerId) =>
     request({ type: 'rejoin', broker }, isr.includes(broker) ? 'isInIsr' : null),
 };
 

@@ -1,13 +1,10 @@
 import { BEFORE_CRASH, FROM_CRASH, ORDER, orderCluster } from '#content/lost-order';
-import { brokerOf } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import { CLUSTER_COLUMNS, windowOf } from '#engine/window';
 import type { Frame } from '#engine/frame';
 import { openTrack } from '#models/load';
 import { frameData } from '../frames/frame-data';
-import type { FrameData } from '../protocol';
 import type { Order, OrderAcks, OrderStill } from '../protocol/home';
-
-type View = FrameData['view'];
 
 /** The frame before the crash, and then the last frame of each situation that follows. */
 export async function orderStills(acks: OrderAcks): Promise<readonly OrderStill[]> {
@@ -38,7 +35,7 @@ function orderAt({ after }: Frame): Order {
 }
 
 /** Null if the leader runs and has the order. */
-function troubleIn(view: View, leader: Order['leader']): Order['situation'] | null {
+function troubleIn(view: FrameView, leader: Order['leader']): Order['situation'] | null {
   if (brokerOf(view, leader)?.state !== 'running') return 'crashed';
   const holders = view.brokers.filter(({ log }) =>
     log.records.some(({ value }) => value === ORDER),

@@ -6,7 +6,7 @@ import type { History } from '#core/history';
 import type { BrokerId, FrameIndex, Ms, Offset, CommandNumber } from '#core/ids';
 import type { ClusterConfig, Explanation } from '#core/model';
 import type { MetGoals } from '#core/sandbox-goal';
-import type { ClusterView, LogWindow } from '#core/view';
+import type { FrameView } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
 import type { Language } from '#i18n/messages';
@@ -368,7 +368,7 @@ export interface FrameData {
   readonly hidesClock?: true;
   /** What the run shows about each of its violations, as of this frame. */
   readonly violations: readonly ViolationAccount[];
-  readonly view: ClusterView<LogWindow>;
+  readonly view: FrameView;
   /** First offset of the window, the same for every log. */
   readonly windowFrom: Offset;
   /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */

@@ -6,7 +6,7 @@
   const props: StageProps = $props();
 
   const frame = $derived(props.moment.frame);
-  const View = $derived(frame.cluster === undefined ? PartitionStage : ClusterStage);
+  const CurrentStage = $derived(frame.cluster === undefined ? PartitionStage : ClusterStage);
   let focused = $state<string | null>(null);
   let opened = $state.raw<PartitionSwitch['opened']>(null);
 
@@ -17,4 +17,4 @@
   }
 </script>
 
-<View {...props} onswitch={props.onpartition && onswitch} {focused} {opened} />
+<CurrentStage {...props} onswitch={props.onpartition && onswitch} {focused} {opened} />

@@ -14,7 +14,7 @@
   import { shareComparison } from '../share/share';
   import ComparisonNotes from './ComparisonNotes.svelte';
   import ComparisonPresentation from './ComparisonPresentation.svelte';
-  import ComparisonView from './ComparisonView.svelte';
+  import ComparisonScreen from './ComparisonScreen.svelte';
   import { compare as t } from './messages/compare';
   import { PlayableComparison } from './playable-comparison.svelte';
   import { tabTitle } from '#i18n/user-text';
@@ -139,7 +139,7 @@
       {#if info.differsFromLink}<p class="error" role="alert">{links().differentResult}</p>{/if}
       {#if info.hitsOtherMessages}<p class="error" role="alert">{t().hitsOtherMessages}</p>{/if}
     </header>
-    <ComparisonView {comparison} {info} {moment} />
+    <ComparisonScreen {comparison} {info} {moment} />
   </div>
 
   <ComparisonNotes

@@ -9,13 +9,13 @@
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
   import { getRunContext } from '../../run/context';
-  import type { View } from '../../ui/routes/route';
+  import type { Diagram } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
   import { tabTitle } from '#i18n/user-text';
 
   /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
-  const { session, narrative, detail, view: shownView } = getRunContext();
+  const { session, narrative, detail, diagram } = getRunContext();
 
   const STARTS = ['frame', 'step', 'opening'] as const;
   const TONGUES = ['', ...LANGUAGES] as const;
@@ -23,7 +23,7 @@
   let start = $state<(typeof STARTS)[number]>('frame');
   let theme = $state<Theme>('system');
   let language = $state<(typeof TONGUES)[number]>('');
-  let view = $state<View>(shownView.current);
+  let view = $state<Diagram>(diagram.current);
   const switches = $state({
     questions: false,
     tryIt: false,

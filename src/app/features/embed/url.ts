@@ -7,7 +7,7 @@ import {
   scenarioHash,
   withDisplay,
   type ReadRoute,
-  type View,
+  type Diagram,
 } from '../../ui/routes/route';
 import type { Theme } from '../../ui/theme.svelte';
 
@@ -80,7 +80,7 @@ export interface EmbedChoice {
   readonly theme: Theme;
   /** Null: the language of the reader’s browser. */
   readonly language: Language | null;
-  readonly view: View;
+  readonly view: Diagram;
   readonly autoplay: boolean;
   /** Whether the caption asks the questions where no panel does. */
   readonly asksQuestions: boolean;

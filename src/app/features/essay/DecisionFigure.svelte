@@ -7,7 +7,7 @@
   import OutcomeText from './OutcomeText.svelte';
   import type { PlayedFigure } from './stories';
   import { StoryPlayer } from './story-player.svelte';
-  import StoryView from './StoryView.svelte';
+  import StoryScreen from './StoryScreen.svelte';
 
   /** The reader chooses, and then causes the bad day. An option shows its outcome once that has been seen. */
   const { figure }: { figure: PlayedFigure } = $props();
@@ -41,7 +41,7 @@
       />{/each}
   </div>
 </div>
-<StoryView
+<StoryScreen
   {player}
   action={button}
   prompt={chosen === null ? t().chooseFirst : t().ready}

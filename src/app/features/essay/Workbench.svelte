@@ -10,7 +10,7 @@
   import DesignActions from './DesignActions.svelte';
   import { essay as t } from './messages/essay';
   import OutcomeText from './OutcomeText.svelte';
-  import StoryView from './StoryView.svelte';
+  import StoryScreen from './StoryScreen.svelte';
 
   /** Seven choices meet nine bad days. */
   const { trial }: { trial: DesignTrial } = $props();
@@ -131,7 +131,7 @@
     </div>
   </div>
   <div class="story" class:hidden={hasNoStory} bind:this={stage}>
-    <StoryView player={trial.player} action={t().playDay} prompt={t().ready} />
+    <StoryScreen player={trial.player} action={t().playDay} prompt={t().ready} />
   </div>
   <div class="actions"><DesignActions {trial} /></div>
 </div>

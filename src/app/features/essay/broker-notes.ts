@@ -1,16 +1,14 @@
 /** In each broker's row, the part of its state that a figure is about. */
+import type { FrameView } from '#core/view';
 import type { BrokerNote } from '#content/essay/figures';
 import { ORDER } from '#content/lost-order';
 import { quoted, series } from '#i18n/words';
-import type { FrameData } from '#worker/protocol/index';
 import type { Story } from '#worker/protocol/essay';
 import type { Wording } from '../../drawing/parts';
 import { essay as t } from './messages/essay';
 
-type View = FrameData['view'];
-
 const NOTES: Readonly<
-  Record<BrokerNote, (broker: View['brokers'][number], view: View) => string | null>
+  Record<BrokerNote, (broker: FrameView['brokers'][number], view: FrameView) => string | null>
 > = {
   ownList: ({ internals }) =>
     internals?.role === 'leader' ? t().ownList(series(internals.maximalIsr)) : null,

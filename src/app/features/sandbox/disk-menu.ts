@@ -1,21 +1,23 @@
 import type { LogDirView } from '#core/log-dir-view';
-import { isUp, type BrokerView, type ClusterView } from '#core/view';
+import { isUp, type BrokerView, type ClusterView, type LogEnd } from '#core/view';
 import { listed, paragraph, roundedDuration } from '#i18n/words';
 import { KAFKA_FAULTS as faults, stallingDelayMs } from '#models/index';
 import type { WholeCluster } from '#worker/protocol/index';
 import { faultItem, formItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 
-type Log = { readonly endOffset: number };
-type Broker = BrokerView<Log>;
-type View = ClusterView<Log>;
+type Broker = BrokerView<LogEnd>;
 
 const HEALTHY: LogDirView = { fault: null, delayMs: 0, isOffline: false };
 /** Slow enough to see each write wait. With Kafka's defaults, the follower still stays in the ISR. */
 const SLOW_MS = 5_000;
 
 /** The submenus for a broker's disks. Each of two log directories has its own, which says what it holds. */
-export function diskMenus(broker: Broker, view: View, cluster?: WholeCluster): readonly MenuItem[] {
+export function diskMenus(
+  broker: Broker,
+  view: ClusterView<LogEnd>,
+  cluster?: WholeCluster,
+): readonly MenuItem[] {
   const { logDirs = [HEALTHY] } = broker;
   if (logDirs.length === 1) {
     const [only = HEALTHY] = logDirs;
@@ -57,7 +59,7 @@ function logDirItems(
   { brokerId: broker, state }: Broker,
   { fault, delayMs, isOffline }: LogDirView,
   which: { readonly dir?: number },
-  view: View,
+  view: ClusterView<LogEnd>,
 ): readonly MenuItem[] {
   const target = { broker, ...which };
   const failure = faults.failedDisk(view, target);
@@ -81,7 +83,7 @@ function logDirItems(
   ];
 }
 
-function replicaItems(found: Broker, view: View): readonly MenuItem[] {
+function replicaItems(found: Broker, view: ClusterView<LogEnd>): readonly MenuItem[] {
   const { brokerId: broker, state, highWatermark, log } = found;
   // A power failure is most likely to take the records that are not committed yet, or else the last one.
   const keep = Math.min(highWatermark, Math.max(0, log.endOffset - 1));

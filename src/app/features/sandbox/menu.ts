@@ -10,6 +10,7 @@ import {
   type ClusterView,
   type LinkView,
   type MessageView,
+  type LogEnd,
 } from '#core/view';
 import { lacksQuorum } from '#core/zone-view';
 import { capitalized, messageNamed, nodeNamed } from '#i18n/words';
@@ -35,15 +36,13 @@ export interface Menu {
   readonly items: readonly MenuItem[];
 }
 
-type View = ClusterView<{ readonly endOffset: number }>;
-
 /**
  * The actions on a selected thing. `produced` counts the run's produce requests, to pick the next record value. Only the
  * cluster view has a `cluster`.
  */
 export function menuOf(
   selection: Selection,
-  view: View,
+  view: ClusterView<LogEnd>,
   produced: number,
   cluster?: WholeCluster,
 ): Menu {
@@ -103,7 +102,7 @@ function endName(end: EndPoint): string {
   return end === 'controller' ? t().controller : capitalized(nodeNamed(end));
 }
 
-function miniKafkaBrokerItems(broker: BrokerId, view: View): readonly MenuItem[] {
+function miniKafkaBrokerItems(broker: BrokerId, view: ClusterView<LogEnd>): readonly MenuItem[] {
   // The model's rejections are part of what it teaches, so none of these is ever disabled.
   return [
     commandItem(t().promote, MINIKAFKA_FAULTS.promotion(view, broker).command),
@@ -113,8 +112,8 @@ function miniKafkaBrokerItems(broker: BrokerId, view: View): readonly MenuItem[]
 }
 
 function brokerItems(
-  found: View['brokers'][number],
-  view: View,
+  found: ClusterView<LogEnd>['brokers'][number],
+  view: ClusterView<LogEnd>,
   value: string,
   cluster: WholeCluster | undefined,
 ): readonly MenuItem[] {
@@ -133,7 +132,7 @@ function brokerItems(
 function pauseAndRestart(
   node: NodeId,
   state: BrokerView['state'],
-  view: View,
+  view: ClusterView<LogEnd>,
 ): readonly MenuItem[] {
   const pause = faults.pause(view, node);
   return [
@@ -144,7 +143,10 @@ function pauseAndRestart(
   ];
 }
 
-function controllerItems(view: View, cluster: WholeCluster | undefined): readonly MenuItem[] {
+function controllerItems(
+  view: ClusterView<LogEnd>,
+  cluster: WholeCluster | undefined,
+): readonly MenuItem[] {
   if (view.controller === null) return [];
   const node = 'controller';
   const { state } = view.controller;
@@ -171,7 +173,10 @@ function controllerItems(view: View, cluster: WholeCluster | undefined): readonl
 }
 
 /** Only while there is a throttle. It stays after its reassignment, until that is verified (TH-2). */
-function throttleItems(view: View, cluster: WholeCluster | undefined): readonly MenuItem[] {
+function throttleItems(
+  view: ClusterView<LogEnd>,
+  cluster: WholeCluster | undefined,
+): readonly MenuItem[] {
   if (!(cluster?.partitions ?? [view]).some(({ throttle }) => throttle !== undefined)) return [];
   const isMoving = isReassigning(view.partition);
   return [
@@ -187,7 +192,7 @@ function throttleItems(view: View, cluster: WholeCluster | undefined): readonly 
   ];
 }
 
-function networkItems(node: NodeId, view: View): readonly MenuItem[] {
+function networkItems(node: NodeId, view: ClusterView<LogEnd>): readonly MenuItem[] {
   const nodes: NodeId[] = [...view.brokers.map(({ brokerId }) => brokerId), 'controller'];
   const others = nodes.filter((other) => other !== node);
   const peers: EndPoint[] = [...others, 'client'];
@@ -221,7 +226,7 @@ function needsOwnFault(links: readonly (LinkView | undefined)[]): string | undef
 
 function linkItems(
   { from, to }: { from: EndPoint; to: EndPoint },
-  view: View,
+  view: ClusterView<LogEnd>,
 ): readonly MenuItem[] {
   const [node, peer] = from === 'client' ? [to, from] : [from, to];
   if (node === 'client' || !view.capabilities.network) return [];
@@ -236,7 +241,7 @@ function linkItems(
   ];
 }
 
-function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
+function directionMenu(from: EndPoint, to: EndPoint, view: ClusterView<LogEnd>): MenuItem {
   const delayMs = 1_000;
   return submenu(t().onlyDirection(nodeNamed(from), nodeNamed(to)), [
     faultItem(t().dropMessages, faults.droppedMessages(view, from, to)),
@@ -250,7 +255,7 @@ function directionMenu(from: EndPoint, to: EndPoint, view: View): MenuItem {
   ]);
 }
 
-function messageMenu(message: MessageView['id'], view: View): Menu {
+function messageMenu(message: MessageView['id'], view: ClusterView<LogEnd>): Menu {
   const found = view.messages.find(({ id }) => id === message);
   const items = [
     commandItem(t().deliverNow, { type: 'deliverMessage', message }),
@@ -285,7 +290,7 @@ function produceItems(value: string, to: { broker?: BrokerId } = {}): readonly M
 }
 
 /** A simulated producer retries and a hand-made request does not, so the menu keeps them apart. */
-function producerItems(value: string, { clients }: View): readonly MenuItem[] {
+function producerItems(value: string, { clients }: ClusterView<LogEnd>): readonly MenuItem[] {
   const handMade = produceItems(value);
   const producers = clients?.producers ?? [];
   if (producers.length === 0) return handMade;
@@ -312,7 +317,7 @@ export function sendCommand(
   return { type: 'send', client, value };
 }
 
-function consumerItems({ capabilities, partition }: View): readonly MenuItem[] {
+function consumerItems({ capabilities, partition }: ClusterView<LogEnd>): readonly MenuItem[] {
   const broker: BrokerId | null = partition.leader;
   return [
     commandItem(t().readFromStart, { type: 'read', offset: 0, max: 0 }),

@@ -1,14 +1,12 @@
-import type { ClusterView } from '#core/view';
+import type { TopologyView } from '#core/view';
 import type { ZoneView } from '#core/zone-view';
 import { KAFKA_FAULTS as faults } from '#models/index';
 import { faultItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
 import { actionMenu as t } from './messages/action-menu';
 
-type View = Pick<ClusterView, 'zones' | 'quorum'>;
-
 /** A submenu for each zone that matches. */
 export function zoneMenus(
-  { zones = [] }: View,
+  { zones = [] }: TopologyView,
   matches: (zone: ZoneView) => boolean,
 ): readonly MenuItem[] {
   return zones.filter(matches).map((zone) => {
@@ -24,7 +22,7 @@ export function zoneMenus(
 }
 
 /** A submenu that crashes or starts each dedicated voter; none if there is no such voter. */
-export function voterMenus({ quorum }: View): readonly MenuItem[] {
+export function voterMenus({ quorum }: TopologyView): readonly MenuItem[] {
   const items = (quorum?.voters ?? [])
     .filter(({ broker }) => broker === null)
     .map(({ id: voter, zone, state }) => {

@@ -18,7 +18,7 @@ import { share as t } from './messages/share';
  * scenario is shared by its article, which has a preview for chats and forwards to the frame.
  */
 export async function shareRun(context: RunContext, ui: UiContext): Promise<void> {
-  const { session, player, view, runs, notify } = context;
+  const { session, player, diagram, runs, notify } = context;
   // A live run has been computed beyond the playhead, and pausing trims it.
   if (!player.isPaused) player.stop();
   await session.settled();
@@ -51,7 +51,7 @@ export async function shareRun(context: RunContext, ui: UiContext): Promise<void
       ? scenarioHash({ modelId, scenarioId: id, at: tryAt })
       : `${articleOf({ modelId, scenarioId: id })}#${tryAt ?? frame}`;
     await copyLink(context, ui, {
-      link: withDisplay(link, view.display),
+      link: withDisplay(link, diagram.display),
       canEmbed: true,
       opensAtStart,
     });

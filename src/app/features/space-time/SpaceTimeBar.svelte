@@ -12,7 +12,7 @@
     readonly onprintrun: (count: number) => Promise<void>;
   }
   const { frames, phone, hasController, onprintrun }: Props = $props();
-  const { session, view } = getRunContext();
+  const { session, diagram } = getRunContext();
 
   /** Longer runs would fill too many sheets. */
   const PRINTED_MAX = 400;
@@ -26,9 +26,9 @@
       type="button"
       aria-label={t().showMoreFrames}
       title={t().showMoreFrames}
-      disabled={!view.canZoom(-1)}
+      disabled={!diagram.canZoom(-1)}
       onclick={() => {
-        view.zoom(-1);
+        diagram.zoom(-1);
       }}
     >
       −
@@ -37,9 +37,9 @@
       type="button"
       aria-label={t().showFewerFrames}
       title={t().showFewerFrames}
-      disabled={!view.canZoom(1)}
+      disabled={!diagram.canZoom(1)}
       onclick={() => {
-        view.zoom(1);
+        diagram.zoom(1);
       }}
     >
       +

@@ -5,7 +5,7 @@
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';
-  import MainView from '../MainView.svelte';
+  import MainDiagram from '../MainDiagram.svelte';
   import { startSimulator } from '../../run/worker-client';
   import LiveRegion from '../LiveRegion.svelte';
   import { dependOn } from '../../ui/depend-on';
@@ -25,7 +25,7 @@
   import { setUiContext } from '../../ui/context';
   import { LessonProgress } from '../../features/learn/progress.svelte';
   import ProgressHost from '../ProgressHost.svelte';
-  import { spaceTimeView, tryPanel } from '../chunks';
+  import { spaceTimeDiagram, tryPanel } from '../chunks';
   import ChunkOutlet, { loadFailure } from '../../ui/ChunkOutlet.svelte';
   import LegendDialog from '../LegendDialog.svelte';
   import { tabTitle } from '#i18n/user-text';
@@ -42,7 +42,7 @@
     return new Embedding({ simulator: startSimulator(given.stores), host, reducedMotion }, given);
   });
   const context = setRunContext(embedding.context);
-  const { session, player, view, detail, opening, prompts } = context;
+  const { session, player, diagram, detail, opening, prompts } = context;
   const { theme, dialogs } = setUiContext(embedding.ui);
   const progress = new LessonProgress();
   const { run, moment } = $derived(session);
@@ -65,7 +65,7 @@
   let wantedHeight = $state<number | null>(null);
   const beside = $derived(width >= PANEL_BESIDE && embedding.has('panel'));
   const phone = $derived(stageWidth < DESKTOP_STAGE);
-  const inSpaceTime = $derived(view.current === 'space-time');
+  const inSpaceTime = $derived(diagram.current === 'space-time');
   const leastHeight = $derived.by(() => {
     if (inSpaceTime) return phone ? SPACE_TIME : STAGE_HEIGHT;
     if (stageWidth >= WIDE_STAGE) return STAGE_HEIGHT;
@@ -74,12 +74,14 @@
   const opensOnProblem = $derived(
     embedding.has('sentence') && !embedding.has('panel') && !inSpaceTime,
   );
-  const isViewLoaded = $derived(!inSpaceTime || !embedding.has('stage') || spaceTimeView.settled);
+  const isDiagramLoaded = $derived(
+    !inSpaceTime || !embedding.has('stage') || spaceTimeDiagram.settled,
+  );
   const idle = $derived(
     !session.isBusy &&
       !embedding.isLoading &&
       !player.moving &&
-      (moment === null ? embedding.problems.length > 0 : isViewLoaded),
+      (moment === null ? embedding.problems.length > 0 : isDiagramLoaded),
   );
   const failure = $derived(session.failure?.reason ?? null);
 
@@ -200,7 +202,7 @@
           {@attach observeSize(resized)}
         >
           {#if moment !== null && stageWidth > 0}
-            <MainView
+            <MainDiagram
               {run}
               {moment}
               width={stageWidth}

@@ -84,7 +84,7 @@ export class Embedding {
     });
     this.context.player.allowsLive = false;
     this.ui.theme.current = given.theme;
-    this.context.view.current = given.view;
+    this.context.diagram.current = given.view;
     host.listen((data) => {
       this.receive(data);
     });
@@ -101,11 +101,11 @@ export class Embedding {
 
   /** The hash of the current frame in the full page, which does not have what a share code brought here. */
   get hash(): string {
-    const { session, view } = this.context;
+    const { session, diagram } = this.context;
     if (session.run === null) return '';
     const { modelId, tryIt } = session.run;
     const at = tryIt === null ? session.index : tryLabelAt(tryIt, session.index);
-    return withDisplay(scenarioHash({ modelId, scenarioId: this.openId, at }), view.display);
+    return withDisplay(scenarioHash({ modelId, scenarioId: this.openId, at }), diagram.display);
   }
 
   /** Opens what the URL names, notifies the host, and starts autoplay. */
@@ -129,7 +129,7 @@ export class Embedding {
     const kept = view === null ? '' : `?${new URLSearchParams({ view }).toString()}`;
     const read = parseEmbedUrl(kept, hash);
     if (!(await this.open(read.place, read.problems))) return;
-    this.context.view.current = read.view;
+    this.context.diagram.current = read.view;
     await this.loadSentences();
   }
 

@@ -146,7 +146,7 @@ describe('another address in the same frame', () => {
     await frame.embedding.start();
     const view = async (search: string, hash: string) => {
       await frame.embedding.follow(search, hash);
-      return frame.embedding.context.view.current;
+      return frame.embedding.context.diagram.current;
     };
     expect(await view('?embed=1', `${LESSON}/1?view=space-time`)).toBe('space-time');
     expect(await view('?embed=1', `${LESSON}/1`)).toBe('stage');

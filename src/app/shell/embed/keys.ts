@@ -4,12 +4,12 @@ import { performPlayerKey } from '../../run/player-keys';
 
 /** Performs a keyboard shortcut if an embed supports it, and returns whether it does. */
 export function performEmbedKeyAction(
-  { player, session, view }: RunContext,
+  { player, session, diagram }: RunContext,
   action: KeyAction,
 ): boolean {
   switch (action.do) {
     case 'view':
-      view.toggle();
+      diagram.toggle();
       return true;
     case 'why':
       document.getElementById('side-panel')?.focus();

@@ -8,12 +8,12 @@ import { isContentPage, type ContentRoute } from './content-route';
 import { routes as t } from '../messages/routes';
 
 /** How a run is drawn. */
-export type View = 'stage' | 'space-time';
+export type Diagram = 'stage' | 'space-time';
 
 /** How a run is shown, and which of several partitions is open. */
 export interface Display {
   /** `#/kafka/slow-follower/38?view=space-time`: The space-time view. */
-  readonly view: View;
+  readonly view: Diagram;
   /** `#/kafka/topic-across-brokers/0?partition=orders-2`: One of several partitions. After `view`, write `&partition=`. */
   readonly partition: string | null;
 }

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '#core/config';
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, EndPoint, Ms } from '#core/ids';
-import type { ClusterView } from '#core/view';
+import type { ClusterView, LogEnd } from '#core/view';
 import { splitPartitionName } from '#core/partition-name';
 import type { KafkaBehaviour } from '../config-schema';
 import { settingsOf } from '../defaults';
@@ -10,16 +10,14 @@ import { GENERATION_NAMES, GENERATIONS, type GenerationName } from '../versions'
 /** A simulated event, and what is needed to word it as Kafka would. */
 export interface Scene {
   readonly event: SimulationEvent;
-  readonly before: View;
-  readonly after: View;
+  readonly before: ClusterView<LogEnd>;
+  readonly after: ClusterView<LogEnd>;
   readonly version: GenerationName;
   /** The model time at which the run's clock shows 0. */
   readonly startMs: Ms;
   /** The partition that the views show, as in `orders-2`; only in a run with several. */
   readonly partition?: string | undefined;
 }
-
-type View = ClusterView<{ readonly endOffset: number }>;
 
 export interface LogLine {
   readonly node: EndPoint;

@@ -1,10 +1,14 @@
 import { upcoming as t } from '../messages/upcoming';
 import type { BrokerId, Ms, NodeId, Offset } from '#core/ids';
 import { losesMessages } from '#core/link';
-import { brokerOf, type BrokerView, type ClusterView, type TimerView } from '#core/view';
+import {
+  brokerOf,
+  type BrokerView,
+  type ClusterView,
+  type TimerView,
+  type LogEnd,
+} from '#core/view';
 import { brokersNamed, nodeNamed } from '#i18n/words';
-
-type AnyView = ClusterView<{ readonly endOffset: Offset }>;
 
 /** What a timer will do, given the current state. `isQuiet`: nothing that has a frame. */
 export interface UpcomingSentence {
@@ -18,7 +22,7 @@ const loud = (sentence: string): UpcomingSentence => ({ sentence, isQuiet: false
 /** What a running timer does when it fires, if nothing else happens before. */
 export function upcomingSentence(
   { owner, name, dueMs }: TimerView,
-  view: AnyView,
+  view: ClusterView<LogEnd>,
 ): UpcomingSentence {
   const who = nodeNamed(owner);
   const broker = owner === 'controller' ? undefined : brokerOf(view, owner);
@@ -68,7 +72,7 @@ export function upcomingSentence(
 }
 
 /** Whether a process's request, or its response, is in flight or waiting at a leader. */
-function isInFlight(owner: NodeId, kinds: readonly string[], view: AnyView): boolean {
+function isInFlight(owner: NodeId, kinds: readonly string[], view: ClusterView<LogEnd>): boolean {
   const isParked = view.brokers.some(
     ({ internals, brokerId }) =>
       internals?.parked.some(({ follower }) => follower === owner) === true &&
@@ -88,7 +92,7 @@ function isInFlight(owner: NodeId, kinds: readonly string[], view: AnyView): boo
 function isrCheckSentence(
   broker: BrokerView<{ readonly endOffset: Offset }> | undefined,
   dueMs: Ms,
-  view: AnyView,
+  view: ClusterView<LogEnd>,
 ): UpcomingSentence {
   const who = broker?.brokerId ?? '?';
   const internals = broker?.internals ?? null;
@@ -105,7 +109,7 @@ function isrCheckSentence(
 }
 
 /** The controller fences whose session is over by then, unless it is heard from before. */
-function sessionSentence(dueMs: Ms, { controller }: AnyView): UpcomingSentence {
+function sessionSentence(dueMs: Ms, { controller }: ClusterView<LogEnd>): UpcomingSentence {
   const over: readonly BrokerId[] = (controller?.brokers ?? []).flatMap(
     ({ brokerId, sessionEndsMs }) =>
       sessionEndsMs !== null && dueMs > sessionEndsMs ? [brokerId] : [],
@@ -116,7 +120,7 @@ function sessionSentence(dueMs: Ms, { controller }: AnyView): UpcomingSentence {
 }
 
 /** Every 300 s a partition that nobody leads gets whoever is active, where that is allowed (OP-4). */
-function uncleanSentence({ controller, partition }: AnyView): UpcomingSentence {
+function uncleanSentence({ controller, partition }: ClusterView<LogEnd>): UpcomingSentence {
   const isNeeded = controller?.uncleanLeaderElection === true && partition.leader === null;
   const canLead = (controller?.brokers ?? []).some(
     ({ brokerId, fenced, shuttingDown }) =>
@@ -126,7 +130,7 @@ function uncleanSentence({ controller, partition }: AnyView): UpcomingSentence {
 }
 
 /** Leadership returns to the first replica if that replica is in the ISR (OP-3). */
-function preferredSentence({ partition }: AnyView): UpcomingSentence {
+function preferredSentence({ partition }: ClusterView<LogEnd>): UpcomingSentence {
   const [preferred] = partition.replicas;
   return preferred !== undefined &&
     preferred !== partition.leader &&

@@ -1,10 +1,8 @@
-import type { ClusterView } from '#core/view';
+import type { TopologyView } from '#core/view';
 import type { VoterView, ZoneView } from '#core/zone-view';
 import { brokerState, isAlive, type KafkaState } from '../state';
 import { zoneNames } from './placement';
 import { brokersIn, connectedVoters, majorityOf, processOf, sideOf, votersOf } from './topology';
-
-type TopologyView = Pick<ClusterView, 'zones' | 'quorum'>;
 
 const NOTHING: TopologyView = {};
 

@@ -3,6 +3,7 @@ import type { PartitionHealth } from '#core/partition-health';
 import { splitPartitionName } from '#core/partition-name';
 import { isOutpaced } from '#core/throttle-view';
 import { silencesOf } from '#core/timeouts';
+import type { FrameView } from '#core/view';
 import { byteRate, capitalized, ended, paragraph } from '#i18n/words';
 import type { FrameData, PartitionSummary } from '#worker/protocol/index';
 import { bottomOf, clamp, type Box } from '../../../ui/layout/geometry';
@@ -19,7 +20,7 @@ import { controllerContent } from '../../stage/layout/controller';
 import { linesHeight } from '../../stage/layout/controls';
 import { describeControllerState } from '../../stage/layout/describe';
 import type { Line } from '../../stage/layout/labels';
-import { isDown, seconds, type View } from '../../stage/layout/replicas';
+import { isDown, seconds } from '../../stage/layout/replicas';
 import { stage } from '../../stage/messages/stage';
 import { describeThrottle } from '../../stage/layout/throttle';
 import { leastTilesHeight, tileCards } from '../../stage/layout/tiles';
@@ -88,7 +89,7 @@ function keyRoutes(
 }
 
 /** Where and how a producer will write, until it has a record to list. */
-function settingRows({ clients }: View, partitions: Partitions): readonly Row[] | null {
+function settingRows({ clients }: FrameView, partitions: Partitions): readonly Row[] | null {
   const [producer] = clients?.producers ?? [];
   if (producer === undefined) return null;
   const topic = producer.topic ?? splitPartitionName(partitions[0]?.name ?? '')?.topic ?? '';
@@ -99,7 +100,10 @@ function settingRows({ clients }: View, partitions: Partitions): readonly Row[] 
 }
 
 /** On the way between two stills, a card gets a row only if it has cause for it in one of them. */
-function isInAStill({ passage }: FrameData, test: (view: View) => boolean | undefined): boolean {
+function isInAStill(
+  { passage }: FrameData,
+  test: (view: FrameView) => boolean | undefined,
+): boolean {
   return passage === undefined || [passage.from, passage.to].some(({ view }) => test(view));
 }
 
@@ -170,7 +174,7 @@ function throttleRows(partitions: Partitions): readonly Row[] {
 }
 
 /** The sessions of brokers that are down, and that the controller still counts as alive. */
-function unnoticedRows({ controller, brokers, nowMs }: View): readonly Row[] {
+function unnoticedRows({ controller, brokers, nowMs }: FrameView): readonly Row[] {
   if (controller?.state !== 'running') return [];
   const limitMs = controller.sessionTimeoutMs;
   return controller.brokers.flatMap(

@@ -1,10 +1,11 @@
 /** The cluster view in sentences, for screen readers and tooltips. */
 import { zoneOfBroker } from '#core/zone-view';
+import type { FrameView } from '#core/view';
 import { ended, paragraph, series } from '#i18n/words';
 import { processStates } from '#models/common/messages/process-state';
 import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
 import { describeApplications } from '../../stage/layout/applications';
-import type { Broker, View } from '../../stage/layout/replicas';
+import type { Broker } from '../../stage/layout/replicas';
 import { descriptions } from '../../stage/messages/descriptions';
 import { logDirs } from '../../stage/messages/log-dirs';
 import { stage } from '../../stage/messages/stage';
@@ -49,7 +50,7 @@ export function describePartition(partition: PartitionSummary): string {
 /** `notes` are what its row says beside its state. */
 export function describeBroker(
   { brokerId, state }: Broker,
-  given: { view: View; partitions: readonly PartitionSummary[]; notes: readonly string[] },
+  given: { view: FrameView; partitions: readonly PartitionSummary[]; notes: readonly string[] },
 ): string {
   const { view, partitions, notes } = given;
   const zone = zoneOfBroker(view, brokerId);

@@ -1,10 +1,10 @@
 /** Faults of the network, as on the stage: a sign at the broker that is cut off, and a broken line to the other end. */
+import type { FrameView } from '#core/view';
 import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { describeFault, faultsOf, type Fault } from '../../stage/layout/faults';
 import type { LinkMark, Wire } from '../../stage/layout/links';
 import { SIGN_RADIUS } from '../../stage/layout/sizes';
 import { angleAt, bracket, pathOf, type Path } from '../../stage/layout/paths';
-import type { View } from '../../stage/layout/replicas';
 import { rowOf, type Grid } from './grid';
 
 type CardName = 'producer' | 'consumer' | 'controller';
@@ -54,7 +54,7 @@ function lineOf({ owner, peer }: Fault, place: number, grid: Grid): Path {
   ).toReversed();
 }
 
-export function linkMarks(view: View, grid: Grid): readonly (LinkMark & Wire)[] {
+export function linkMarks(view: FrameView, grid: Grid): readonly (LinkMark & Wire)[] {
   const faults = faultsOf(view);
   return faults.map((fault) => {
     const { from, to, owner, state, oneWay } = fault;

@@ -1,7 +1,7 @@
 /** A replica as a small log with its role. The replicas of a partition show the same offsets, so a lag is a gap. */
 import type { BrokerId } from '#core/ids';
 import { isOutpaced } from '#core/throttle-view';
-import { brokerOf } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import type { PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
 import {
   bottomOf,
@@ -14,7 +14,7 @@ import {
 import { centerOf, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { cellText, type Cell } from '../../stage/layout/lanes';
 import { slowIoWordings, troubleIn, troublesOf } from '../../stage/layout/log-dirs';
-import { isDown, type Broker, type View } from '../../stage/layout/replicas';
+import { isDown, type Broker } from '../../stage/layout/replicas';
 import { applications } from '../../stage/messages/applications';
 import { logDirs } from '../../stage/messages/log-dirs';
 import { throttle as throttleWords } from '../../stage/messages/throttle';
@@ -104,7 +104,7 @@ function roleOf(
 interface ColumnContext {
   readonly grid: Grid;
   readonly column: Box;
-  readonly view: View;
+  readonly view: FrameView;
   readonly showsUncommitted: boolean;
   readonly showsPreferred: boolean;
   readonly coloursEpochs: boolean;

@@ -1,8 +1,8 @@
 /** Zones as bands behind the rows. Brokers keep their order, so a zone whose brokers are not neighbours has several bands. */
 import { zoneOfBroker } from '#core/zone-view';
+import type { FrameView } from '#core/view';
 import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
 import { SMALLEST_TYPE, widthOf, type Line } from '../../stage/layout/labels';
-import type { View } from '../../stage/layout/replicas';
 import { stage } from '../../stage/messages/stage';
 import type { Grid } from './grid';
 
@@ -14,7 +14,10 @@ export interface ZoneBand {
   readonly name: { readonly line: Line; readonly box: Box } | null;
 }
 
-export function zoneBands(view: View, { rows, area, gap, zoneStrip }: Grid): readonly ZoneBand[] {
+export function zoneBands(
+  view: FrameView,
+  { rows, area, gap, zoneStrip }: Grid,
+): readonly ZoneBand[] {
   const zones = rows.map(({ brokerId }) => zoneOfBroker(view, brokerId));
   return rows.flatMap(({ box }, index) => {
     const zone = zones[index];

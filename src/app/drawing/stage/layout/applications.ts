@@ -6,6 +6,7 @@ import type {
 } from '#core/clients-view';
 import type { SimulationEvent } from '#core/event';
 import type { PartitionIndex } from '#core/ids';
+import type { FrameView } from '#core/view';
 import { ended, paragraph, series } from '#i18n/words';
 import { applications as t } from '../messages/applications';
 import { cards } from '../messages/cards';
@@ -14,7 +15,7 @@ import type { CardContent, Row } from './cards';
 import { plainRow, valuesText } from './clients';
 import type { Line, Tone } from './labels';
 import { readReplicaRow, type Partitions } from './read-replicas';
-import { seconds, type View } from './replicas';
+import { seconds } from './replicas';
 
 /** Errors take the room of two records. */
 const RECORD_ROWS = { plain: 5, withErrors: 3 };
@@ -106,7 +107,7 @@ function describeProducers(producers: readonly ProducerClientView[]): string {
  */
 export function withProducers(
   handMade: CardContent,
-  { clients }: View,
+  { clients }: FrameView,
   given: {
     namesError: boolean;
     event: SimulationEvent | null;

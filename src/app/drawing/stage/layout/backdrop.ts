@@ -1,5 +1,6 @@
 /** What stands still in a keyframe. The wires, the requests and the labels are laid out on it. */
 import type { BrokerId } from '#core/ids';
+import type { FrameView } from '#core/view';
 import type { CardName } from '#worker/protocol/index';
 import type { Box } from '../../../ui/layout/geometry';
 import type { Card } from './cards';
@@ -7,10 +8,9 @@ import type { Columns } from './columns';
 import type { Emphasis } from './emphasis';
 import type { LaneMark } from './lanes';
 import type { StageLayout } from './regions';
-import type { View } from './replicas';
 
 export interface Backdrop {
-  readonly view: View;
+  readonly view: FrameView;
   readonly layout: StageLayout;
   readonly columns: Columns;
   readonly emphasis: Emphasis;

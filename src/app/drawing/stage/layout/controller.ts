@@ -4,13 +4,14 @@ import type { BrokerId, Ms } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { Highlight } from '#core/subject';
 import { lacksQuorum } from '#core/zone-view';
+import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { cards as t } from '../messages/cards';
 import { stage } from '../messages/stage';
 import type { CardContent, Row } from './cards';
 import { plainRow } from './clients';
 import { describeController } from './describe';
-import { seconds, type View } from './replicas';
+import { seconds } from './replicas';
 import { voterRows } from './zones';
 
 /** How long the controller has not heard from a broker; null if the broker has no session. */
@@ -22,7 +23,7 @@ function silenceMs(controller: ControllerView, brokerId: BrokerId, nowMs: Ms): M
 
 /** A `compact` card drops its last rows first, so it lists the voters last. */
 export function controllerContent(
-  view: View,
+  view: FrameView,
   {
     internals,
     added,
@@ -118,7 +119,7 @@ function withShape(row: Row): Row {
 }
 
 function sessionRows(
-  view: View,
+  view: FrameView,
   controller: ControllerView,
   internals: readonly Internal[],
 ): readonly Row[] {
@@ -225,7 +226,7 @@ function metadataText({ change }: MetadataRecord): string {
   }
 }
 
-function producerRows({ producers, saved }: View): readonly Row[] {
+function producerRows({ producers, saved }: FrameView): readonly Row[] {
   return producers.slice(-3).map(({ producerId, producerEpoch, fenceEpoch, lastSequence }) => {
     const name = saved.producerNames.find((each) => each.producerId === producerId)?.name;
     const epoch = stage().epoch(Math.max(producerEpoch ?? 0, fenceEpoch));
@@ -239,7 +240,7 @@ function producerRows({ producers, saved }: View): readonly Row[] {
   });
 }
 
-function savedState({ saved, partition }: View, producers: readonly Row[]): CardContent {
+function savedState({ saved, partition }: FrameView, producers: readonly Row[]): CardContent {
   const isSaved = saved.leader === partition.leader && saved.leaderEpoch === partition.leaderEpoch;
   const more = { tone: isSaved ? 'ink' : 'warn', tooltip: t().savedTooltip } as const;
   return {

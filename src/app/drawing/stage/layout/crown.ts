@@ -1,9 +1,10 @@
 /** A partition has one crown, on the leader that the controller has registered. In an election it travels along the left of the rows. */
+import type { FrameView } from '#core/view';
 import type { Point } from '../../../ui/layout/geometry';
 import { badgeIn, crownOn } from './head';
 import { headBox } from './lanes';
 import { laneOf, type StageLayout } from './regions';
-import { actingLeader, type View } from './replicas';
+import { actingLeader } from './replicas';
 import type { Tweened } from './tween';
 
 export interface Crown extends Point, Tweened {
@@ -12,7 +13,7 @@ export interface Crown extends Point, Tweened {
   readonly size: number;
 }
 
-export function crownOf(view: View, layout: StageLayout): Crown | null {
+export function crownOf(view: FrameView, layout: StageLayout): Crown | null {
   const lane = laneOf(layout, view.partition.leader);
   if (lane === undefined) return null;
   return {

@@ -1,6 +1,6 @@
 /** The picture in sentences, for screen readers and tooltips. */
 import { hasHalted } from '#core/log-dir-view';
-import { effectiveMinIsrOf } from '#core/view';
+import { effectiveMinIsrOf, type FrameView } from '#core/view';
 import { lacksQuorum, zoneOfBroker } from '#core/zone-view';
 import { ended, paragraph, series } from '#i18n/words';
 import { processStates } from '#models/common/messages/process-state';
@@ -13,14 +13,14 @@ import { stage } from '../messages/stage';
 import { describeApplications } from './applications';
 import type { Line } from './labels';
 import { troublesOf } from './log-dirs';
-import { epochKnownBy, isDown, roleOf, type Broker, type View } from './replicas';
+import { epochKnownBy, isDown, roleOf, type Broker } from './replicas';
 import { voterRows } from './zones';
 
-function describeLeader({ partition: { leader, leaderEpoch } }: View): string {
+function describeLeader({ partition: { leader, leaderEpoch } }: FrameView): string {
   return leader === null ? t().noLeader : t().leader(leader, leaderEpoch);
 }
 
-export function describeIsr(view: View): string {
+export function describeIsr(view: FrameView): string {
   return t().isr(series(view.partition.isr) || stage().none, effectiveMinIsrOf(view));
 }
 
@@ -46,7 +46,7 @@ export function describeStage(frame: FrameData, cards: readonly { name: string }
   return paragraph([describeFrame(frame), ...(isCovered ? [] : [describeController(frame.view)])]);
 }
 
-export function describeBroker(view: View, broker: Broker, details: readonly Line[]): string {
+export function describeBroker(view: FrameView, broker: Broker, details: readonly Line[]): string {
   const { brokerId, state, log, highWatermark } = broker;
   const epoch = epochKnownBy(view, broker);
   const zone = zoneOfBroker(view, brokerId);
@@ -67,7 +67,7 @@ export function describeBroker(view: View, broker: Broker, details: readonly Lin
   return paragraph([series(facts), ...details.map(({ text }) => text)].map(ended));
 }
 
-export function describeControllerState(view: View): string {
+export function describeControllerState(view: FrameView): string {
   return paragraph([
     lacksQuorum(view)
       ? t().noQuorum
@@ -76,7 +76,7 @@ export function describeControllerState(view: View): string {
   ]);
 }
 
-export function describeController(view: View): string {
+export function describeController(view: FrameView): string {
   const { partitionEpoch, eligibleLeaderReplicas, lastKnownLeader, recovering } = view.partition;
   const { none, off } = stage();
   return paragraph([

@@ -1,12 +1,13 @@
 import { INTERNALS, type Internal } from '#core/internals';
+import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { details as t } from '../messages/details';
 import type { Line } from './labels';
-import { followersOf, isDown, seconds, type Broker, type View } from './replicas';
+import { followersOf, isDown, seconds, type Broker } from './replicas';
 
 /** A broker's internals as short phrases, the most important first. One that is out of date is amber. */
 export function brokerDetails(
-  view: View,
+  view: FrameView,
   broker: Broker,
   internals: readonly Internal[],
 ): readonly Line[] {
@@ -57,7 +58,7 @@ export function brokerDetails(
   return phrases;
 }
 
-function fetchTimes(view: View, { brokerId, lastFetchMs }: Broker): readonly string[] {
+function fetchTimes(view: FrameView, { brokerId, lastFetchMs }: Broker): readonly string[] {
   const { nowMs } = view;
   const waiting = view.brokers.flatMap((leader) =>
     (leader.internals?.parked ?? [])

@@ -1,10 +1,10 @@
 /** The faults of the network, and what is said about them. No geometry. */
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '#core/ids';
-import type { LinkView } from '#core/view';
+import type { LinkView, FrameView } from '#core/view';
 import { listed, nodeNamed } from '#i18n/words';
 import { traffic as t } from '../messages/traffic';
-import { seconds, type View } from './replicas';
+import { seconds } from './replicas';
 
 export interface Fault {
   readonly from: EndPoint;
@@ -17,7 +17,7 @@ export interface Fault {
   readonly words: string;
 }
 
-export function faultsOf({ links }: View): readonly Fault[] {
+export function faultsOf({ links }: FrameView): readonly Fault[] {
   // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'
@@ -42,7 +42,7 @@ function linkWords({ state, delayMs }: LinkView, oneWay: boolean): string {
 }
 
 /** What a broker's row says about the faults that cut it off, in ever shorter words; none if there are none. */
-export function faultWordings(view: View, brokerId: BrokerId): readonly (readonly string[])[] {
+export function faultWordings(view: FrameView, brokerId: BrokerId): readonly (readonly string[])[] {
   const own = faultsOf(view).filter(({ owner }) => owner === brokerId);
   const kinds = groups(own, ({ words }) => words).slice(0, 2);
   if (kinds.length === 0) return [];
@@ -83,11 +83,11 @@ export function isBetween(
   return ends.includes(from) && ends.includes(to);
 }
 
-export function hasFault({ links }: View, ends: readonly EndPoint[]): boolean {
+export function hasFault({ links }: FrameView, ends: readonly EndPoint[]): boolean {
   return links.some((link) => isBetween(link, ends));
 }
 
 /** Whether a fault stops messages between two ends, and does not only delay them. */
-export function isBlocked({ links }: View, ends: readonly EndPoint[]): boolean {
+export function isBlocked({ links }: FrameView, ends: readonly EndPoint[]): boolean {
   return links.some((link) => link.state !== 'open' && isBetween(link, ends));
 }

@@ -7,13 +7,14 @@
  */
 import type { BrokerId } from '#core/ids';
 import { hasHalted } from '#core/log-dir-view';
+import type { FrameView } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import { clamp, middleOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { logDirs } from '../messages/log-dirs';
 import { stage as t } from '../messages/stage';
 import { fitted, widthOf, wrapped, type Line, type Text, type Tone } from './labels';
 import type { HeadSize } from './regions';
-import { isDown, roleOf, seconds, type Broker, type Role, type View } from './replicas';
+import { isDown, roleOf, seconds, type Broker, type Role } from './replicas';
 import { withZone } from './zones';
 
 const SIZES = {
@@ -71,7 +72,7 @@ export function headIn(
     size: HeadSize;
     statuses: readonly Status[];
     state?: Broker['state'];
-    zones?: View['zones'];
+    zones?: FrameView['zones'];
   },
 ): Head {
   const { brokerId, size, statuses, state, zones = [] } = given;

@@ -1,6 +1,6 @@
 /** The name of the ISR's enclosure, and the minimum that it is compared with. Both stay left of the high watermark's flag. */
 import { sum } from 'd3';
-import { effectiveMinIsrOf } from '#core/view';
+import { effectiveMinIsrOf, type FrameView } from '#core/view';
 import { braces, series } from '#i18n/words';
 import { bottomOf, rightOf } from '../../../ui/layout/geometry';
 import { annotations as t } from '../messages/annotations';
@@ -10,7 +10,6 @@ import { describeIsr } from './describe';
 import type { Emphasis } from './emphasis';
 import { labelSize, type Label } from './labels';
 import type { StageLayout, Lane } from './regions';
-import type { View } from './replicas';
 import { Room } from './room';
 import { gapLabel } from './rows';
 import { FLAG_OVERHANG } from './watermarks';
@@ -53,7 +52,7 @@ export function minimumPlace(layout: StageLayout, rulerX: number): ControlPlace 
 
 /** `rulerX` is where the line of the offsets is free up to. */
 export function isrLabels(
-  view: View,
+  view: FrameView,
   layout: StageLayout,
   { emphasis, rulerX, hasControl }: { emphasis: Emphasis; rulerX: number; hasControl: boolean },
 ): readonly Label[] {

@@ -4,11 +4,11 @@
  */
 import type { Flight } from '#core/flight';
 import type { Ms } from '#core/ids';
+import type { FrameView } from '#core/view';
 import { flightAt } from '#engine/playback/route';
 import type { Phase } from '#engine/playback/transition';
 import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
-import type { View } from './replicas';
 
 export interface Keyframe {
   /** The state that is drawn, with the subject that it has here. */
@@ -108,7 +108,7 @@ export function flightsWith(
  * The frame `before` as it is at a later time. Heartbeats and empty fetches make no frames, so a healthy broker's
  * times in it are out of date. They are taken from `after`, and are never later than `nowMs`.
  */
-function frameAt(before: FrameData, after: View, nowMs: Ms): FrameData {
+function frameAt(before: FrameData, after: FrameView, nowMs: Ms): FrameData {
   const { view } = before;
   const { controller } = view;
   const latest = (was: Ms, is: Ms | null | undefined): Ms =>

@@ -2,6 +2,7 @@ import { range } from 'd3';
 import { thingOf } from '#core/control';
 import type { BrokerId, LeaderEpoch, Offset } from '#core/ids';
 import type { LogRecord, RecordValue } from '#core/log';
+import type { FrameView } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import { bottomOf, clamp, grow, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import { descriptions as d } from '../messages/descriptions';
@@ -17,15 +18,7 @@ import { crownOn, headIn, processStatus, roleStatus, type Head, type Status } fr
 import { centerOf, epochText, flow, widthOf, type Line, type Text } from './labels';
 import type { StageLayout, Lane } from './regions';
 import { replicaTrouble } from './log-dirs';
-import {
-  epochKnownBy,
-  isDown,
-  isUnusable,
-  roleOf,
-  type Broker,
-  type Role,
-  type View,
-} from './replicas';
+import { epochKnownBy, isDown, isUnusable, roleOf, type Broker, type Role } from './replicas';
 import { detailsBox } from './rows';
 import { shortenValue } from './shorten-value';
 import { droppedBox, truncatedIn } from './truncation';
@@ -240,7 +233,7 @@ function elsewhereText(
   return { text, tone: 'ink2', x: columns.x + indent + 4, y: lane.middleY };
 }
 
-function valuesIn({ brokers }: View): readonly string[] {
+function valuesIn({ brokers }: FrameView): readonly string[] {
   return brokers.flatMap(({ log }) => log.records.map(({ value }) => value ?? 'null'));
 }
 
@@ -323,7 +316,7 @@ function epochOf({ frame, broker, lane, layout, emphasis }: LaneContext): readon
 }
 
 /** Its role, unless its fetcher or its disk has a fault that has not taken it offline. The crown still marks a leader. */
-function replicaStatus(view: View, broker: Broker): Status {
+function replicaStatus(view: FrameView, broker: Broker): Status {
   const role = roleOf(view, broker);
   const trouble = role === 'offline' ? null : replicaTrouble(broker);
   const text = trouble?.wordings.at(-1);

@@ -5,6 +5,7 @@ import { linkControlId } from '#core/control';
 import { endsOf, isResponse, type Flight } from '#core/flight';
 import type { BrokerId, EndPoint, NodeId } from '#core/ids';
 import { silencesOf } from '#core/timeouts';
+import type { FrameView } from '#core/view';
 import { nodeNamed, paragraph } from '#i18n/words';
 import type { CardName } from '#worker/protocol/index';
 import { bottomOf, type Point } from '../../../ui/layout/geometry';
@@ -16,7 +17,6 @@ import type { Tone } from './labels';
 import { laneOf } from './regions';
 import { isChecked, toneOf } from './message-words';
 import { angleAt, pointAlong, type Path } from './paths';
-import type { View } from './replicas';
 import { clientRoute, controllerRoute, operatorRoute, routeOf, type Route } from './routes';
 import { SIDE_LINK, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
@@ -221,7 +221,10 @@ export function linksOf(
   };
 }
 
-function sharing(signs: readonly LinkMark[], view: View): Pick<LinkMark, 'others' | 'isolated'> {
+function sharing(
+  signs: readonly LinkMark[],
+  view: FrameView,
+): Pick<LinkMark, 'others' | 'isolated'> {
   const ends = signs.map(({ from, to }) => [from, to]);
   const isolated = ends[0]?.find(
     (node): node is NodeId =>
@@ -244,7 +247,7 @@ function asControls(links: readonly LinkMark[]): readonly LinkMark[] {
 }
 
 /** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
-function heartbeatingBrokers(view: View): readonly BrokerId[] {
+function heartbeatingBrokers(view: FrameView): readonly BrokerId[] {
   const silent = silencesOf(view).map(({ brokerId }) => brokerId);
   return view.brokers.flatMap(({ brokerId, state }) =>
     state === 'running' && !silent.includes(brokerId) ? brokerId : [],

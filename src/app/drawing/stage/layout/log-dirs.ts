@@ -1,9 +1,10 @@
 /** What a broker's row says about its disks. A broker with one healthy log directory gets nothing from this file. */
 import { hasHalted, logDirOf, type LogDirView, type SlowIoView } from '#core/log-dir-view';
+import type { FrameView } from '#core/view';
 import { logDirs as t } from '../messages/log-dirs';
 import type { Tone } from './labels';
 import { note, type Note } from './note';
-import { isDown, seconds, type Broker, type View } from './replicas';
+import { isDown, seconds, type Broker } from './replicas';
 
 export interface DiskTrouble {
   readonly tone: Tone;
@@ -52,7 +53,7 @@ export function slowIoWordings(
   return logDirs?.[logDir]?.delayMs === 0 ? [t().waits, t().waitsShort] : [t()[operation]];
 }
 
-export function logDirNotes(view: View): readonly Note[] {
+export function logDirNotes(view: FrameView): readonly Note[] {
   return view.brokers.flatMap((broker): Note[] => {
     const { brokerId, logDir, slowIo } = broker;
     const kind = { testId: 'log-dir', highlight: 'logDirs' } as const;

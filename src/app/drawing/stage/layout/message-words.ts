@@ -3,7 +3,7 @@ import type { MetadataRecord } from '#core/controller-view';
 import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
 import { highlightOfMessage } from '#core/subject';
-import type { MessageView } from '#core/view';
+import type { MessageView, FrameView } from '#core/view';
 import {
   capitalized,
   ended,
@@ -18,11 +18,10 @@ import { stage } from '../messages/stage';
 import { traffic as t } from '../messages/traffic';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Tone } from './labels';
-import type { View } from './replicas';
 
 export function clientOf(
   { kind, client }: MessageView,
-  { clients }: View,
+  { clients }: FrameView,
 ): 'producer' | 'consumer' {
   const isProducers = clients?.producers.some(({ name }) => name === client) === true;
   return isProducers || !kind.startsWith('Client') ? 'producer' : 'consumer';
@@ -81,7 +80,7 @@ export function selectionOf({ message, state }: Flight): Selection {
 /** One held message stands for all that have piled up behind it. */
 export function faultWords(
   { message, state }: Pick<Flight, 'message' | 'state'>,
-  view: View,
+  view: FrameView,
 ): readonly string[] {
   if (state !== 'held') return state === 'lost' ? [t().lost] : [];
   const { length } = view.messages.filter(
@@ -91,7 +90,7 @@ export function faultWords(
 }
 
 /** `offset` is the one that a waiting fetch asks for. */
-export function describeFlight(flight: Flight, view: View, offset = 0): string {
+export function describeFlight(flight: Flight, view: FrameView, offset = 0): string {
   const epoch = flight.message.requestLeaderEpoch ?? view.partition.leaderEpoch;
   const words = flightWords(flight, view, offset);
   return epoch === view.partition.leaderEpoch
@@ -99,7 +98,7 @@ export function describeFlight(flight: Flight, view: View, offset = 0): string {
     : paragraph([ended(words.replace(/[.。]$/, '')), t().carriesEpoch(epoch)]);
 }
 
-function flightWords({ message, state, check }: Flight, view: View, offset: number): string {
+function flightWords({ message, state, check }: Flight, view: FrameView, offset: number): string {
   const { kind, from, to, summary } = message;
   const ends = endsOf(message);
   const [requester, receiver] = [nodeNamed(ends.requester), nodeNamed(ends.receiver)];
@@ -113,7 +112,11 @@ function flightWords({ message, state, check }: Flight, view: View, offset: numb
 }
 
 /** The lines of a message's label. Where there is little room, only the first is shown. */
-export function wordsOf(message: MessageView, emphasis: Emphasis, view: View): readonly string[] {
+export function wordsOf(
+  message: MessageView,
+  emphasis: Emphasis,
+  view: FrameView,
+): readonly string[] {
   const isDetailed = emphasis.isComplete;
   const showsSequences = emphasis.added.includes('sequenceNumbers');
   const { kind, summary, records } = message;
@@ -169,7 +172,7 @@ export function wordsOf(message: MessageView, emphasis: Emphasis, view: View): r
 }
 
 /** What the controller wrote last before `end`. Of records written together, the partition's matters most. */
-function metadataWords(end: number, { sentMs }: MessageView, { controller }: View): string {
+function metadataWords(end: number, { sentMs }: MessageView, { controller }: FrameView): string {
   const known = controller?.records.filter(({ offset }) => offset < end) ?? [];
   const last = known.at(-1);
   // An open partition lacks the records of the others, and the news may be one of those.

@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3';
 import type { Offset } from '#core/ids';
+import type { FrameView } from '#core/view';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { descriptions as t } from '../messages/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './regions';
-import type { View } from './replicas';
 import type { Tweened } from './tween';
 
 /** The whole log as a bar beside the offsets, with the part that is shown. */
@@ -25,7 +25,7 @@ const SMALLEST_THUMB = 14;
 const WIDEST = 180;
 
 /** Null while every record is in the window. */
-export function miniMapOf(view: View, columns: Columns, layout: StageLayout): MiniMap | null {
+export function miniMapOf(view: FrameView, columns: Columns, layout: StageLayout): MiniMap | null {
   const { end, total, hasEdge } = columns;
   const first = columns.first - Number(hasEdge.before);
   if (first === 0 && end >= total) return null;

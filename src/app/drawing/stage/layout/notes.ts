@@ -2,7 +2,7 @@
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { lagsOf } from '#core/timeouts';
-import { brokerOf } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import { braces, quoted, series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
 import { annotations as t } from '../messages/annotations';
@@ -21,7 +21,6 @@ import {
   pendingChanges,
   seconds,
   slowestFollowers,
-  type View,
 } from './replicas';
 import { throttleNotes } from './throttle';
 
@@ -56,14 +55,14 @@ function isrChange(
   return { before: event.before.isr, after: event.after.isr };
 }
 
-function isExpired(event: SimulationEvent, view: View, broker: BrokerId): boolean {
+function isExpired(event: SimulationEvent, view: FrameView, broker: BrokerId): boolean {
   const isFenced =
     event.type === 'PartitionChanged' && event.cause === 'fenced' && event.broker === broker;
   return isFenced && brokerOf(view, broker)?.state !== 'stopped';
 }
 
 /** A leader asks to remove a replica only for its lag. One that a reassignment removes is no replica afterwards. */
-function hasLagged(event: SimulationEvent, { partition }: View, broker: BrokerId): boolean {
+function hasLagged(event: SimulationEvent, { partition }: FrameView, broker: BrokerId): boolean {
   const isAsked =
     (event.type === 'IsrCommitted' && event.by === 'reply') ||
     (event.type === 'PartitionChanged' && event.cause === 'alterPartition');
@@ -212,7 +211,7 @@ function eventNotes(
 }
 
 /** A proposal that a fault keeps from the controller has no card to show it. */
-function unsentProposals(view: View): readonly Note[] {
+function unsentProposals(view: FrameView): readonly Note[] {
   return view.brokers.flatMap(({ brokerId, internals, state }) => {
     const isCut = view.links.some(
       (link) => link.from === brokerId && link.to === 'controller' && link.state === 'cut',
@@ -228,7 +227,7 @@ function unsentProposals(view: View): readonly Note[] {
 }
 
 /** `isAnnounced`: the picture shows the request or its response. */
-function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
+function isrNotes(view: FrameView, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
   const pending = {
     testId: 'isr-pending',
@@ -267,7 +266,7 @@ function isrNotes(view: View, isAnnounced: boolean): readonly Note[] {
   ];
 }
 
-function lagNotes(view: View): readonly Note[] {
+function lagNotes(view: FrameView): readonly Note[] {
   const { replicaLagTimeMaxMs: limitMs, replicaLagMaxOffsets: cap } = view.settings;
   const lags = lagsOf(view);
   const leaderEnd = actingLeader(view)?.log.endOffset ?? 0;
@@ -363,7 +362,7 @@ function divergenceNotes({ view, divergences, produceRequests }: FrameData): rea
   });
 }
 
-function faultNote(view: View, brokerId: BrokerId): readonly Note[] {
+function faultNote(view: FrameView, brokerId: BrokerId): readonly Note[] {
   const wordings = faultWordings(view, brokerId);
   const isCut = view.links.some(
     ({ from, to, state }) => state === 'cut' && [from, to].includes(brokerId),
@@ -378,7 +377,7 @@ function faultNote(view: View, brokerId: BrokerId): readonly Note[] {
 }
 
 /** The brokers whose metadata has the current ISR. */
-function metadataNotes({ brokers, partition }: View): readonly Note[] {
+function metadataNotes({ brokers, partition }: FrameView): readonly Note[] {
   return brokers.flatMap((broker) => {
     const known = broker.internals?.applied?.partition?.isr;
     if (known === undefined || isDown(broker) || series(known) !== series(partition.isr)) return [];
@@ -392,7 +391,7 @@ function metadataNotes({ brokers, partition }: View): readonly Note[] {
 }
 
 /** Why the high watermark does not move. */
-function watermarkNotes(view: View): readonly Note[] {
+function watermarkNotes(view: FrameView): readonly Note[] {
   const leader = actingLeader(view);
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
   const kind = { testId: 'held-back', highlight: 'highWatermark', tone: 'warn' } as const;
@@ -409,7 +408,7 @@ function watermarkNotes(view: View): readonly Note[] {
 }
 
 /** Where a log starts and ends, how much of it is flushed, and whose records it holds. */
-function logNotes(view: View): readonly Note[] {
+function logNotes(view: FrameView): readonly Note[] {
   const leader = brokerOf(view, view.partition.leader);
   return view.brokers.flatMap((broker): Note[] => {
     const { brokerId, log, logStartOffset: start = 0, flushedOffset: flushed = 0 } = broker;

@@ -1,10 +1,9 @@
 /** What a view says about each replica, in the same terms for both models. No geometry. */
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
 import { NOTICEABLE_LAG_MS } from '#core/timeouts';
-import { brokerOf, type BrokerView, type ClusterView, type LogWindow } from '#core/view';
+import { brokerOf, type BrokerView, type LogWindow, type FrameView } from '#core/view';
 import { isReplicaOffline } from '#core/log-dir-view';
 
-export type View = ClusterView<LogWindow>;
 export type Broker = BrokerView<LogWindow>;
 
 export type Role =
@@ -21,7 +20,7 @@ export type Role =
   | 'crashed'
   | 'stopped';
 
-export function roleOf({ partition }: View, broker: Broker): Role {
+export function roleOf({ partition }: FrameView, broker: Broker): Role {
   const { brokerId, state, internals } = broker;
   if (state === 'crashed' || state === 'stopped') return state;
   if (isReplicaOffline(broker)) return 'offline';
@@ -43,14 +42,14 @@ export function isUnusable(broker: Broker): boolean {
 }
 
 /** The leader epoch that a broker knows; null if it knows none. */
-export function epochKnownBy(view: View, broker: Broker): LeaderEpoch | null {
+export function epochKnownBy(view: FrameView, broker: Broker): LeaderEpoch | null {
   if (!view.capabilities.controller) return view.partition.leaderEpoch;
   const epoch = broker.believes?.leaderEpoch ?? -1;
   return epoch < 0 ? null : epoch;
 }
 
 /** The registered leader, if it is up and knows that it leads. */
-export function actingLeader(view: View): Broker | undefined {
+export function actingLeader(view: FrameView): Broker | undefined {
   const broker = brokerOf(view, view.partition.leader);
   return broker !== undefined && roleOf(view, broker) === 'leader' ? broker : undefined;
 }
@@ -67,7 +66,7 @@ export interface Follower {
 }
 
 /** The followers of the acting leader, or of a deposed one. Without a network, the leader sees their logs directly. */
-export function followersOf(view: View, leader = actingLeader(view)): readonly Follower[] {
+export function followersOf(view: FrameView, leader = actingLeader(view)): readonly Follower[] {
   if (leader === undefined) return [];
   const { internals } = leader;
   const isr = internals?.maximalIsr ?? view.partition.isr;
@@ -89,7 +88,7 @@ export function followersOf(view: View, leader = actingLeader(view)): readonly F
 }
 
 /** SF-6: an offline replica on an unfenced broker holds the high watermark back until its lag passes the limit. */
-function isStillAwaited(view: View, brokerId: BrokerId, caughtUpMs: Ms): boolean {
+function isStillAwaited(view: FrameView, brokerId: BrokerId, caughtUpMs: Ms): boolean {
   if (view.partition.inOfflineLogDir?.includes(brokerId) !== true) return false;
   const registered = view.controller?.brokers.find((each) => each.brokerId === brokerId);
   const isActive = registered?.fenced === false && !registered.shuttingDown;
@@ -100,7 +99,10 @@ function isStillAwaited(view: View, brokerId: BrokerId, caughtUpMs: Ms): boolean
  * The followers that hold the high watermark back: the slowest of those that count. While all of them are equally
  * far and none lags, a new record is simply on its way, and nobody is singled out.
  */
-export function slowestFollowers(view: View, leader = actingLeader(view)): readonly BrokerId[] {
+export function slowestFollowers(
+  view: FrameView,
+  leader = actingLeader(view),
+): readonly BrokerId[] {
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
   const counting = followersOf(view, leader).filter(({ counts }) => counts);
   const slowest = counting.filter(({ offset }) => (offset ?? 0) <= leader.highWatermark);
@@ -121,7 +123,7 @@ interface PendingChange {
   readonly change: 'removing' | 'adding' | 'removed';
 }
 
-export function pendingChanges(view: View): readonly PendingChange[] {
+export function pendingChanges(view: FrameView): readonly PendingChange[] {
   const internals = actingLeader(view)?.internals;
   if (internals === undefined || internals === null) return [];
   const { isr } = view.partition;

@@ -1,5 +1,6 @@
 /** What a request looks like, around the origin. Records travel as themselves, and a producer's response as its sign. */
 import type { Flight } from '#core/flight';
+import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { square, type Size } from '../../../ui/layout/geometry';
 import { traffic as t } from '../messages/traffic';
@@ -7,7 +8,6 @@ import { batchOf, type Batch } from './batch';
 import type { Emphasis } from './emphasis';
 import { epochText, LINE_HEIGHT, widthOf, wrapped, type Line, type Text } from './labels';
 import { wordsOf } from './message-words';
-import type { View } from './replicas';
 
 export interface RequestShape extends Size {
   /** What needs no words, or has no room for them, is a small envelope. */
@@ -17,7 +17,7 @@ export interface RequestShape extends Size {
 }
 
 interface Look {
-  readonly view: View;
+  readonly view: FrameView;
   readonly emphasis: Emphasis;
   /** The height of a record. */
   readonly size: number;

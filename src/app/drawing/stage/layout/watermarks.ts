@@ -7,7 +7,7 @@
  *     broker 2 ====|=====
  *     broker 3 ====|
  */
-import { leaderMinIsrOf } from '#core/view';
+import { leaderMinIsrOf, type FrameView } from '#core/view';
 import { bottomOf, clamp, middleOf, type Box } from '../../../ui/layout/geometry';
 import type { BrokerId } from '#core/ids';
 import { paragraph } from '#i18n/words';
@@ -17,14 +17,7 @@ import { boundaryX, hasBoundary } from './columns';
 import type { Backdrop } from './backdrop';
 import { labelSize, LINE_HEIGHT, widthOf, type Label, type Text } from './labels';
 import { laneOf, type Lane } from './regions';
-import {
-  followersOf,
-  isUnusable,
-  roleOf,
-  slowestFollowers,
-  type Broker,
-  type View,
-} from './replicas';
+import { followersOf, isUnusable, roleOf, slowestFollowers, type Broker } from './replicas';
 import { gapLabel } from './rows';
 import { ROW, SIDE_LINK, SIGN_RADIUS } from './sizes';
 import type { Tweened } from './tween';
@@ -82,7 +75,7 @@ function replicasOf({
 }
 
 /** The min.insync.replicas that a leader knows, if that keeps its high watermark behind every bar that counts. */
-function holdingMinIsr(view: View, leader: Broker): number | null {
+function holdingMinIsr(view: FrameView, leader: Broker): number | null {
   const { internals, highWatermark, log } = leader;
   if (internals?.strictMinIsr !== true || highWatermark >= log.endOffset) return null;
   const minimum = leaderMinIsrOf(internals);

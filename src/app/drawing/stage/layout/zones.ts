@@ -1,6 +1,7 @@
 /** Zones and the controller's voters. A run without them gets nothing from this file. */
 import type { BrokerId } from '#core/ids';
 import { lacksQuorum, zoneOfBroker, type ZoneView } from '#core/zone-view';
+import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { zoneName } from '#i18n/zone-name';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
@@ -9,7 +10,6 @@ import { stage } from '../messages/stage';
 import type { Row } from './cards';
 import { fontOf, widthOf, type Line } from './labels';
 import type { StageLayout } from './regions';
-import type { View } from './replicas';
 import { shortenValue } from './shorten-value';
 
 const GAP = 9;
@@ -43,14 +43,14 @@ export function withZone(
 }
 
 /** The zone that a run's only consumer names as its client.rack. */
-function zoneOfConsumer({ clients, zones }: View): ZoneView | undefined {
+function zoneOfConsumer({ clients, zones }: FrameView): ZoneView | undefined {
   const [consumer, other] = clients?.consumers ?? [];
   return other ? undefined : zones?.find(({ name }) => name === consumer?.settings['client.rack']);
 }
 
 /** A band behind each stretch of lanes in one zone. The last band includes the consumer's card if that is in its zone. */
 export function zoneBands(
-  view: View,
+  view: FrameView,
   layout: StageLayout,
   consumer: Box | undefined,
 ): readonly Box[] {
@@ -73,7 +73,7 @@ export function zoneBands(
 }
 
 /** How many voters the controller has, and where they run. */
-export function voterRows(view: View): readonly Row[] {
+export function voterRows(view: FrameView): readonly Row[] {
   if (view.quorum === undefined) return [];
   const { voters, connected, majority } = view.quorum;
   const brokers = voters.flatMap(({ broker }) => broker ?? []);

@@ -1,6 +1,6 @@
 import { milliseconds, paragraph, series } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
-import { brokerOf } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import { client as t } from '../messages/client';
 
@@ -9,8 +9,6 @@ export interface HiddenFact {
   readonly what: string;
   readonly fact: string;
 }
-
-type View = FrameData['view'];
 
 /** What an operator's tools cannot see at this frame; empty where everything shows. */
 export function hiddenFacts(frame: FrameData): readonly HiddenFact[] {
@@ -31,7 +29,7 @@ export function hiddenFacts(frame: FrameData): readonly HiddenFact[] {
 
 const set = (brokers: readonly BrokerId[]): string => `{${brokers.join(', ')}}`;
 
-function zombies(view: View): readonly HiddenFact[] {
+function zombies(view: FrameView): readonly HiddenFact[] {
   const { leader, leaderEpoch } = view.partition;
   return view.brokers.flatMap(({ brokerId, internals, believes }) => {
     if (internals?.role !== 'leader' || brokerId === leader) return [];
@@ -48,7 +46,7 @@ function zombies(view: View): readonly HiddenFact[] {
   });
 }
 
-function proposals(view: View): readonly HiddenFact[] {
+function proposals(view: FrameView): readonly HiddenFact[] {
   return view.brokers.flatMap(({ brokerId, internals }) => {
     const proposal = internals?.proposal ?? null;
     if (internals === null || proposal === null) return [];
@@ -91,7 +89,7 @@ function tails({ view, produceRequests }: FrameData): readonly HiddenFact[] {
   ];
 }
 
-function highWatermarks(view: View): readonly HiddenFact[] {
+function highWatermarks(view: FrameView): readonly HiddenFact[] {
   const held = view.brokers.filter(({ state }) => state === 'running' || state === 'paused');
   const marks = new Set(held.map(({ highWatermark }) => highWatermark));
   if (marks.size < 2) return [];
@@ -106,7 +104,7 @@ function highWatermarks(view: View): readonly HiddenFact[] {
   ];
 }
 
-function staleMetadata(view: View): readonly HiddenFact[] {
+function staleMetadata(view: FrameView): readonly HiddenFact[] {
   const { partitionEpoch } = view.partition;
   return view.brokers.flatMap(({ brokerId, internals, state }) => {
     const known = internals?.applied?.partition ?? null;
@@ -121,7 +119,7 @@ function staleMetadata(view: View): readonly HiddenFact[] {
   });
 }
 
-function silent(view: View): readonly HiddenFact[] {
+function silent(view: FrameView): readonly HiddenFact[] {
   return view.brokers.flatMap(({ brokerId, state }) => {
     if (state === 'running') return [];
     const known = view.controller?.brokers.find((broker) => broker.brokerId === brokerId);
@@ -143,7 +141,7 @@ function silent(view: View): readonly HiddenFact[] {
 }
 
 /** Members of ISR and ELR are taken to have all that is committed. */
-function shortLogs({ brokers, partition }: View): readonly HiddenFact[] {
+function shortLogs({ brokers, partition }: FrameView): readonly HiddenFact[] {
   const { isr, eligibleLeaderReplicas } = partition;
   const trusted = [...isr, ...(eligibleLeaderReplicas ?? [])];
   const members = brokers.filter(({ brokerId }) => trusted.includes(brokerId));

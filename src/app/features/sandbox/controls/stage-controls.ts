@@ -15,10 +15,8 @@ export const BUTTON = { mouse: 30, finger: 44 };
 const HIGH_WINDOW = 880;
 const touch = new MediaQuery('pointer: coarse');
 
-type View = ClusterView<unknown>;
-
 export function controlNeeds(
-  view: View,
+  view: ClusterView<unknown>,
   kinds: readonly ControlKind[],
   window: Pick<ControlNeeds, 'size' | 'isHigh'>,
 ): ControlNeeds {
@@ -42,7 +40,8 @@ export function stageControls(
   layer: StageControls['layer'],
   isSmall: boolean,
 ): StageControls | undefined {
-  const viewNow = (): View | null => session.moment && shownFrame(session.moment).view;
+  const viewNow = (): ClusterView<unknown> | null =>
+    session.moment && shownFrame(session.moment).view;
   const view = viewNow();
   if (view === null) return undefined;
   return {

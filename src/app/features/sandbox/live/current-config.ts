@@ -7,8 +7,6 @@ import { configFormOf } from '#models/config-forms';
 import type { LiveTopic } from '#worker/protocol/index';
 import { withKeys } from '../new-sandbox';
 
-export type View = ClusterView<unknown>;
-
 /** A cluster to start. */
 export interface Cluster {
   readonly modelId: string;
@@ -17,7 +15,7 @@ export interface Cluster {
 
 /** What the settings are read from. In the cluster view, `view` is that of any one partition. */
 export interface ShownFrame {
-  readonly view: View;
+  readonly view: ClusterView<unknown>;
   readonly topics?: readonly LiveTopic[];
   readonly partition?: string;
   readonly cluster?: unknown;
@@ -94,7 +92,7 @@ export function parseChanges({ modelId, config }: Cluster, changes: FieldValues)
   return configForm.parse({ ...Object.fromEntries(starts), ...changes }, config);
 }
 
-function withCurrentClients(cluster: ClusterConfig, view: View): ClusterConfig {
+function withCurrentClients(cluster: ClusterConfig, view: ClusterView<unknown>): ClusterConfig {
   if (view.clients === undefined) return cluster;
   const { producers, consumers, otherConsumers = [] } = view.clients;
   const clients = {

@@ -2,9 +2,10 @@
 import type { ClientConfig } from '#core/clients-view';
 import type { BrokerId } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
+import type { ClusterView } from '#core/view';
 import { listed } from '#i18n/words';
 import { liveSandbox as t } from '../messages/live-sandbox';
-import type { Cluster, View } from './current-config';
+import type { Cluster } from './current-config';
 import { ZONE_NAMES, type Restart, type Setting } from './setting';
 
 const RACK = 'client.rack';
@@ -13,12 +14,15 @@ function hasSelector(config: ClusterConfig): boolean {
   return 'kafka' in config && config.kafka.rackAwareReplicaSelector === true;
 }
 
-function brokerZones({ zones = [] }: View): readonly string[] {
+function brokerZones({ zones = [] }: ClusterView<unknown>): readonly string[] {
   return zones.filter(({ brokers }) => brokers.length > 0).map(({ name }) => name);
 }
 
 /** The zone that a broker is in, or will be in once the cluster has zones. */
-function zoneOf(broker: BrokerId | null, { zones = [], brokers }: View): string | undefined {
+function zoneOf(
+  broker: BrokerId | null,
+  { zones = [], brokers }: ClusterView<unknown>,
+): string | undefined {
   if (broker === null) return undefined;
   const place = brokers.findIndex(({ brokerId }) => brokerId === broker);
   const own = zones.find((zone) => zone.brokers.includes(broker));
@@ -31,7 +35,11 @@ function withRack(config: ClientConfig, rack: string | null): ClientConfig {
 }
 
 /** A choice of zone also sets up what it needs: zones and the replica selector. Those take a new cluster. */
-export function readSettings(run: Cluster, view: View, restart: Restart): readonly Setting[] {
+export function readSettings(
+  run: Cluster,
+  view: ClusterView<unknown>,
+  restart: Restart,
+): readonly Setting[] {
   const consumer = view.clients?.consumers[0] ?? view.clients?.otherConsumers?.[0];
   if (consumer === undefined) return [];
   const existing = brokerZones(view);
@@ -75,7 +83,7 @@ export function readSettings(run: Cluster, view: View, restart: Restart): readon
 /** Why a consumer's client.rack would have no effect; null if it has one, or is not set. Kafka accepts it silently. */
 export function rackWarning(
   cluster: ClusterConfig,
-  view: View,
+  view: ClusterView<unknown>,
   config: ClientConfig,
 ): string | null {
   const rack = config[RACK];

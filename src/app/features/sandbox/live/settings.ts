@@ -1,4 +1,5 @@
 import type { Command, CommandOf } from '#core/command';
+import type { ClusterView } from '#core/view';
 import { modelOf } from '#models/index';
 import type { FieldValues } from '#models/common/command-definition';
 import { configFormOf } from '#models/config-forms';
@@ -10,7 +11,6 @@ import {
   type Cluster,
   type ShownFrame,
   type ShownTopic,
-  type View,
 } from './current-config';
 import { readSettings } from './read-setting';
 import { labelFor, ZONE_NAMES, type Restart, type Setting } from './setting';
@@ -80,7 +80,7 @@ function versionSetting(run: Cluster, restart: Restart): Setting {
   return { label, title: t().startsNewCluster, choices };
 }
 
-function logDirsSetting({ brokers }: View, restart: Restart): Setting {
+function logDirsSetting({ brokers }: ClusterView<unknown>, restart: Restart): Setting {
   const counts = brokers.map(({ logDirs }) => logDirs?.length ?? 1);
   return {
     label: new Set(counts).size > 1 ? t().mixedLogDirs : t().logDirs(counts[0] ?? 1),
@@ -93,7 +93,7 @@ function logDirsSetting({ brokers }: View, restart: Restart): Setting {
   };
 }
 
-function zonesSetting(view: View, restart: Restart): Setting {
+function zonesSetting(view: ClusterView<unknown>, restart: Restart): Setting {
   const count = view.zones?.length ?? 0;
   // A consumer's client.rack may name one of the present zones.
   const names = [...new Set([...(view.zones ?? []).map(({ name }) => name), ...ZONE_NAMES])];

@@ -1,4 +1,5 @@
 /** The buttons for the numbers of partitions, brokers and replicas. */
+import type { ClusterView } from '#core/view';
 import { configFormOf } from '#models/config-forms';
 import { liveSandbox as t } from '../messages/live-sandbox';
 import {
@@ -8,7 +9,6 @@ import {
   withPlaced,
   type Cluster,
   type ShownFrame,
-  type View,
 } from './current-config';
 import { labelFor, REPLICA_COUNTS, type Restart, type Setting } from './setting';
 
@@ -77,7 +77,7 @@ function idsUpTo(count: number): string {
   return REPLICA_COUNTS.slice(0, count).join();
 }
 
-function replicasSetting(view: View, restart: Restart): Setting {
+function replicasSetting(view: ClusterView<unknown>, restart: Restart): Setting {
   const current = view.partition.replicas.length;
   const hasSpare = view.brokers.length > current;
   const choice = (replicas: number, withSpare: boolean) => ({

@@ -3,7 +3,7 @@ import type { Ms, NodeId } from '#core/ids';
 import { upcomingSentence } from '#models/kafka/narration/timers';
 import { labelText } from '#models/kafka/narration/message-label';
 import { nodeNamed } from '#i18n/words';
-import { brokerOf, type ClusterView, type LogWindow } from '#core/view';
+import { brokerOf, type FrameView } from '#core/view';
 import { nextPanel as t } from '../messages/next-panel';
 
 /** Something that is due; what happens before it may call it off. */
@@ -18,18 +18,16 @@ export interface Upcoming {
   readonly isQuiet: boolean;
 }
 
-type View = ClusterView<LogWindow>;
-
 /**
  * What happens next as things stand, soonest first, what is held last: messages that arrive, timers that fire, and
  * sessions that end. Empty where nothing happens by itself (MiniKafka).
  */
-export function upcoming(view: View): readonly Upcoming[] {
+export function upcoming(view: FrameView): readonly Upcoming[] {
   return inOrder(view).map((one) => upcomingOf(one, view.nowMs));
 }
 
 /** The soonest that is not quiet, else the soonest at all; null when nothing is due. */
-export function soonest(view: View): Upcoming | null {
+export function soonest(view: FrameView): Upcoming | null {
   const due = inOrder(view).filter(({ atMs }) => atMs !== null);
   const first = due.find(({ isQuiet }) => !isQuiet) ?? due[0];
   return first === undefined ? null : upcomingOf(first, view.nowMs);
@@ -40,7 +38,7 @@ interface Found extends Pick<Upcoming, 'key' | 'atMs' | 'isQuiet'> {
   readonly sentence: () => string;
 }
 
-function inOrder(view: View): readonly Found[] {
+function inOrder(view: FrameView): readonly Found[] {
   return [...messages(view), ...timers(view), ...sessions(view)].toSorted(
     (one, other) => (one.atMs ?? Infinity) - (other.atMs ?? Infinity),
   );
@@ -54,7 +52,7 @@ function upcomingOf({ sentence, ...found }: Found, nowMs: Ms): Upcoming {
 /** Background messages, which only report that a process is alive or that nothing has changed. */
 const QUIET_MESSAGES: ReadonlySet<string> = new Set(['Heartbeat', 'HeartbeatReply']);
 
-function messages(view: View): readonly Found[] {
+function messages(view: FrameView): readonly Found[] {
   return view.messages.map(({ id, kind, from, to, dueMs, summary, behind, isUndeliverable }) => {
     const link = view.links.find((each) => each.from === from && each.to === to);
     const held = dueMs === null || behind !== undefined || holdsMessages(link);
@@ -74,12 +72,12 @@ function messages(view: View): readonly Found[] {
   });
 }
 
-function stateOf(view: View, node: NodeId | 'client'): string {
+function stateOf(view: FrameView, node: NodeId | 'client'): string {
   if (node === 'client') return 'running';
   return (node === 'controller' ? view.controller : brokerOf(view, node))?.state ?? 'running';
 }
 
-function timers(view: View): readonly Found[] {
+function timers(view: FrameView): readonly Found[] {
   return view.timers.map((timer) => {
     const { owner, name, dueMs } = timer;
     const { sentence, isQuiet } = upcomingSentence(timer, view);
@@ -94,7 +92,7 @@ function timers(view: View): readonly Found[] {
 }
 
 /** A session expires unless a heartbeat arrives, which is how a crash or a network partition is detected. */
-function sessions({ controller }: View): readonly Found[] {
+function sessions({ controller }: FrameView): readonly Found[] {
   if (controller?.state !== 'running') return [];
   return controller.brokers.flatMap(({ brokerId, sessionEndsMs }) =>
     sessionEndsMs === null

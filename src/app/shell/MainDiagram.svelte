@@ -7,7 +7,7 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../run/context';
   import ChunkOutlet from '../ui/ChunkOutlet.svelte';
-  import { investigate, spaceTimeView } from './chunks';
+  import { investigate, spaceTimeDiagram } from './chunks';
 
   interface Props {
     readonly run: RunInfo;
@@ -33,7 +33,7 @@
     onshown,
   }: Props = $props();
   const context = getRunContext();
-  const { session, selector, view, detail, player, opening, predictions, prompts } = context;
+  const { session, selector, diagram, detail, player, opening, predictions, prompts } = context;
   const controls = $derived(
     size === 'none' ? undefined : stageControls(context, layer, size === 'large'),
   );
@@ -56,10 +56,10 @@
   {/if}
 {/snippet}
 
-{#if view.current === 'space-time'}
-  <ChunkOutlet chunk={spaceTimeView}>
-    {#snippet children({ default: SpaceTimeView })}
-      <SpaceTimeView {run} {width} {height} {phone} {onshown} />
+{#if diagram.current === 'space-time'}
+  <ChunkOutlet chunk={spaceTimeDiagram}>
+    {#snippet children({ default: SpaceTimeDiagram })}
+      <SpaceTimeDiagram {run} {width} {height} {phone} {onshown} />
     {/snippet}
   </ChunkOutlet>
 {:else}

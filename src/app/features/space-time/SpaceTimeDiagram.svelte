@@ -22,7 +22,7 @@
     readonly onshown: (shown: FramePage | null) => void;
   }
   const { run, width, height, phone, onshown }: Props = $props();
-  const { session, player, selector, predictions, view, detail } = getRunContext();
+  const { session, player, selector, predictions, diagram, detail } = getRunContext();
 
   const pages = new SpaceTimePages(session);
   /** The diagram's smallest type is 11 units, and no text may be smaller than 13 px. */
@@ -39,7 +39,7 @@
     brokers: run.config.brokers.toSorted((one, other) => one - other),
     hasController: session.moment?.frame.view.capabilities.controller ?? false,
   });
-  const room = $derived(frameSpacing(size, view.frameSize));
+  const room = $derived(frameSpacing(size, diagram.frameSize));
   /** While one drags, the page stays under the pointer. */
   let held = $state.raw<FramePage | null>(null);
   const wanted = $derived(held ?? pageAround(session.index, { count: room, frames: run.frames }));

@@ -1,12 +1,12 @@
-import type { Display, View } from '../ui/routes/route';
+import type { Display, Diagram } from '../ui/routes/route';
 import type { Session } from './session.svelte';
 
 /** The zoom levels of the space-time view, in unscaled px per frame. */
 const FRAME_SIZES = [8, 14, 22, 32, 44, 60, 84] as const;
 
 /** Whether a run is drawn as the stage or as a space-time diagram, and the diagram's zoom. */
-export class ViewSetting {
-  current = $state<View>('stage');
+export class DiagramSetting {
+  current = $state<Diagram>('stage');
   private zoomLevel = $state(4);
   readonly frameSize: number = $derived(FRAME_SIZES[this.zoomLevel] ?? 44);
 

@@ -37,7 +37,7 @@
   const { mode, onescape }: WindowProps = $props();
   const context = getRunContext();
   const ui = getUiContext();
-  const { session, view, caption, player, opening } = context;
+  const { session, diagram, caption, player, opening } = context;
   const { theme, toast } = ui;
   // These properties stay the same for as long as the component lives.
   // svelte-ignore state_referenced_locally
@@ -114,7 +114,7 @@
     const room = presentation.link.room ?? '';
     if (presentation.link.connected && focusPresenter(room)) return;
     // Until the first run is open, the URL is still the playlist's page. The window follows this one anyway.
-    const hash = run === null || run.whatIf ? '' : frameHash(run, session.index, view.display);
+    const hash = run === null || run.whatIf ? '' : frameHash(run, session.index, diagram.display);
     if (!refused && openPresenter(room, hash)) return;
     if (refused) presentation.notes = !presentation.notes;
     else toast.show(t().popupBlocked);
