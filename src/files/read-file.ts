@@ -64,7 +64,7 @@ export async function identify(
 export function kindOf(text: string): string {
   if (isMarkdown(text, null)) return 'lesson';
   const format = leadingFormat(text);
-  return located(text, () => formatOf(format === null ? fieldsOf(text) : { format })).kind;
+  return located(text, () => formatOf(format === null ? parseFields(text) : { format })).kind;
 }
 
 /** Reads a JSON text that should be of this kind. lesson-file.ts reads Markdown too. Throws FileError. */
@@ -80,7 +80,7 @@ export function readWith<Result>(
 ): Result {
   checkSize(text.length);
   return located(text, () => {
-    const fields = fieldsOf(text);
+    const fields = parseFields(text);
     const { definition, version } = formatOf(fields);
     if (definition.kind !== kind) {
       throw new InputError(
@@ -134,7 +134,7 @@ function withoutWrapping(text: string): string {
   return isFenced ? bare.slice(0, -3).replace(/```\w*/, '') : bare;
 }
 
-function fieldsOf(text: string): Fields {
+function parseFields(text: string): Fields {
   if (text.trim() === '') throw new FileError('file', t().empty);
   const value = text.includes('{') ? parseJsonWithComments(text) : null;
   if (!isObject(value)) throw new FileError('file', t().unknownKind);

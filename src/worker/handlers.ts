@@ -120,8 +120,8 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     const active = runs.get(runId);
     return loader.perform(active, command, trimAt ? trimUnstored(active, trimAt) : after, how);
   }),
-  branch: opening(({ loader, runs }, { runId, after, goesOn = false }) =>
-    loader.branch(runs.get(runId), after, [], { goesOn }),
+  branch: opening(({ loader, runs }, { runId, after, copiesIfUndone = false }) =>
+    loader.branch(runs.get(runId), after, [], { copiesIfUndone }),
   ),
   advanceLive: queued(advanceLive),
   trimLive: queued(trimLive),

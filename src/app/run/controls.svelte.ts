@@ -23,7 +23,7 @@ export class Controls {
 
   /** It starts afresh with each scenario, and in the sandbox of another model. */
   nextRequest: NextRequest = $derived.by(() => {
-    dependOn(this.family);
+    dependOn(this.scenarioOrModel);
     return { acks: 'all', epochsBehind: 0 };
   });
 
@@ -34,7 +34,7 @@ export class Controls {
       CONTROL_KINDS,
   );
 
-  private readonly family: string | undefined = $derived.by(() => {
+  private readonly scenarioOrModel: string | undefined = $derived.by(() => {
     const { scenarioId, modelId } = this.session.run ?? {};
     return scenarioId ?? modelId;
   });

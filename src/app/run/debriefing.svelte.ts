@@ -131,7 +131,11 @@ export class Debriefing {
   private async request(query: DebriefQuery): Promise<FoundDebrief | null> {
     let found: FoundDebrief | null = null;
     await this.session.attempt(async () => {
-      const { debrief } = await this.session.request({ type: 'debrief', query, goesOn: false });
+      const { debrief } = await this.session.request({
+        type: 'debrief',
+        query,
+        resumesReplays: false,
+      });
       found = debrief === null ? null : { debrief, query };
     });
     return found;

@@ -255,7 +255,7 @@ export class RunPlayer extends Player {
       session.run?.redo !== null &&
       session.index >= (session.run?.endsFrom ?? 0)
     ) {
-      const isBranched = await session.branch({ goesOn: true });
+      const isBranched = await session.branch({ copiesIfUndone: true });
       if (!isBranched || request !== this.request) return;
       this.generation = session.generation;
     }

@@ -203,7 +203,7 @@ export class Session {
       const named = { runId: this.run?.runId ?? '', ...request };
       await this.adopt(await this.requests.sendAbout<OpeningRequest['type']>(seen, named), {
         keepFailure,
-        goesOn: request.type === 'branch',
+        isContinuation: request.type === 'branch',
       });
       onshown?.();
     });
@@ -242,15 +242,18 @@ export class Session {
       const { run, frame } = opened;
       const firstNew =
         [...run.commands, ...run.steps].find((step) => step.frame === frame)?.firstFrame ?? frame;
-      await this.adopt({ ...opened, frame: Math.min(firstNew, frame) }, { goesOn: true, onshown });
+      await this.adopt(
+        { ...opened, frame: Math.min(firstNew, frame) },
+        { isContinuation: true, onshown },
+      );
     });
     if (done) await this.refreshCatalogue();
     return done;
   }
 
-  /** Starts a branch after the current frame. With `goesOn`, a sandbox that has been undone continues in a copy instead. */
-  async branch({ goesOn = false } = {}): Promise<boolean> {
-    return await this.open({ type: 'branch', after: this.index, goesOn });
+  /** Starts a branch after the current frame. With `copiesIfUndone`, a sandbox that has been undone continues in a copy instead. */
+  async branch({ copiesIfUndone = false } = {}): Promise<boolean> {
+    return await this.open({ type: 'branch', after: this.index, copiesIfUndone });
   }
 
   /** Creates a run: an empty one, or the commands of a scenario or (`copyAt`) of this run with another configuration. */

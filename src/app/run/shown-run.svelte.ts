@@ -19,7 +19,7 @@ interface Listeners {
 export interface ShowOptions {
   readonly keepFailure?: boolean;
   /** The run continues the one on screen, whatever its id, so the open partition stays open. */
-  readonly goesOn?: boolean;
+  readonly isContinuation?: boolean;
   /** Called before the run is drawn, so that what it changes is drawn together with the run. */
   readonly onshown?: (() => void) | undefined;
 }
@@ -70,7 +70,7 @@ export class ShownRun {
   async show(
     { run, revision }: RunSnapshot,
     frame: number | null,
-    { keepFailure = false, goesOn = false, onshown }: ShowOptions = {},
+    { keepFailure = false, isContinuation = false, onshown }: ShowOptions = {},
   ): Promise<void> {
     this.requests.noteSnapshot(run);
     const { frameStore } = this;
@@ -78,7 +78,7 @@ export class ShownRun {
     const { runId } = run;
     const target = Math.min(frame ?? Math.ceil(wanted), run.frames - 1);
     const continues =
-      goesOn ||
+      isContinuation ||
       [runId, run.draftOf, run.forkedFrom?.runId].includes(
         this.run?.draftOf ?? this.run?.runId ?? '',
       ) ||
@@ -92,7 +92,7 @@ export class ShownRun {
       // Dragging passes many runs, of which it shows one frame each, and a command should be seen at once.
       frameStore.fetch(target, {
         runId,
-        ...((goesOn || (run.tryIt ?? run.draftOf) !== null) && { reach: 1 }),
+        ...((isContinuation || (run.tryIt ?? run.draftOf) !== null) && { reach: 1 }),
       }),
       this.overviewOf(run),
     ]);

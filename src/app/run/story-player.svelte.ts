@@ -119,7 +119,7 @@ export class StoryPlayer {
     this.player().stop();
     await session.settled();
     // Undone commands stay with their run, so the clock goes on in another.
-    if (session.run?.redo !== null && !(await session.branch({ goesOn: true }))) return;
+    if (session.run?.redo !== null && !(await session.branch({ copiesIfUndone: true }))) return;
     const { run, generation, index } = session;
     if (run === null) return;
     const { runId, live } = run;

@@ -7,7 +7,7 @@ import { ALL_COMMANDS, offeredTypes } from '#models/index';
 import type { Fields } from '../json';
 import { normalize } from '../normalize';
 import { completeCommand } from '../run-format';
-import { fieldsOf, usageOf } from './line-shape';
+import { lineFieldsOf, usageOf } from './line-shape';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { jsonOf, readLine, takeName } from './read-line';
 import { unknownName } from './unknown-name';
@@ -75,7 +75,7 @@ export function writeCommand(command: Command): string {
 /** The form of a command's line, such as `crash NODE [keep=…]`. */
 export function commandUsage(type: string): string {
   const schema = ALL_COMMANDS.get(type)?.schema;
-  return `${nameOf(type)} ${schema ? usageOf(fieldsOf(schema, 'type', givenFields(type))) : ''}`.trim();
+  return `${nameOf(type)} ${schema ? usageOf(lineFieldsOf(schema, 'type', givenFields(type))) : ''}`.trim();
 }
 
 /** A value with the keys of its objects in the order of another spelling of it. A validation sorts them. */

@@ -20,7 +20,7 @@ export function bare(schema: v.GenericSchema): v.GenericSchema {
 }
 
 /** The fields of an object other than its tag. `defaults` has the required ones that a line may leave out. */
-export function fieldsOf(
+export function lineFieldsOf(
   object: v.GenericSchema,
   tag: string | null,
   defaults: object = {},
@@ -94,7 +94,7 @@ export function usageOf(fields: readonly Field[]): string {
       if (!isNested) return lineName(name);
       return shapeOf(bare(schema)).type === 'record'
         ? 'NAME'
-        : fieldsOf(schema, null).map((each) => each.name);
+        : lineFieldsOf(schema, null).map((each) => each.name);
     });
   const options =
     named.length > OPTIONS_LISTED

@@ -9,7 +9,7 @@ import { booleanOf, choicesOf, normalize, shapeOf } from '../normalize';
 import {
   alternativesOf,
   bare,
-  fieldsOf,
+  lineFieldsOf,
   isTime,
   lineName,
   usageOf,
@@ -93,7 +93,7 @@ function takeObject(
       tag: key,
     });
   }
-  const fields = fieldsOf(schema, tag ?? null, given);
+  const fields = lineFieldsOf(schema, tag ?? null, given);
   const usage = `${start} ${usageOf(fields)}`.trim();
   const names = fields.map(({ name }) => lineName(name));
   // In `produce a acks 1`, these would be two more records.
@@ -178,7 +178,7 @@ function takeNested(
     return { object, names: [] };
   }
   if (isRequired) return takeObject(schema, args, { start });
-  const fields = fieldsOf(schema, null);
+  const fields = lineFieldsOf(schema, null);
   return { object: takeNamed(fields, args), names: fields.map(({ name }) => name) };
 }
 
@@ -217,7 +217,7 @@ function assigned(object: Fields, key: string, schema: v.GenericSchema, named: N
     const [name, path] = isLeaf ? [named.path.join('.'), []] : [next, rest];
     return { ...object, [key]: assigned(inner, name, shape.value, { ...named, path }) };
   }
-  const fields = fieldsOf(schema, null);
+  const fields = lineFieldsOf(schema, null);
   const field = fields.find(({ name }) => matchingName(next, [name]));
   if (fields.length === 0) throw new InputError('', t().hasNoParts(key));
   if (field === undefined)

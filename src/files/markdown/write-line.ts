@@ -5,7 +5,7 @@ import { sameData } from '#core/same-data';
 import { recordValue } from '#input/schemas';
 import { isObject, type Fields } from '../json';
 import { shapeOf } from '../normalize';
-import { alternativesOf, bare, fieldsOf, isTime, lineName } from './line-shape';
+import { alternativesOf, bare, lineFieldsOf, isTime, lineName } from './line-shape';
 import { timeText } from './quantity';
 import { spell } from './words';
 
@@ -19,7 +19,7 @@ export function writeLine(schema: v.GenericSchema, value: object, given: Fields 
     return `${tag} ${writeLine(option, object, { [alternatives.key]: tag })}`.trim();
   }
   const tag = Object.keys(given)[0] ?? null;
-  const fields = fieldsOf(schema, tag, given);
+  const fields = lineFieldsOf(schema, tag, given);
   const unnamed: string[] = [];
   const named: string[] = [];
   for (const [name, each] of Object.entries(object)) {

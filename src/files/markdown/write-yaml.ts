@@ -6,7 +6,7 @@ import { anyCommand } from '#models/command-schema';
 import { isObject, type Fields } from '../json';
 import { shapeOf } from '../normalize';
 import { writeCommand } from './commands';
-import { bare, fieldsOf, isTime, lineName } from './line-shape';
+import { bare, lineFieldsOf, isTime, lineName } from './line-shape';
 import { timeText } from './quantity';
 import { readValidLine } from './read-line';
 import { quoted } from './words';
@@ -25,7 +25,7 @@ export function nodeValueOf(schema: v.GenericSchema, value: unknown, name: strin
   }
   if (typeof value === 'number' && isTime(name)) return timeText(value);
   if (!isObject(value) || !isLineOf(inner)) return value;
-  const fields = fieldsOf(inner, null);
+  const fields = lineFieldsOf(inner, null);
   if (
     !fields.some((field) => ['label', 'headline', 'question', 'task', 'text'].includes(field.name))
   ) {

@@ -7,7 +7,7 @@ import { DEPTH_MAX, isObject } from '../json';
 import { foldName, matchingName } from '../names';
 import { readField, shapeOf } from '../normalize';
 import { readCommand } from './commands';
-import { alternativesOf, bare, fieldsOf, lineName } from './line-shape';
+import { alternativesOf, bare, lineFieldsOf, lineName } from './line-shape';
 import { markdownErrors as t } from './messages/markdown-errors';
 import { joined } from './prose';
 import { quantityOf } from './quantity';
@@ -156,7 +156,7 @@ export function fieldOfNode(
   if (tag !== undefined && isObject(value) && !(tag in value))
     throw errorAt(line, t().lineExpected);
   if ('entries' in shape && isObject(value)) {
-    const fields = fieldsOf(inner, null);
+    const fields = lineFieldsOf(inner, null);
     const entries = [...parts].map(([key, part]) => {
       const field = fields.find(({ name }) => matchingName(key, [name, lineName(name)]));
       if (field === undefined)

@@ -9,11 +9,11 @@ test('the outcome comes before any replay, its causes follow, and they change wi
   const query = { of: { kind: 'paused' }, upTo: track.frameCount - 1, partition: null } as const;
   const whole = async () => {
     for (;;) {
-      const report = await debriefResponse(track, { query, goesOn: true });
+      const report = await debriefResponse(track, { query, resumesReplays: true });
       if (report.isDone) return report;
     }
   };
-  const first = await debriefResponse(track, { query, goesOn: false });
+  const first = await debriefResponse(track, { query, resumesReplays: false });
   expect([first.debrief?.kind, first.account, first.isDone]).toEqual(['paused', null, false]);
   expect((await whole()).account?.lines[0]?.cause).toBe('Broker 1 crashes.');
 

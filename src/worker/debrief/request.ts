@@ -21,10 +21,10 @@ interface Telling {
 /** The newest debrief of each run. */
 const newest = new WeakMap<TrackHandle, { key: string; own: DebriefCase; telling: Telling }>();
 
-/** All that is known of a debrief. With `goesOn`, its replays first go on for a moment. */
+/** All that is known of a debrief. With `resumesReplays`, its replays first go on for a moment. */
 export async function debriefResponse(
   track: TrackHandle,
-  { query, goesOn }: { query: DebriefQuery; goesOn: boolean },
+  { query, resumesReplays }: { query: DebriefQuery; resumesReplays: boolean },
 ): Promise<DebriefReport & { readonly type: 'debrief' }> {
   const key = JSON.stringify([query, track.commands.length, track.frameCount]);
   let known = newest.get(track);
@@ -36,7 +36,7 @@ export async function debriefResponse(
   const { telling } = known;
   const endMs = performance.now() + SLICE_MS;
   try {
-    while (goesOn && !telling.isDone && performance.now() < endMs)
+    while (resumesReplays && !telling.isDone && performance.now() < endMs)
       telling.isDone = telling.work.next().done === true;
   } catch (error) {
     // Work that has thrown would pass for finished.

@@ -187,8 +187,8 @@ export interface SimulatorRequests {
     Opened
   >;
 
-  /** Starts a branch after frame `after`, without a command. With `goesOn`, a sandbox that has been undone continues in a copy. */
-  branch: Call<OfRun & { after: FrameIndex; goesOn?: boolean }, Opened>;
+  /** Starts a branch after frame `after`, without a command. With `copiesIfUndone`, a sandbox that has been undone continues in a copy. */
+  branch: Call<OfRun & { after: FrameIndex; copiesIfUndone?: boolean }, Opened>;
 
   /** Live play: runs the clock ahead of the playhead, trims it back, and finds the frame to skip to. */
   advanceLive: Call<OfRun & { untilMs: Ms }, Tagged<'live', RunSnapshot>>;
@@ -210,8 +210,11 @@ export interface SimulatorRequests {
     Tagged<'demonstration', { demonstration: Demonstration | null }>
   >;
 
-  /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `goesOn`. */
-  debrief: Call<OfRun & { query: DebriefQuery; goesOn: boolean }, Tagged<'debrief', DebriefReport>>;
+  /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `resumesReplays`. */
+  debrief: Call<
+    OfRun & { query: DebriefQuery; resumesReplays: boolean },
+    Tagged<'debrief', DebriefReport>
+  >;
 
   /** In a lesson's challenge: the command that runs the clock after an action, and the verdict at the run's end. */
   challengeClock: Call<OfRun, Tagged<'challengeClock', { command: Command }>>;

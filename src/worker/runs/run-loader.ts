@@ -178,7 +178,7 @@ export class RunLoader {
     parent: ActiveRun,
     after: FrameIndex,
     commands: readonly Command[] = [],
-    { isAttempt = false, goesOn = false } = {},
+    { isAttempt = false, copiesIfUndone = false } = {},
   ): Promise<ActiveRun> {
     const { track } = parent.open;
     const fork = forkAt(track, checkFrame(track, after, 'after'));
@@ -189,7 +189,8 @@ export class RunLoader {
     const { run } = parent.open;
     // After Undo, the sandbox continues in a copy instead of a branch. The old run keeps the undone commands, for Redo.
     const isSandbox = run.scenarioId === null && run.forkedFrom === null;
-    const isCopy = goesOn && isSandbox && undoneCount(parent.open) > 0 && after >= endsFrom(track);
+    const isCopy =
+      copiesIfUndone && isSandbox && undoneCount(parent.open) > 0 && after >= endsFrom(track);
     const next = isCopy
       ? this.named(run)
       : this.branchOf(run, fork.commandNumber, fork.frame, isAttempt);
@@ -232,7 +233,10 @@ export class RunLoader {
       await this.repository.refresh();
     }
     const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
-    return await this.branch(active, after, [...wait, command], { isAttempt, goesOn: true });
+    return await this.branch(active, after, [...wait, command], {
+      isAttempt,
+      copiesIfUndone: true,
+    });
   }
 
   /** Undoes the newest command or edit of a user's run. Commands that came from the scenario cannot be undone. */

@@ -31,7 +31,7 @@
       const isAnswered = await session.attempt(async () => {
         try {
           for (let isDone = false; !isDone;) {
-            const next = await session.request({ type: 'debrief', query, goesOn: true });
+            const next = await session.request({ type: 'debrief', query, resumesReplays: true });
             if (!isOpen) return;
             report = next;
             ({ isDone } = next);

@@ -107,7 +107,7 @@ export class Demonstration {
     const { session } = this.context;
     // Undone commands stay with their run, so the clock goes on in another.
     if (session.run?.redo !== null) {
-      const branched = session.branch({ goesOn: true });
+      const branched = session.branch({ copiesIfUndone: true });
       this.departures = session.departures;
       if (!(await branched) || !this.isCurrent(latest)) return false;
     }
