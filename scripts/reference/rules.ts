@@ -11,12 +11,12 @@ export function rulesPage(): string {
   ]);
 }
 
-function modelBlocks({ title, introduction, topics }: RuleReference): readonly string[] {
+function modelBlocks({ title, introduction, sections }: RuleReference): readonly string[] {
   return [
     `## ${title}`,
     introduction,
-    ...Object.entries(topics).flatMap(([topic, rules]) => [
-      `### ${topic}`,
+    ...Object.entries(sections).flatMap(([section, rules]) => [
+      `### ${section}`,
       table(
         ['Id', 'Rule', 'Statement', 'Source'],
         Object.entries(rules).map(([id, rule]) => rowOf(id, rule)),

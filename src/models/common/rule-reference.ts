@@ -8,22 +8,22 @@ export interface RuleEntry {
   readonly sources: readonly [string, ...string[]];
 }
 
-/** A model's rules by topic and id. Ids must be unique across all models, because they appear in URLs. */
-type RuleTopics = Readonly<Record<string, Readonly<Record<string, RuleEntry>>>>;
+/** A model's rules by section and id. Ids must be unique across all models, because they appear in URLs. */
+type RuleSections = Readonly<Record<string, Readonly<Record<string, RuleEntry>>>>;
 
 /** One model's part of the rules reference. */
 export interface RuleReference {
   readonly title: string;
   readonly introduction: string;
-  readonly topics: RuleTopics;
+  readonly sections: RuleSections;
 }
 
 /** The ids that have an entry in a reference. */
 export type RuleIdOf<Reference extends RuleReference> = {
-  [Topic in keyof Reference['topics']]: keyof Reference['topics'][Topic];
-}[keyof Reference['topics']];
+  [Section in keyof Reference['sections']]: keyof Reference['sections'][Section];
+}[keyof Reference['sections']];
 
 /** The entries of a reference with their ids, in order. */
-export function rulesOf({ topics }: RuleReference): readonly (readonly [string, RuleEntry])[] {
-  return Object.values(topics).flatMap((rules) => Object.entries(rules));
+export function rulesOf({ sections }: RuleReference): readonly (readonly [string, RuleEntry])[] {
+  return Object.values(sections).flatMap((rules) => Object.entries(rules));
 }

@@ -1,11 +1,4 @@
 import type { RuleReference } from '../common/rule-reference';
-import { readReplicaRuleTopics } from './clients/read-replica-rule-reference';
-import { clientRuleTopics } from './clients/rule-reference';
-import { diskRuleTopics } from './disks/rule-reference';
-import { replicaRuleTopics } from './replica-rule-reference';
-import { throttleRuleTopics } from './throttle/rule-reference';
-import { clusterRuleTopics } from './topics/rule-reference';
-import { zoneRuleTopics } from './zones/rule-reference';
 
 /**
  * The name, statement and sources of every rule of the Apache Kafka model. Why, the rules page and docs/reference/rules.md are
@@ -15,7 +8,7 @@ export const kafkaRules = {
   title: 'Apache Kafka',
   introduction:
     'These rules describe Apache Kafka 4.4 with KRaft and eligible leader replicas. Scenarios about older versions switch single rules off. The sources are classes and methods of Kafka, KIPs and JIRA tickets.',
-  topics: {
+  sections: {
     'Produce requests': {
       'PR-1': {
         name: 'Produce requests carry no leader epoch',
@@ -985,12 +978,403 @@ export const kafkaRules = {
         sources: ['ReplicationControlManager.generateLeaderAndIsrUpdates'],
       },
     },
-    ...replicaRuleTopics,
-    ...zoneRuleTopics,
-    ...clusterRuleTopics,
-    ...diskRuleTopics,
-    ...readReplicaRuleTopics,
-    ...throttleRuleTopics,
+    Reassignment: {
+      'RA-1': {
+        name: 'Requesting a reassignment',
+        statement:
+          'A request lists all the replicas that the partition should have, so it can also change the replication factor. The list needs at least one broker, and each must be registered and appear once; otherwise the error is INVALID_REPLICA_ASSIGNMENT. The response does not wait for any data to be copied.',
+        sources: ['ReplicationControlManager.alterPartitionReassignments'],
+      },
+      'RA-2': {
+        name: 'Starting a reassignment',
+        statement:
+          'The controller records which replicas it is adding and removing. Until the reassignment completes, the replica list is the target followed by the replicas being removed. The leader and its epoch stay the same.',
+        sources: ['PartitionReassignmentReplicas'],
+      },
+      'RA-3': {
+        name: 'Replicas during a reassignment',
+        statement:
+          'A new replica fetches from an empty log and joins the ISR like any follower. It does not make the partition count as under-replicated. A replica that is being removed keeps all its duties and can still be elected.',
+        sources: ['Partition.updateAssignmentAndIsr'],
+      },
+      'RA-4': {
+        name: 'When a reassignment completes',
+        statement:
+          'A reassignment completes with the first partition change whose ISR has every new replica and at least one target replica. If the replication factor falls, the ISR must have all target replicas. Neither min.insync.replicas nor a timeout applies.',
+        sources: ['PartitionReassignmentReplicas.maybeCompleteReassignment'],
+      },
+      'RA-5': {
+        name: 'Completing a reassignment',
+        statement:
+          'Completion takes the old replicas out of the replica list and the ISR. If one of them was the leader, the first eligible target replica is elected. Removing any replica starts a new leader epoch, even under the same leader.',
+        sources: ['PartitionChangeBuilder.completeReassignmentIfNeeded'],
+      },
+      'RA-6': {
+        name: 'A removed replica deletes its log',
+        statement:
+          'When its metadata no longer lists it as a replica, a broker stops leading or fetching and deletes the log. Requests for the partition then fail with NOT_LEADER_OR_FOLLOWER. A broker that was down does this after it starts.',
+        sources: ['ReplicaManager.applyDelta'],
+      },
+      'RA-7': {
+        name: 'Cancelling a reassignment',
+        statement:
+          'A cancellation removes the new replicas and keeps the others in their current order, which can change the preferred leader. It fails if no reassignment is in progress, or if it would empty the ISR while unclean elections are disabled.',
+        sources: ['PartitionReassignmentRevert'],
+      },
+      'RA-8': {
+        name: 'Minimum ISR during a reassignment',
+        statement:
+          'min.insync.replicas is capped at the length of the current replica list. With one replica left, acks=all needs only one copy. Adding a replica raises the cap at once, which can reject writes until that replica is in sync.',
+        sources: ['ReplicationControlManager.getTopicEffectiveMinIsr'],
+      },
+      'RA-9': {
+        name: 'Removed replicas in the ELR',
+        statement:
+          'The ELR is computed with the minimum ISR that applied before the change. A removed replica can therefore enter the ELR, but elections ignore it because it is not in the replica list.',
+        sources: ['PartitionChangeBuilder.maybePopulateTargetElr'],
+      },
+      'RA-10': {
+        name: 'A second reassignment',
+        statement:
+          'A request during a reassignment is compared with the combined replica list. If it adds no replica, the earlier list of new replicas stays in place, and likewise for removals.',
+        sources: ['ReplicationControlManager.changePartitionReassignment'],
+      },
+    },
+    'Log start offset': {
+      'LS-1': {
+        name: 'Log start offset',
+        statement:
+          'Every replica keeps its own log start offset, which never exceeds its high watermark. A fetch below it fails with OFFSET_OUT_OF_RANGE. The remaining records keep their offsets.',
+        sources: ['UnifiedLog.maybeIncrementLogStartOffset'],
+      },
+      'LS-2': {
+        name: 'Deleting records',
+        statement:
+          'DeleteRecords moves the leader’s log start offset up to the requested offset, or to the high watermark for -1. Only committed records can be deleted: a higher offset fails with OFFSET_OUT_OF_RANGE.',
+        sources: ['Partition.deleteRecordsOnLeader'],
+      },
+      'LS-3': {
+        name: 'Low watermark',
+        statement:
+          'The leader responds to DeleteRecords when every replica on an unfenced broker has reported a log start at or above the requested offset. The lowest of these is the low watermark. If the request times out first, the records stay deleted.',
+        sources: ['Partition.lowWatermarkIfLeader'],
+      },
+      'LS-4': {
+        name: 'Followers adopt the log start offset',
+        statement:
+          'A follower learns the leader’s log start offset from fetch responses and raises its own. A waiting fetch is not woken for this, so an idle follower can be one long poll late.',
+        sources: ['ReplicaFetcherThread.processPartitionData'],
+      },
+      'LS-5': {
+        name: 'Leader epochs below the log start',
+        statement:
+          'When the log start offset rises, the leader epoch cache forgets the epochs that ended below it. The oldest remaining entry then begins at the log start. Producer state is not affected.',
+        sources: ['LeaderEpochFileCache.truncateFromStartAsyncFlush'],
+      },
+      'LS-6': {
+        name: 'A follower behind the log start',
+        statement:
+          'If the leader has deleted the records that a follower needs next, the fetch fails with OFFSET_OUT_OF_RANGE. The follower looks up the leader’s log start offset, discards its own log and continues from there.',
+        sources: ['AbstractFetcherThread.fetchOffsetAndTruncate'],
+      },
+      'LS-7': {
+        name: 'Retention',
+        statement:
+          'Every log.retention.check.interval.ms, each replica deletes the segments whose newest record is older than retention.ms. A segment with uncommitted records is kept, so retention stops while the high watermark does not advance. In the simulation a log has one segment.',
+        sources: ['UnifiedLog.deleteOldSegments'],
+      },
+      'LS-8': {
+        name: 'The log start offset can move back',
+        statement:
+          'The log start offset is checkpointed once a minute and at a clean shutdown. After a crash, a replica can therefore serve recently deleted records again. Truncating below the log start offset lowers it too.',
+        sources: ['LogLoader.load'],
+      },
+    },
+    'Zones and the controller quorum': {
+      'ZN-1': {
+        name: 'Zone failure',
+        statement:
+          'A broker’s zone is its broker.rack. When a zone fails, its brokers and voters crash at the same instant, and their disks survive. Elections and the ISR take no account of zones.',
+        sources: ['KIP-36'],
+      },
+      'ZN-2': {
+        name: 'Network partition of a zone',
+        statement:
+          'The brokers and voters of a partitioned zone reach each other and their clients, but nothing in another zone. A broker reaches the controller only if a majority of the voters is on its side. A run without voters has its controller outside every zone.',
+        sources: ['KIP-36', 'KIP-595'],
+      },
+      'QU-1': {
+        name: 'The controller needs a majority',
+        statement:
+          'The controller is available only while more than half of its voters are up and can reach each other. Without it, no broker is fenced or registered, no leader is elected and the ISR cannot change. Leaders keep serving clients, but acks=all times out if an ISR member is down.',
+        sources: ['KafkaRaftClient', 'KIP-595'],
+      },
+      'QU-2': {
+        name: 'Dedicated and combined voters',
+        statement:
+          'A dedicated voter is a process of its own. A combined voter shares a broker’s process, so it crashes, pauses, stops and starts with that broker. Disconnecting a combined node from the controller also separates its voter from the others.',
+        sources: ['KafkaRaftServer', 'KIP-631'],
+      },
+      'QU-3': {
+        name: 'The majority returns',
+        statement:
+          'When a majority is connected again, the controller becomes active with all of its metadata. It gives every unfenced broker a new session, so a broker that died in the meantime is fenced only a full session timeout later.',
+        sources: ['ClusterControlManager.activate'],
+      },
+    },
+    'Several partitions': {
+      'MP-1': {
+        name: 'Placing replicas',
+        statement:
+          'Each topic starts at a random broker, whatever the brokers already hold. Each partition takes the next brokers of a ring, one step further than the partition before it. The ring is shuffled after as many partitions as there are brokers.',
+        sources: ['StripedReplicaPlacer.place'],
+      },
+      'MP-2': {
+        name: 'Placing replicas over racks',
+        statement:
+          'A partition’s replicas cover as many racks as they can. The first replica rotates over the racks, so racks of different sizes give an uneven load. Explicit assignments are not checked against racks.',
+        sources: ['StripedReplicaPlacer.RackList.place'],
+      },
+      'MP-3': {
+        name: 'What partitions share',
+        statement:
+          'A broker has one registration, session and position in the metadata log, and one timer each for checkpoints and ISR checks. Leader, epochs, ISR, ELR, log and producer sequences belong to a partition, and min.insync.replicas to a topic.',
+        sources: ['BrokerLifecycleManager', 'ReplicaManager.startup'],
+      },
+      'MP-4': {
+        name: 'One fetch for each leader',
+        statement:
+          'A follower has at most one fetch outstanding to each broker, which covers all partitions of that leader that are not backing off. A new partition waits for the next request.',
+        sources: [
+          'AbstractFetcherManager.addFetcherForPartitions',
+          'RemoteLeaderEndPoint.buildFetch',
+        ],
+      },
+      'MP-5': {
+        name: 'One response for a parked fetch',
+        statement:
+          'Records, an error or a divergence in any partition complete the whole fetch, with every partition’s high watermark.',
+        sources: ['DelayedFetch.tryComplete'],
+      },
+      'MP-6': {
+        name: 'Back-off by partition',
+        statement:
+          'A partition’s error keeps only that partition out of fetches, for replica.fetch.backoff.ms. A failed request delays all of its partitions.',
+        sources: ['AbstractFetcherThread.processFetchRequest'],
+      },
+      'MP-7': {
+        name: 'Proposals share a request',
+        statement:
+          'A broker has one AlterPartition request in flight. Proposals that are made meanwhile share the next request, and each is accepted or rejected separately.',
+        sources: ['DefaultAlterPartitionManager.maybePropagateIsrChanges'],
+      },
+      'MP-8': {
+        name: 'A broker leaves every ISR at once',
+        statement:
+          'Fencing or a controlled shutdown changes every partition that has the broker in its ISR. Each partition that it led holds its own election, even if that leaves it without a leader.',
+        sources: ['ReplicationControlManager.generateLeaderAndIsrUpdates'],
+      },
+      'MP-9': {
+        name: 'A shutdown always completes',
+        statement:
+          'A controlled shutdown completes even if the broker is the last member of an ISR. That partition loses its leader, and the broker enters its ELR.',
+        sources: ['ReplicationControlManager.handleBrokerInControlledShutdown'],
+      },
+      'MP-10': {
+        name: 'A broker returns as a follower',
+        statement:
+          'Unfencing a broker holds elections only for partitions without a leader. It rejoins each other ISR separately, so the last broker of a rolling restart leads nothing.',
+        sources: ['ReplicationControlManager.handleBrokerUnfenced'],
+      },
+      'MP-11': {
+        name: 'Preferred election of many partitions',
+        statement:
+          'An operator’s request has one result for each partition. The periodic election moves every partition to its first replica, once that is in the ISR.',
+        sources: ['ReplicationControlManager.maybeBalancePartitionLeaders'],
+      },
+      'MP-12': {
+        name: 'Gauges count partitions',
+        statement:
+          'A broker counts under-replicated partitions, and those at or below the minimum ISR, only among those that it leads. A partition without a leader is counted by the controller alone.',
+        sources: ['ReplicaManager.leaderPartitionsIterator'],
+      },
+      'MP-13': {
+        name: 'Filters of kafka-topics',
+        statement:
+          'The filters of kafka-topics --describe use the configured min.insync.replicas, and the gauges cap it at the replication factor. The two can therefore disagree.',
+        sources: ['TopicCommand.PartitionDescription'],
+      },
+      'MP-14': {
+        name: 'Partition of a key',
+        statement:
+          'A record’s partition is the murmur2 hash of its key, modulo the number of all partitions. If that partition has no leader, the record waits or expires while other keys succeed.',
+        sources: ['BuiltInPartitioner.partitionForKey'],
+      },
+      'MP-15': {
+        name: 'Partition without a key',
+        statement:
+          'A producer stays with one partition for about batch.size bytes. It then draws again among those with a leader, and favours short queues. A queued record never changes its partition.',
+        sources: ['BuiltInPartitioner.nextPartition'],
+      },
+      'MP-16': {
+        name: 'One produce request for each leader',
+        statement:
+          'A request carries one batch for each ready partition of its leader. The results are separate, but the response waits for the slowest, and so do later requests on that connection.',
+        sources: ['RecordAccumulator.drain', 'DelayedProduce.tryComplete'],
+      },
+      'MP-17': {
+        name: 'Whether a broker can be restarted',
+        statement:
+          'Strimzi’s operator does not restart a broker that is in an ISR at min.insync.replicas, or that holds a replica of a partition below it. It ignores partitions with no more replicas than that minimum. Kafka itself makes no such check.',
+        sources: ['KafkaAvailability.wouldAffectAvailability'],
+      },
+    },
+    'Log directories': {
+      'SF-1': {
+        name: 'An I/O error takes a log directory offline',
+        statement:
+          'After any I/O error, including a full disk, a broker keeps that whole log directory offline until it restarts. An idle broker notices the fault at its next high watermark checkpoint.',
+        sources: ['LocalLog.maybeHandleIOException', 'LogDirFailureChannel.maybeAddOfflineLogDir'],
+      },
+      'SF-2': {
+        name: 'A broker halts',
+        statement:
+          'A broker exits without a controlled shutdown if its only log directory fails, or the one that holds its metadata log. Its partitions wait for its session to expire, as after a crash.',
+        sources: ['LogManager.handleLogDirFailure', 'ReplicaManager.handleLogDirFailure'],
+      },
+      'SF-3': {
+        name: 'Choosing a log directory',
+        statement:
+          'A broker with two log directories puts a new replica in the one with fewer logs. It reports the choice to the controller, which raises the partition epoch by one.',
+        sources: [
+          'LogManager.nextLogDirs',
+          'ReplicationControlManager.handleAssignReplicasToDirs',
+          'KIP-858',
+        ],
+      },
+      'SF-4': {
+        name: 'One of two log directories fails',
+        statement:
+          'The broker stops using the replicas there and reports the directory in a heartbeat. The controller removes them from their ISRs and elects new leaders, but does not fence the broker. A broker whose report is not confirmed within log.dir.failure.timeout.ms shuts down.',
+        sources: [
+          'BrokerLifecycleManager.propagateDirectoryFailure',
+          'ReplicationControlManager.handleDirectoriesOffline',
+          'KIP-858',
+        ],
+      },
+      'SF-5': {
+        name: 'Offline replicas',
+        statement:
+          'A replica in an offline log directory rejects produce and fetch requests with KAFKA_STORAGE_ERROR, which clients retry. It cannot be elected, even from the ELR.',
+        sources: ['ReplicaManager.getPartitionOrError', 'KRaftMetadataCache.getOfflineReplicas'],
+      },
+      'SF-6': {
+        name: 'Writes stall after a follower’s directory fails',
+        statement:
+          'The offline replica leaves the ISR, but its broker is not fenced. The high watermark therefore waits for it until replica.lag.time.max.ms after it last caught up. Writes with acks=all stall meanwhile, although min.insync.replicas is met.',
+        sources: ['Partition.maybeIncrementLeaderHW'],
+      },
+      'SF-7': {
+        name: 'Repairing a log directory',
+        statement:
+          'A repaired directory stays offline until its broker restarts. It has no clean-shutdown marker, so even an orderly restart counts as unclean for all of the broker’s partitions.',
+        sources: ['LogManager.readBrokerEpochFromCleanShutdownFiles'],
+      },
+      'SF-8': {
+        name: 'A slow disk on a follower',
+        statement:
+          'A fetcher appends one partition after another, and only then fetches again. One slow directory thus delays every partition from the same leader. The broker keeps sending heartbeats, so it can leave and rejoin the ISRs repeatedly.',
+        sources: ['ReplicaFetcherThread.processPartitionData'],
+      },
+      'SF-9': {
+        name: 'A slow disk on a leader',
+        statement:
+          'A fetch counts as progress only when the leader has finished reading for it, and with the time at which it began. A slow leader can therefore remove healthy followers from the ISR and remain the leader.',
+        sources: ['Partition.fetchRecords', 'Partition.maybeShrinkIsr'],
+      },
+      'SF-10': {
+        name: 'One partition fails in a fetcher',
+        statement:
+          'After a storage error or an unexpected exception, a fetcher drops that partition and continues with the others. It fetches the partition again only after a new leader epoch or a restart.',
+        sources: ['AbstractFetcherThread.markPartitionFailed', 'KIP-461'],
+      },
+    },
+    'Reading from a follower': {
+      'FF-20': {
+        name: 'The leader chooses a read replica',
+        statement:
+          'With replica.selector.class and broker.rack set, a leader can send a consumer that has a client.rack to a follower. Candidates are the ISR members whose log contains the fetch offset. The response names the follower and has no records.',
+        sources: ['ReplicaManager.findPreferredReadReplica', 'KIP-392'],
+      },
+      'FF-21': {
+        name: 'A replica in the consumer’s rack',
+        statement:
+          'The leader serves the consumer if it is in the consumer’s rack, or if no candidate is. Otherwise it chooses the candidate in that rack with the longest log.',
+        sources: ['RackAwareReplicaSelector.select'],
+      },
+      'FF-22': {
+        name: 'Returning to the leader',
+        statement:
+          'A consumer returns to the leader metadata.max.age.ms after the choice. It returns earlier if a fetch fails, or if it learns of a new leader epoch or that the replica is offline.',
+        sources: ['SubscriptionState.preferredReadReplica', 'AbstractFetch.selectReadReplica'],
+      },
+      'FF-23': {
+        name: 'A follower serves up to its own high watermark',
+        statement:
+          'A follower learns the high watermark from its next fetch response. A consumer there can therefore see a record up to replica.fetch.wait.max.ms later than a consumer at the leader.',
+        sources: ['UnifiedLog.read', 'ReplicaFetcherThread.processPartitionData'],
+      },
+      'FF-24': {
+        name: 'A consumer ahead of its follower',
+        statement:
+          'A fetch between the follower’s high watermark and its log end offset gets an empty response. A fetch beyond the log end gets OFFSET_OUT_OF_RANGE, and the consumer returns to the leader without resetting its position.',
+        sources: ['Partition.readRecords', 'FetchCollector.handleInitializeErrors'],
+      },
+      'FF-25': {
+        name: 'A read replica leaves the ISR',
+        statement:
+          'A follower outside the ISR gets no new consumers, but keeps those that it has. If it is frozen, they get nothing until request.timeout.ms has passed or new metadata shows it offline.',
+        sources: ['Partition.fetchRecords', 'Cluster.nodeIfOnline'],
+      },
+    },
+    'Replication throttles': {
+      'TH-1': {
+        name: 'Throttle settings',
+        statement:
+          'leader.replication.throttled.rate and follower.replication.throttled.rate apply to the replicas that a topic lists as throttled. All listed partitions on a broker share its rate, which is measured over eleven windows of one second.',
+        sources: ['ReplicationQuotaManager.isThrottled', 'KIP-73'],
+      },
+      'TH-2': {
+        name: 'Throttling a reassignment',
+        statement:
+          'The --throttle option lists the present replicas on the leader side, and the new ones on the follower side. The settings stay until --verify finds that the reassignment has finished.',
+        sources: [
+          'ReassignPartitionsCommand.calculateLeaderThrottles',
+          'ReassignPartitionsCommand.calculateFollowerThrottles',
+        ],
+      },
+      'TH-3': {
+        name: 'Throttling on the leader',
+        statement:
+          'While a leader exceeds its rate, it sends no records of a listed partition to followers outside the ISR. It never holds back an ISR member or a consumer.',
+        sources: ['ReplicaManager.shouldLeaderThrottle'],
+      },
+      'TH-4': {
+        name: 'Throttling on the follower',
+        statement:
+          'While a follower exceeds its rate, it leaves a listed partition out of its fetches, unless its log has reached the last high watermark that it received.',
+        sources: ['RemoteLeaderEndPoint.shouldFollowerThrottle'],
+      },
+      'TH-5': {
+        name: 'In-sync traffic counts too',
+        statement:
+          'Records sent to ISR members use up the rate without being delayed. If producers write faster than the rest of the rate allows a new replica to copy, the reassignment never completes.',
+        sources: [
+          'KafkaApis.sizeOfThrottledPartitions',
+          'ReplicaFetcherThread.processPartitionData',
+        ],
+      },
+    },
     'The simulation': {
       '0.4': {
         name: 'Commands, time and message delivery',
@@ -1003,6 +1387,159 @@ export const kafkaRules = {
         ],
       },
     },
-    ...clientRuleTopics,
+    'Producer client': {
+      'PC-1': {
+        name: 'Idempotence and conflicting settings',
+        statement:
+          'Idempotence needs acks=all and at least one retry. Other values silently turn it off, or cause a ConfigException if the application enabled it explicitly. More than five requests in flight are rejected unless enable.idempotence is false.',
+        sources: ['ProducerConfig'],
+      },
+      'PC-2': {
+        name: 'Minimum delivery timeout',
+        statement:
+          'delivery.timeout.ms has to cover linger.ms and request.timeout.ms together. The producer rejects a smaller explicit value and raises a smaller default.',
+        sources: ['KafkaProducer'],
+      },
+      'PC-3': {
+        name: 'Queuing a record',
+        statement:
+          'send() puts the record into the producer’s buffer, where its batch becomes ready after linger.ms. While the topic is unknown or buffer.memory is used up, send() blocks for at most max.block.ms.',
+        sources: ['KafkaProducer', 'RecordAccumulator'],
+      },
+      'PC-4': {
+        name: 'Client metadata refresh',
+        statement:
+          'A client keeps using the leader it knows, because elections are not announced to clients. It refreshes its metadata after a leadership error or a failed connection, while it knows no leader, and every metadata.max.age.ms. An error response that names a newer leader takes effect immediately.',
+        sources: ['Metadata', 'NetworkClient', 'KIP-951'],
+      },
+      'PC-5': {
+        name: 'Source of client metadata',
+        statement:
+          'A client requests metadata from its least loaded broker, whose own copy can be stale. The client never goes back to an older leader epoch, and backs off while responses bring nothing new.',
+        sources: ['NetworkClient', 'Metadata'],
+      },
+      'PC-6': {
+        name: 'Waiting for a leader',
+        statement:
+          'Batches stay in the queue while the producer has no connection to a leader. That time counts toward delivery.timeout.ms, but not toward retries.',
+        sources: ['Sender'],
+      },
+      'PC-7': {
+        name: 'Requests in flight',
+        statement:
+          'A producer can have max.in.flight.requests.per.connection requests outstanding on a connection. The broker handles them one at a time, so a waiting acks=all request holds up those behind it.',
+        sources: ['InFlightRequests', 'SocketServer'],
+      },
+      'PC-8': {
+        name: 'Request timeout and broken connections',
+        statement:
+          'A client closes a connection when a request has had no response for request.timeout.ms. All requests on it fail with REQUEST_TIMED_OUT, or with NETWORK_EXCEPTION if the connection broke. Their records can still be in the log.',
+        sources: ['NetworkClient', 'Sender'],
+      },
+      'PC-9': {
+        name: 'Success is final for the producer',
+        statement:
+          'The callback reports success once, with the offset of the successful attempt, or with -1 for acks=0. The producer keeps no copy, so it cannot notice or repair a later loss.',
+        sources: ['Sender'],
+      },
+      'PC-10': {
+        name: 'Retriable errors',
+        statement:
+          'The producer retries a retriable error while the batch has retries and delivery time left. In every other case, the callback gets the exception for that error.',
+        sources: ['Sender'],
+      },
+      'PC-11': {
+        name: 'Retry backoff',
+        statement:
+          'The wait before a retry starts at retry.backoff.ms and doubles up to retry.backoff.max.ms. Later batches wait as well. A newer leader epoch ends the wait early.',
+        sources: ['RecordAccumulator', 'ExponentialBackoff'],
+      },
+      'PC-12': {
+        name: 'Delivery timeout',
+        statement:
+          'A batch without an outcome fails when it is delivery.timeout.ms old. The TimeoutException does not name the errors of earlier attempts, and the record can still be committed.',
+        sources: ['Sender'],
+      },
+      'PC-13': {
+        name: 'Retries without idempotence',
+        statement:
+          'Without idempotence, the leader appends every attempt that it accepts, which creates duplicates. Each failed batch goes to the front of the queue, so several requests in flight can also change the order.',
+        sources: ['RecordAccumulator'],
+      },
+      'PC-14': {
+        name: 'Retries with idempotence',
+        statement:
+          'A batch keeps the sequence number of its first attempt, which lets the leader recognize a retry. The producer resends failed batches one at a time, in sequence order.',
+        sources: ['TransactionManager', 'RecordAccumulator'],
+      },
+      'PC-15': {
+        name: 'Sequence numbers after an expiry',
+        statement:
+          'When a retried batch expires, the producer holds back new batches until all sent ones have an outcome. If the last of those was not acknowledged, the producer starts a new epoch at sequence 0.',
+        sources: ['TransactionManager'],
+      },
+      'PC-16': {
+        name: 'Recovering from a sequence gap',
+        statement:
+          'The producer retries OUT_OF_ORDER_SEQUENCE_NUMBER. If no earlier batch can fill the gap, it starts a new epoch and renumbers its batches. The application is not told that acknowledged records may be missing.',
+        sources: ['TransactionManager'],
+      },
+      'PC-17': {
+        name: 'Order on a connection',
+        statement:
+          'TCP delivers each direction of a connection in order, and a client matches each response to its oldest open request. A late message holds up those behind it. Nothing behind a lost message is delivered, so the client needs a new connection.',
+        sources: ['NetworkClient', 'InFlightRequests'],
+      },
+    },
+    'Consumer client': {
+      'CC-1': {
+        name: 'Consumer position',
+        statement:
+          'A consumer’s position is the next offset to read, together with the leader epoch of the last record read. The consumer sends requests only while the application calls poll().',
+        sources: ['SubscriptionState'],
+      },
+      'CC-2': {
+        name: 'Offset reset',
+        statement:
+          'A consumer without a position follows auto.offset.reset. It starts at the log start offset for earliest and at the high watermark for latest, and throws NoOffsetForPartitionException for none.',
+        sources: ['SubscriptionState', 'OffsetFetcherUtils'],
+      },
+      'CC-3': {
+        name: 'Consumer fetch',
+        statement:
+          'A consumer’s fetch returns records below the high watermark, or waits up to fetch.max.wait.ms for some. The position advances when poll() returns them.',
+        sources: ['AbstractFetch', 'FetchCollector'],
+      },
+      'CC-4': {
+        name: 'Consumer fetch errors',
+        statement:
+          'After a leadership error or a lost connection, the consumer refreshes its metadata and fetches again. Meanwhile, poll() returns no records and throws nothing.',
+        sources: ['FetchCollector', 'AbstractFetch'],
+      },
+      'CC-5': {
+        name: 'Position validation',
+        statement:
+          'In a new leader epoch, the consumer first sends OffsetForLeaderEpoch for the epoch of its last record. It resumes fetching if that epoch ends at or after its position.',
+        sources: ['SubscriptionState', 'KIP-320'],
+      },
+      'CC-6': {
+        name: 'Truncation detected by a consumer',
+        statement:
+          'If the epoch ends before the position, the consumer has read records that no longer exist. With earliest or latest, it silently moves back to where the logs diverge. With none, poll() throws LogTruncationException.',
+        sources: ['SubscriptionState', 'KIP-320'],
+      },
+      'CC-7': {
+        name: 'Position without a leader epoch',
+        statement:
+          'A seek or a reset leaves the position without a leader epoch until the next record is read. Such a position is not validated, so the consumer can miss a truncation.',
+        sources: ['OffsetFetcherUtils', 'ClassicKafkaConsumer'],
+      },
+      'CC-8': {
+        name: 'Consumer offset out of range',
+        statement:
+          'A position outside the leader’s log gets OFFSET_OUT_OF_RANGE. The consumer then resets its position, or throws OffsetOutOfRangeException if auto.offset.reset is none.',
+        sources: ['FetchCollector'],
+      },
+    },
   },
 } as const satisfies RuleReference;

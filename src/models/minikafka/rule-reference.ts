@@ -8,7 +8,7 @@ export const miniKafkaRules = {
   title: 'MiniKafka',
   introduction:
     'These rules describe MiniKafka, a teaching implementation in Python (system-in-miniature/mini-kafka on GitHub, commit f07dd8c). Every command is atomic, and nothing happens between commands. The sources are its own classes and methods.',
-  topics: {
+  sections: {
     'Starting and stopping': {
       'MK-1.1': {
         name: 'Opening the cluster',

@@ -9,21 +9,21 @@
   const references: readonly RuleReference[] = RULE_REFERENCES;
   const english = $derived(foreign('en'));
 
-  const anchor = (model: string, topic: string): string =>
-    `${model} ${topic}`.toLowerCase().replace(/[^a-z]+/g, '-');
+  const anchor = (model: string, section: string): string =>
+    `${model} ${section}`.toLowerCase().replace(/[^a-z]+/g, '-');
 </script>
 
 <div class="flow">
-  {#each references as { title, introduction, topics } (title)}
+  {#each references as { title, introduction, sections } (title)}
     <h2 lang={english}>{title}</h2>
     <p lang={english}>{introduction}</p>
     <ul class="inline" lang={english}>
-      {#each Object.keys(topics) as topic (topic)}
-        <li><a class="option" href={`#/rules/${anchor(title, topic)}`}>{topic}</a></li>
+      {#each Object.keys(sections) as section (section)}
+        <li><a class="option" href={`#/rules/${anchor(title, section)}`}>{section}</a></li>
       {/each}
     </ul>
-    {#each Object.entries(topics) as [topic, rules] (topic)}
-      <h3 id={anchor(title, topic)} tabindex="-1" lang={english}>{topic}</h3>
+    {#each Object.entries(sections) as [section, rules] (section)}
+      <h3 id={anchor(title, section)} tabindex="-1" lang={english}>{section}</h3>
       {#each Object.entries(rules) as [id, { statement, sources }] (id)}
         <div class="rule">
           <h4 {id} tabindex="-1">
