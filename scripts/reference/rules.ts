@@ -1,4 +1,4 @@
-import type { RuleEntry, RuleReference } from '#models/common/rule-reference';
+import { ruleName, type RuleEntry, type RuleReference } from '#models/common/rule-reference';
 import { RULE_REFERENCES } from '#models/rule-references';
 import { code, page, table } from './markdown';
 
@@ -25,7 +25,7 @@ function modelBlocks({ title, introduction, sections }: RuleReference): readonly
   ];
 }
 
-function rowOf(id: string, { name, statement, sources }: RuleEntry): readonly string[] {
+function rowOf(id: string, { statement, sources }: RuleEntry): readonly string[] {
   const cited = sources.map((source) => (/^(KIP|KAFKA)-/.test(source) ? source : code(source)));
-  return [id, `**${name}**`, statement, cited.join(', ')];
+  return [id, `**${ruleName(id)}**`, statement, cited.join(', ')];
 }

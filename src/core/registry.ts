@@ -4,7 +4,7 @@
  *
  *     declare module '#core/registry' {
  *       interface ModelTypes {
- *         example: { config: ExampleConfig; command: ExampleCommand; event: ExampleEvent };
+ *         example: { config: ExampleConfig; command: ExampleCommand; event: ExampleEvent; rule: ExampleRuleId };
  *       }
  *     }
  *
@@ -14,5 +14,5 @@
 export interface ModelTypes {}
 
 /** The union of one part of every model's types. */
-export type AnyModel<Part extends 'config' | 'command' | 'event'> =
+export type AnyModel<Part extends 'config' | 'command' | 'event' | 'rule'> =
   ModelTypes[keyof ModelTypes][Part];

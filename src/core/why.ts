@@ -1,3 +1,8 @@
+import type { AnyModel } from './registry';
+
+/** The id of a rule that has an entry in a model's `rule-reference.ts`. */
+export type RuleId = AnyModel<'rule'>;
+
 /** Something with a name and a value that a rule looked at: `{ name: 'LEO of broker 2', value: 1 }`. */
 export interface Operand {
   readonly name: string;

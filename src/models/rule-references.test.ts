@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { rulesOf } from './common/rule-reference';
+import { ruleNames } from './common/messages/rule-names';
+import { ruleName, rulesOf } from './common/rule-reference';
 import { RULES as KAFKA_RULES } from './kafka/rule-catalogue';
 import { RULE_REFERENCES } from './rule-references';
 
 const entries = RULE_REFERENCES.flatMap(rulesOf);
-const names = new Map(entries.map(([id, { name }]) => [id, name]));
+const names = new Map(entries.map(([id]) => [id, ruleName(id)]));
 
 /** Every source file, with its path below src/. */
 const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
@@ -16,12 +17,12 @@ const modelFiles = files.filter(
 );
 
 describe('the rules reference', () => {
-  it('has each id once', () => {
-    expect(names.size).toBe(entries.length);
+  it('has each id once, and a name for no other id', () => {
+    expect(entries.map(([id]) => id).toSorted()).toEqual(Object.keys(ruleNames()).toSorted());
   });
 
   it.each(RULE_REFERENCES)('gives each rule of $title a name of its own', (reference) => {
-    const own = rulesOf(reference).map(([, { name }]) => name);
+    const own = rulesOf(reference).map(([id]) => ruleName(id));
     expect(own).toEqual([...new Set(own)]);
   });
 

@@ -1,7 +1,8 @@
+import type { RuleId } from '#core/why';
+import { ruleNames } from './messages/rule-names';
+
 /** What the rules reference says about one rule. */
 export interface RuleEntry {
-  /** A short name, shown in Why. */
-  readonly name: string;
   /** The rule in one to three sentences. */
   readonly statement: string;
   /** Where the rule comes from: a class or method of the real program, a KIP or a JIRA ticket. */
@@ -26,4 +27,10 @@ export type RuleIdOf<Reference extends RuleReference> = {
 /** The entries of a reference with their ids, in order. */
 export function rulesOf({ sections }: RuleReference): readonly (readonly [string, RuleEntry])[] {
   return Object.values(sections).flatMap((rules) => Object.entries(rules));
+}
+
+/** A rule's name in the chosen language. A rule without an English name does not compile. */
+export function ruleName(id: string): string {
+  const names: Readonly<Record<string, string>> = ruleNames() satisfies Record<RuleId, string>;
+  return names[id] ?? id;
 }

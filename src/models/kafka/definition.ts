@@ -1,4 +1,5 @@
 import type { ModelDefinition } from '../common/model-definition';
+import type { RuleIdOf } from '../common/rule-reference';
 import { kafkaBasics } from './basics';
 import { COMMAND_GROUPS, type KafkaCommand } from './commands';
 import { configSchema, type KafkaConfig } from './config-schema';
@@ -6,10 +7,16 @@ import { settingsOf } from './defaults';
 import type { KafkaEvent } from './events';
 import { FAULT_RULES } from './faults';
 import { KAFKA_METRICS } from './metrics/metrics';
+import type { kafkaRules } from './rule-reference';
 
 declare module '#core/registry' {
   interface ModelTypes {
-    kafka: { config: KafkaConfig; command: KafkaCommand; event: KafkaEvent };
+    kafka: {
+      config: KafkaConfig;
+      command: KafkaCommand;
+      event: KafkaEvent;
+      rule: RuleIdOf<typeof kafkaRules>;
+    };
   }
 }
 

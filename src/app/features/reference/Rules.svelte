@@ -1,8 +1,7 @@
 <script lang="ts">
   import { foreign } from '#i18n/format';
-  import type { RuleReference } from '#models/common/rule-reference';
+  import { ruleName, type RuleReference } from '#models/common/rule-reference';
   import { RULE_REFERENCES } from '#models/rule-references';
-  import { ruleNames } from '../../run/messages/rule-names';
   import { rules as t } from './messages/rules';
 
   /** The rules of every model. Names are translated; everything else exists only in English. */
@@ -27,7 +26,7 @@
       {#each Object.entries(rules) as [id, { statement, sources }] (id)}
         <div class="rule">
           <h4 {id} tabindex="-1">
-            {ruleNames()[id]} <code class="fine" lang={english}>{id}</code>
+            {ruleName(id)} <code class="fine" lang={english}>{id}</code>
           </h4>
           <p lang={english}>{statement}</p>
           <p class="fine">{t().source} <code lang={english}>{sources.join(', ')}</code></p>

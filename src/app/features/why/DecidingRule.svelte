@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Why } from '#core/why';
-  import { ruleNames } from '../../run/messages/rule-names';
+  import { ruleName } from '#models/common/rule-reference';
   import { why as t } from './messages/why';
   import WhyTable from './WhyTable.svelte';
 
   /** The rule that decided, as a link to its entry on the rules page, and what it compared. */
   const { why }: { why: Why } = $props();
-  const name = $derived(ruleNames()[why.rule] ?? why.rule);
+  const name = $derived(ruleName(why.rule));
 </script>
 
 <p class="fine">{t().rule} <a href={`#/rules/${why.rule}`}>{name}</a></p>

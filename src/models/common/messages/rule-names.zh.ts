@@ -1,7 +1,8 @@
-import type { RuleId } from '#models/rule-references';
+import type { ruleNames as english } from './rule-names';
+import type { Translation } from '#i18n/messages';
 
 /** Chinese of rule-names.ts. */
-export const ruleNames: Record<RuleId, string> = {
+export const ruleNames: Translation<typeof english> = {
   'PR-1': '生产请求不带 leader epoch',
   'PR-2': '生产请求的检查顺序',
   'PR-2.2': '有效的 acks 值',
