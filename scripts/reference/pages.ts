@@ -8,6 +8,7 @@ import { limitsPage } from './limits';
 import { logFormsPage } from './log-forms';
 import { page } from './markdown';
 import { embedPage, keysPage, urlsPage } from './page-options';
+import { outdatedRuleHeaders } from './rule-headers';
 import { rulesPage } from './rules';
 
 export const FOLDER = 'docs/reference';
@@ -33,11 +34,13 @@ export async function referencePages(): Promise<Readonly<Record<string, string>>
   return { 'README.md': page('Reference', [links.join('\n')]), ...pages };
 }
 
-/** Replaces the folder, and returns the paths of its pages. */
+/** Replaces the folder, updates the lists of rules in the models' files, and returns the paths that it wrote. */
 export async function writeReference(): Promise<readonly string[]> {
   const pages = Object.entries(await referencePages());
   rmSync(FOLDER, { recursive: true, force: true });
   mkdirSync(FOLDER);
   for (const [name, text] of pages) writeFileSync(`${FOLDER}/${name}`, text);
-  return pages.map(([name]) => `${FOLDER}/${name}`);
+  const sources = outdatedRuleHeaders();
+  for (const [path, text] of sources) writeFileSync(path, text);
+  return [...pages.map(([name]) => `${FOLDER}/${name}`), ...sources.map(([path]) => path)];
 }

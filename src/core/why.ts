@@ -110,6 +110,11 @@ export function about(subject: string, comparison: Comparison): Comparison {
 }
 
 /** A reason: the rule's id and what it compared (nothing for a rule without a condition). */
-export function because(rule: string, ...compared: readonly Comparison[]): Why {
+export function because(rule: RuleId, ...compared: readonly Comparison[]): Why {
   return { rule, compared };
+}
+
+/** Whether this rule decided. Unlike a comparison with `why.rule`, an unknown id does not compile. */
+export function cites(why: Why, rule: RuleId): boolean {
+  return why.rule === rule;
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - RA-2 Starting a reassignment (PartitionReassignmentReplicas)
 // - RA-4 When a reassignment completes (PartitionReassignmentReplicas.maybeCompleteReassignment)
 // - RA-10 A second reassignment (ReplicationControlManager.changePartitionReassignment)

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - CT-3 New partition (ReplicationControlManager.buildPartitionRegistration)
+//
 // The start of a run. Broker epochs are 0, 1, 2 and so on, as if the brokers had registered in the order of their ids.
 // The clock starts far from 0, because Kafka sets lastCaughtUpTimeMs to 0 for "never" and relies on 0 being long ago.
 // Periodic timers are offset by fixed fractions of their period, since real brokers do not start together.
@@ -15,7 +18,6 @@ import { settingsOf } from './defaults';
 import { nextRebalance } from './rules/leader-rebalance';
 import { createPartition, publish } from './rules/controller';
 import { freshReplica, NO_BROKER_METERS, NO_CONTROLLER_METERS, NO_IMAGE } from './rules/process';
-import { RULES } from './rule-catalogue';
 import { Sim } from './sim';
 import type { BrokerState, Disk, KafkaState } from './state';
 import { initialTopology } from './zones/topology';
@@ -197,6 +199,6 @@ export function open(turn: CommandContext<KafkaState>): void {
       highWatermark: 0,
       highWatermarkBefore: null,
     },
-    because(RULES.created),
+    because('CT-3'),
   );
 }

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import { dispatch, type Command, type CommandHandlers } from '#core/command';
 import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
@@ -6,7 +9,6 @@ import { missingBefore } from './clients/network/order';
 import { runClients } from './clients/run';
 import type { KafkaCommand } from './commands';
 import { kafkaRejections } from './messages/kafka-rejections';
-import { RULES } from './rule-catalogue';
 import { arrive, isPaused, passTime } from './rules/clock';
 import {
   isInState,
@@ -86,7 +88,7 @@ const HANDLERS: CommandHandlers<Sim, KafkaCommand> = {
     const wanted = { node, name: timer, dueMs: nowMs + ms };
     if (!setTimer(sim, wanted, targetPartitions(sim, command)))
       notApplicable(sim, type, reasons.noTimer(timer));
-    else sim.emit({ type: 'ClockAdvanced', fromMs: nowMs, toMs: nowMs }, because(RULES.clock));
+    else sim.emit({ type: 'ClockAdvanced', fromMs: nowMs, toMs: nowMs }, because('0.4'));
   },
 
   crash(sim, command) {

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { KafkaEvent } from './events';
 import type { Draft } from '#core/draft';
 import type { EventData } from '#core/event';
@@ -5,12 +8,11 @@ import type { BrokerId, EndPoint, Ms, NodeId, PartitionIndex, CommandNumber } fr
 import { losesMessages } from '#core/link';
 import type { CommandContext } from '#core/model';
 import type { BrokerMeters } from '#core/view';
-import { because, type Why } from '#core/why';
+import { because, type RuleId, type Why } from '#core/why';
 import { gapsAfterLoss, orderedConnectionOf, streamOf } from './clients/network/order';
 import { delayOf, leastDelayOf } from './rules/delays';
 import { messageView, sharedMessageView } from './message-view';
 import type { Content, Message, Part } from './protocol';
-import { RULES } from './rule-catalogue';
 import {
   brokerState,
   replicasOf,
@@ -379,7 +381,7 @@ export class Sim {
   }
 
   /** Tells of routine: no frame unless the configuration asks for it. */
-  routine(node: NodeId, what: RoutineName, rule: string = RULES.network): void {
+  routine(node: NodeId, what: RoutineName, rule: RuleId = '0.4'): void {
     if (this.#state.settings.showRoutine) this.emit({ type: 'Routine', node, what }, because(rule));
   }
 

@@ -1,9 +1,11 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - MK-1.5 Manual clock (ManualClock.advance_ms)
+
 import { dispatch, type Command, type CommandHandlers } from '#core/command';
 import type { Ms } from '#core/ids';
 import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import type { MiniKafkaCommand } from './commands';
-import { RULES } from './rule-catalogue';
 import { produce } from './rules/append';
 import { fetchFollowers } from './rules/fetch-round';
 import { promote, rejoin } from './rules/leadership';
@@ -63,5 +65,5 @@ function playLive(context: CommandContext<MiniKafkaState>, ms: Ms): void {
     };
     decide(ofCall, workloadCommand(context.state, call));
   }
-  context.emit({ type: 'ClockAdvanced', fromMs, toMs, why: because(RULES.clock) });
+  context.emit({ type: 'ClockAdvanced', fromMs, toMs, why: because('MK-1.5') });
 }

@@ -1,3 +1,9 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
+// - MK-4.1 ISR refresh (PartitionReplicaSet.refresh_isr)
+// - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
+// - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
+
 import { miniKafkaWhy as t } from './messages/minikafka-why';
 import type { BrokerId, Offset, CommandNumber } from '#core/ids';
 import { recordsBetween } from '#core/log';
@@ -7,7 +13,6 @@ import { braces } from '#i18n/words';
 import { about, because, compare } from '#core/why';
 import { lowestIsrEnd } from './rules/high-watermark';
 import { isrPredicates } from './rules/refresh-isr';
-import { RULES } from './rule-catalogue';
 import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState } from './state';
 import { captureComparisons } from './rules/waiters';
 import { findWaiter } from './waiter-list';
@@ -46,14 +51,14 @@ function explainBroker(state: MiniKafkaState, broker: BrokerId): Explanation | n
   if (broker === state.leader) {
     return {
       sentence: t().leads(broker, state.leaderEpoch),
-      why: because(RULES.refreshIsr),
+      why: because('MK-4.1'),
       notes: [t().ownFetch],
     };
   }
   const predicates = isrPredicates(state, replica);
   const failed = predicates.filter((predicate) => !predicate.holds);
   const isMember = state.isr.includes(broker);
-  const why = because(RULES.refreshIsr, ...predicates);
+  const why = because('MK-4.1', ...predicates);
   const reasons = failed.map(failedComparison).join(t().betweenReasons);
   if (isMember && failed.length === 0) {
     return {
@@ -89,10 +94,7 @@ function explainIsr(state: MiniKafkaState): Explanation {
   const enough = state.isr.length >= minInsyncReplicas;
   return {
     sentence: t().isr(braces(state.isr)),
-    why: because(
-      RULES.refreshIsr,
-      ...followers.flatMap((follower) => isrPredicates(state, follower)),
-    ),
+    why: because('MK-4.1', ...followers.flatMap((follower) => isrPredicates(state, follower))),
     notes: [
       enough
         ? t().enough(state.isr.length, minInsyncReplicas)
@@ -108,7 +110,7 @@ function explainHighWatermark(state: MiniKafkaState): Explanation {
   const holders = isr.filter((broker) => logEndOffset(state, broker) === lowest);
   const leaderEnd = leaderReplica(state).log.endOffset;
   const why = because(
-    RULES.highWatermark,
+    'MK-5',
     ...isr.map((broker) =>
       about(
         `broker ${broker}`,
@@ -169,7 +171,7 @@ function explainRecord(
     sentence: committed.holds
       ? t().committed(value, place.offset, place.broker)
       : t().notCommitted(value, place.offset, place.broker, state.highWatermark),
-    why: because(RULES.read, committed),
+    why: because('MK-5.1', committed),
     notes,
   };
 }
@@ -185,7 +187,7 @@ function explainRequest(state: MiniKafkaState, request: CommandNumber): Explanat
       missing.length > 0
         ? t().waitsFor(brokersEach(missing), waiter.target)
         : t().allReached(waiter.target),
-    why: because(RULES.waiter, ...reached),
+    why: because('MK-3', ...reached),
     notes: [t().captured(braces(waiter.captured)), t().noTimeout],
   };
 }

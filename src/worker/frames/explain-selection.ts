@@ -6,7 +6,6 @@ import { localizeWhy } from '#models/common/operand-name';
 import { capitalized, milliseconds, quoted } from '#i18n/words';
 import { at, last, search, slice } from '#core/vector';
 import { brokerOf, type TrackedProduce } from '#core/view';
-import { because } from '#core/why';
 import { explainClient } from '../messages/explain-client';
 import { requestFacts as t } from '../messages/request-facts';
 import { causeOfSelection } from '#engine/selection-cause';
@@ -92,7 +91,7 @@ function producerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | 
   const { nothingProduced, whenAcknowledged } = explainClient();
   return {
     sentence: nothingProduced,
-    why: because(answer.why.rule),
+    why: { rule: answer.why.rule, compared: [] },
     notes: [whenAcknowledged],
     cause: null,
   };
@@ -149,7 +148,7 @@ function turnAnswer(
     : sameOnLeader(leader, true);
   return {
     sentence: (isLost ? t().isLost : t().isBack)(quoted(values), offset, leader),
-    why: localizeWhy(because(t().leaderDecides, compared)),
+    why: localizeWhy({ rule: t().leaderDecides, compared: [compared] }),
     notes: isLost && acks === '1' ? [t().oneCopy] : [],
   };
 }

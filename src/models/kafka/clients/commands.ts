@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-3 Queuing a record (KafkaProducer)
+// - CC-1 Consumer position (SubscriptionState)
+
 import type { CommandHandlers } from '#core/command';
 import { CLIENTS_MAX } from '#core/limits';
 import { because } from '#core/why';
@@ -15,7 +19,6 @@ import { seek } from './consumer/position';
 import { callSend, reportQueued } from './producer/accumulator';
 import { nextValue } from './producer/workload';
 import { partitionOfRecord } from './producer/partitioner';
-import { CLIENT_RULES } from './rule-catalogue';
 import type { Client } from './state';
 import { consumerOf, findClient, producerOf, updateConsumer } from './store';
 
@@ -38,14 +41,14 @@ export const APPLICATION_HANDLERS: CommandHandlers<Sim, ApplicationCommand> = {
     if (!hasKnownTarget(sim, aimed)) return;
     const { client, value = nextValue(sim) } = command;
     sim.inPartition(partitionOfRecord(sim, client, value, aimed), () => {
-      reportQueued(sim, client, callSend(sim, client, value), CLIENT_RULES.send);
+      reportQueued(sim, client, callSend(sim, client, value), 'PC-3');
     });
   },
   poll(sim, command) {
     if (!exists(sim, command, 'consumer')) return;
     const { client, quietMs = POLL_QUIET_MS } = command;
     updateConsumer(sim, client, { poll: { quietMs, endMs: sim.nowMs + quietMs }, exception: null });
-    sim.emit({ type: 'PollStarted', client }, because(CLIENT_RULES.position));
+    sim.emit({ type: 'PollStarted', client }, because('CC-1'));
   },
   seek(sim, command) {
     if (!exists(sim, command, 'consumer')) return;

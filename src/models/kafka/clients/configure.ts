@@ -1,3 +1,8 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-1 Idempotence and conflicting settings (ProducerConfig)
+// - PC-2 Minimum delivery timeout (KafkaProducer)
+// - CC-1 Consumer position (SubscriptionState)
+//
 // Kafka cannot reconfigure a producer, so new settings stand for replacing it. They apply once the batches already
 // sent have an outcome, with a new producer id.
 
@@ -21,7 +26,6 @@ import { setSendInterval } from './producer/workload';
 import type { Layout } from '../topics/layout';
 import { missingTarget, targetPartition, targetTopic } from '../topics/target';
 import { useTopicOf } from './network/metadata';
-import { CLIENT_RULES } from './rule-catalogue';
 import type { Client, ClientsState, NetworkClient } from './state';
 import { consumerOf, findClient, producerOf, updateConsumer, updateProducer } from './store';
 
@@ -77,11 +81,8 @@ function reject(sim: Sim, client: string, problem: SettingsProblem): void {
     compare(setting, Number(value), operator, 'limit', Number(allowed));
   const why =
     reason === 'deliveryTimeoutTooShort'
-      ? because(CLIENT_RULES.timeouts, limit('>='))
-      : because(
-          CLIENT_RULES.settings,
-          ...(reason === 'idempotenceLimitsInFlight' ? [limit('<=')] : []),
-        );
+      ? because('PC-2', limit('>='))
+      : because('PC-1', ...(reason === 'idempotenceLimitsInFlight' ? [limit('<=')] : []));
   sim.emit({ type: 'ClientConfigRejected', client, problem }, why);
 }
 
@@ -138,7 +139,7 @@ export function configureProducer(sim: Sim, setup: ProducerSetup): void {
       ...(sim.state.replicas.length > 1 && { target: topic }),
       ...(keys.length > 0 && { keys }),
     },
-    because(CLIENT_RULES.settings),
+    because('PC-1'),
   );
 }
 
@@ -208,6 +209,6 @@ export function configureConsumer(sim: Sim, setup: ConsumerSetup): void {
       intervalMs: null,
       ...(target !== undefined && { target }),
     },
-    because(CLIENT_RULES.position),
+    because('CC-1'),
   );
 }

@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-9 Success is final for the producer (Sender)
+// - PC-13 Retries without idempotence (RecordAccumulator)
+
 import { MESSAGE_RECORDS_SHOWN } from '#core/limits';
 import {
   countLog,
@@ -10,7 +14,6 @@ import {
 } from '#core/tally';
 import { because, compare } from '#core/why';
 import type { Sim } from '../sim';
-import { CLIENT_RULES } from './rule-catalogue';
 import { clientsOf, setTally, tallyOf, updateClients } from './store';
 import { messagesIn } from '../in-flight';
 import type { ReplicaState } from '../state';
@@ -103,10 +106,7 @@ function updateTally(sim: Sim, tally: Tally, changed: readonly number[]): void {
       );
       sim.emit(
         { type: 'RecordsLost', client, count: lost.length, values },
-        because(
-          CLIENT_RULES.success,
-          compare('copies in the leader’s log', 0, '>=', 'one copy', 1),
-        ),
+        because('PC-9', compare('copies in the leader’s log', 0, '>=', 'one copy', 1)),
       );
     }
     for (const { id, was, now } of own) {
@@ -116,7 +116,7 @@ function updateTally(sim: Sim, tally: Tally, changed: readonly number[]): void {
       const repeated = compare('copies in the leader’s log', copies, '>', 'one copy', 1);
       sim.emit(
         { type: 'RecordMisplaced', client, record: id, value, copies, reordered },
-        because(CLIENT_RULES.withoutIdempotence, repeated),
+        because('PC-13', repeated),
       );
     }
   });

@@ -1,6 +1,6 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - SF-2 A broker halts (LogManager.handleLogDirFailure)
-// - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
+// - SF-4 One of two log directories fails (BrokerLifecycleManager.propagateDirectoryFailure)
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 //
 // In a failed or full directory, reads still work until the broker takes it offline. A produce request that waits
@@ -10,7 +10,6 @@
 
 import type { BrokerId } from '#core/ids';
 import { because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { inheritFetches } from '../rules/inherited-fetch';
 import { beginShutdown } from '../rules/lifecycle';
 import { freshReplica, halt } from '../rules/process';
@@ -42,7 +41,7 @@ export function handleIoError(sim: Sim, broker: BrokerId): void {
     METADATA_LOG_DIR,
   );
   const halts = hasMetadata.holds;
-  const why = because(halts ? RULES.halt : RULES.logDirOffline, hasMetadata);
+  const why = because(halts ? 'SF-2' : 'SF-4', hasMetadata);
   updateLogDir(sim, broker, dir, { errorMs: null, isOffline: true });
   const event = {
     type: 'LogDirWentOffline',
@@ -100,5 +99,5 @@ export function giveUpReporting(sim: Sim, broker: BrokerId): void {
     'log.dir.failure.timeout.ms',
     REPORT_TIMEOUT_MS,
   );
-  beginShutdown(sim, broker, because(RULES.logDirOffline, late));
+  beginShutdown(sim, broker, because('SF-4', late));
 }

@@ -1,15 +1,16 @@
-// Rules in this file, stated in docs/reference/rules.md:
-// - SF-1 An I/O error takes a log directory offline (LogDirFailureChannel.maybeAddOfflineLogDir)
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - SF-1 An I/O error takes a log directory offline (LocalLog.maybeHandleIOException)
 // - SF-7 Repairing a log directory (LogManager.readBrokerEpochFromCleanShutdownFiles)
+// - SF-8 A slow disk on a follower (ReplicaFetcherThread.processPartitionData)
+// - SF-9 A slow disk on a leader (Partition.fetchRecords)
 // - SF-10 One partition fails in a fetcher (AbstractFetcherThread.markPartitionFailed)
 
 import type { CommandHandlers, CommandOf } from '#core/command';
-import { because } from '#core/why';
+import { because, type RuleId } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
 import type { LOG_DIR_COMMANDS } from '../commands/log-dirs';
 import { logDirChecks } from '../messages/log-dir-checks';
-import { RULES } from '../rule-catalogue';
 import { isInState, isKnown, notApplicable } from '../rules/command-guards';
 import { markPartitionFailed } from '../rules/follower-fetch';
 import { inheritFetches } from '../rules/inherited-fetch';
@@ -38,7 +39,7 @@ export const LOG_DIR_HANDLERS: CommandHandlers<
     const leads = replicasOn(sim.state, broker).some(
       ({ leading, disk }) => leading !== null && (disk.logDir ?? 0) === dir,
     );
-    emitChange(sim, command, 'diskSlow', leads ? RULES.slowRead : RULES.slowAppend);
+    emitChange(sim, command, 'diskSlow', leads ? 'SF-9' : 'SF-8');
   },
 
   repairLogDir(sim, command) {
@@ -57,7 +58,7 @@ export const LOG_DIR_HANDLERS: CommandHandlers<
     const { dirs, slowIo } = storageOf(sim.broker(broker));
     if (dirs.every(({ delayMs }) => delayMs === 0))
       updateStorage(sim, broker, { slowIo: slowIo.map((io) => ({ ...io, dueMs: sim.nowMs })) });
-    emitChange(sim, command, 'diskRepaired', RULES.logDirRepair);
+    emitChange(sim, command, 'diskRepaired', 'SF-7');
   },
 
   failFetcherPartition(sim, command) {
@@ -92,14 +93,14 @@ function breakLogDir(sim: Sim, command: CommandOf<'failLogDir' | 'fillLogDir'>):
   if (!isHealthy(sim, command)) return;
   const fault = command.type === 'failLogDir' ? 'failed' : 'full';
   updateLogDir(sim, command.broker, command.dir ?? 0, { fault, delayMs: 0 });
-  emitChange(sim, command, fault === 'full' ? 'diskFull' : 'diskFailed', RULES.ioError);
+  emitChange(sim, command, fault === 'full' ? 'diskFull' : 'diskFailed', 'SF-1');
 }
 
 function emitChange(
   sim: Sim,
   { broker, dir = 0 }: LogDirCommand,
   change: LogDirChanged['change'],
-  rule: string,
+  rule: RuleId,
 ): void {
   const { dirs } = storageOf(sim.broker(broker));
   const delayMs = dirs[dir]?.delayMs ?? 0;

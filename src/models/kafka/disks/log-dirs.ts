@@ -1,5 +1,5 @@
-// Rules in this file, stated in docs/reference/rules.md:
-// - SF-1 An I/O error takes a log directory offline (LogDirFailureChannel.maybeAddOfflineLogDir)
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - SF-1 An I/O error takes a log directory offline (LocalLog.maybeHandleIOException)
 
 import type { BrokerId } from '#core/ids';
 import type { Sim } from '../sim';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - SF-3 Choosing a log directory (LogManager.nextLogDirs)
 //
 // AssignReplicasToDirs has no response. A broker repeats it with its heartbeats until its metadata shows the choice,
@@ -8,7 +8,6 @@ import type { BrokerId } from '#core/ids';
 import { because } from '#core/why';
 import { assignedLogDir, registrationOf } from '../metadata-image';
 import type { LogDirAssignmentContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import {
   changePartition,
   publish,
@@ -64,7 +63,7 @@ export function serveLogDirAssignment(
     (each) => each.partition !== partition || each.broker !== broker,
   );
   sim.updateController({ image: { ...image, logDirs: [...others, { partition, broker, dir }] } });
-  const reason = { cause: 'logDirAssigned', broker, why: because(RULES.logDirChoice) } as const;
+  const reason = { cause: 'logDirAssigned', broker, why: because('SF-3') } as const;
   // The record is built like any other, so it also clears an ELR that a reassignment has left (RA-9).
   if (changePartition(sim, { election: 'online' }, reason) === null) {
     const after = { ...before, partitionEpoch: before.partitionEpoch + 1 };

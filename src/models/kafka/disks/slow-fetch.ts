@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - SF-8 A slow disk on a follower (ReplicaFetcherThread.processPartitionData)
 // - SF-9 A slow disk on a leader (Partition.fetchRecords)
 

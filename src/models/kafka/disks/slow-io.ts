@@ -1,10 +1,9 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - SF-8 A slow disk on a follower (ReplicaFetcherThread.processPartitionData)
 // - SF-9 A slow disk on a leader (Partition.fetchRecords)
 
 import type { BrokerId, Ms, PartitionIndex } from '#core/ids';
 import { because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { scopedTo } from '../topics/scope';
 import { replicaDir, storageOf, updateStorage } from './log-dirs';
@@ -64,7 +63,7 @@ function announce(
     'replica.lag.time.max.ms',
     replicaLagTimeMaxMs,
   );
-  const rule = io.operation === 'append' ? RULES.slowAppend : RULES.slowRead;
+  const rule = io.operation === 'append' ? 'SF-8' : 'SF-9';
   sim.inPartition(partition, () => {
     sim.emit({ type: 'SlowIoStarted', ...io }, because(rule, fits));
   });

@@ -1,10 +1,16 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PR-11 Zombie leader (Partition.appendRecordsToLeader)
+// - CT-3 New partition (ReplicationControlManager.buildPartitionRegistration)
+// - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
+// - BL-2 Becoming the leader (Partition.makeLeader)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
+
 import { kafkaWhy as t } from '../messages/kafka-why';
 import { braces } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { because, compare, compareKnown, condition, knownOrNull } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { brokerState, replicaState, type BrokerState, type KafkaState } from '../state';
 import { diskWhy } from '../messages/disk-why';
 import { explainOfflineReplica, offlineNote } from './disks';
@@ -24,7 +30,7 @@ export function explainBroker(
   if (!replicas.includes(brokerId)) {
     return {
       sentence: t().noReplica(brokerId),
-      why: because(RULES.created),
+      why: because('CT-3'),
       notes: notesOf(state, broker),
     };
   }
@@ -37,7 +43,7 @@ export function explainBroker(
     return {
       sentence: notElected(state, registration, brokerId),
       why: because(
-        RULES.acceptable,
+        'EL-2',
         ...electionComparisons(state, registration).filter(
           ({ subject }) => subject === `broker ${brokerId}`,
         ),
@@ -87,7 +93,7 @@ function explainZombie(
         ? t().zombieWithoutLeader(broker.brokerId, own, leaderEpoch)
         : t().zombie(broker.brokerId, own, leader, leaderEpoch),
     why: because(
-      RULES.zombie,
+      'PR-11',
       compare('own leader epoch', own, '<', 'registered leader epoch', leaderEpoch),
       compare(
         'metadata it has',
@@ -123,7 +129,7 @@ function explainLeader(
     return {
       sentence: leads(brokerId, leaderEpoch),
       // A broker that is down holds no leader epoch to compare.
-      why: because(RULES.becomeLeader, isDown ? condition('the broker is running', false) : newer),
+      why: because('BL-2', isDown ? condition('the broker is running', false) : newer),
       notes,
     };
   }
@@ -131,7 +137,7 @@ function explainLeader(
   const asked = proposal === null ? [] : [t().proposalPending(braces(proposal.isr))];
   return {
     sentence: t().leads(brokerId, leaderEpoch, braces(isr)),
-    why: because(RULES.becomeLeader, newer),
+    why: because('BL-2', newer),
     notes: [...asked, ...notes],
   };
 }
@@ -149,7 +155,7 @@ function explainWithoutLeader(
       ? diskWhy().inIsrLeaderOffline
       : diskWhy().outsideLeaderOffline;
     const notes = [offline, diskWhy().notReported, ...notesOf(state, broker)];
-    return { sentence: said(brokerId), why: because(RULES.offlineReplica), notes };
+    return { sentence: said(brokerId), why: because('SF-5'), notes };
   }
   const isRunning = leader.process === 'running';
   const inside = isRunning ? t().inIsrLeaderUnread : t().inIsrLeaderDown;
@@ -157,7 +163,7 @@ function explainWithoutLeader(
   const said = registration.isr.includes(brokerId) ? inside : outside;
   return {
     sentence: said(brokerId, leader.brokerId),
-    why: because(RULES.becomeLeader),
+    why: because('BL-2'),
     notes: [
       ...notesOf(state, leader),
       ...elrNotes(registration, brokerId),

@@ -1,10 +1,21 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-3 Queuing a record (KafkaProducer)
+// - PC-6 Waiting for a leader (Sender)
+// - PC-7 Requests in flight (InFlightRequests)
+// - PC-9 Success is final for the producer (Sender)
+// - PC-11 Retry backoff (RecordAccumulator)
+// - CC-1 Consumer position (SubscriptionState)
+// - CC-2 Offset reset (SubscriptionState)
+// - CC-3 Consumer fetch (AbstractFetch)
+// - CC-4 Consumer fetch errors (FetchCollector)
+// - CC-5 Position validation (SubscriptionState)
+
 import type { Explanation, Fact, Selection } from '#core/model';
 import { at } from '#core/vector';
 import { because, compare } from '#core/why';
 import { quoted } from '#i18n/words';
 import { isPolling, phaseOf } from '../clients/consumer/position';
 import { oldestBuffered } from '../clients/producer/delivery-timeout';
-import { CLIENT_RULES } from '../clients/rule-catalogue';
 import type { Client, Consumer, Producer } from '../clients/state';
 import { knownLeader } from '../clients/store';
 import { clientWhy as t } from '../messages/client-why';
@@ -73,13 +84,13 @@ function producerFinding(state: KafkaState, producer: Producer): Finding {
   const index = oldestBuffered(producer) ?? firstBlocked;
   const record = at(records, index);
   if (record === undefined) {
-    return { sentence: t().nothingPending, why: because(CLIENT_RULES.success) };
+    return { sentence: t().nothingPending, why: because('PC-9') };
   }
   const value = quoted([record.value]);
   const ageMs = nowMs - record.createdMs;
   if (record.state === 'blocked') {
     const inTime = compare('time waited', ageMs, '<', 'max.block.ms', settings['max.block.ms']);
-    return { sentence: t().blocked(value), why: because(CLIENT_RULES.send, inTime) };
+    return { sentence: t().blocked(value), why: because('PC-3', inTime) };
   }
   const limitMs = settings['delivery.timeout.ms'];
   const inTime = compare('age of the batch', ageMs, '<', 'delivery.timeout.ms', limitMs);
@@ -89,16 +100,16 @@ function producerFinding(state: KafkaState, producer: Producer): Finding {
   );
   if (carrier !== undefined) {
     const sentence = t().awaitsResponse(value, carrier.broker);
-    return { sentence, why: because(CLIENT_RULES.inFlight, inTime) };
+    return { sentence, why: because('PC-7', inTime) };
   }
   if (connectedLeader(state, producer) === null) {
-    return { sentence: t().awaitsLeader(value), why: because(CLIENT_RULES.waiting, inTime) };
+    return { sentence: t().awaitsLeader(value), why: because('PC-6', inTime) };
   }
   return record.brokerError === null
-    ? { sentence: t().queued(value), why: because(CLIENT_RULES.send, inTime) }
+    ? { sentence: t().queued(value), why: because('PC-3', inTime) }
     : {
         sentence: t().backsOff(value, record.brokerError),
-        why: because(CLIENT_RULES.backoff, inTime),
+        why: because('PC-11', inTime),
       };
 }
 
@@ -106,19 +117,19 @@ function consumerFinding(state: KafkaState, consumer: Consumer): Finding {
   const { exception, position } = consumer;
   if (!isPolling(consumer)) {
     const sentence = exception === null ? t().notPolling : t().stopped(exception);
-    return { sentence, why: because(CLIENT_RULES.position) };
+    return { sentence, why: because('CC-1') };
   }
   const leader = connectedLeader(state, consumer);
-  if (leader === null) return { sentence: t().findsLeader, why: because(CLIENT_RULES.fetchError) };
-  if (position === null) return { sentence: t().resets(leader), why: because(CLIENT_RULES.reset) };
+  if (leader === null) return { sentence: t().findsLeader, why: because('CC-4') };
+  if (position === null) return { sentence: t().resets(leader), why: because('CC-2') };
   if (phaseOf(consumer) === 'validating') {
     const sentence = t().validates(leader, position.offset);
-    return { sentence, why: because(CLIENT_RULES.validation) };
+    return { sentence, why: because('CC-5') };
   }
   const { highWatermark } = replicaState(state, leader);
   const readable = compare('position', position.offset, '<', 'HW', highWatermark);
   return {
     sentence: (readable.holds ? t().fetches : t().awaitsRecords)(leader, position.offset),
-    why: because(CLIENT_RULES.read, readable),
+    why: because('CC-3', readable),
   };
 }

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { targets } from '../../common/messages/targets';
 import { braces, milliseconds } from '#i18n/words';
@@ -6,7 +9,6 @@ import type { Explanation, Fact } from '#core/model';
 import type { MetadataRecord, Registration } from '#core/controller-view';
 import { because, compare } from '#core/why';
 import type { BrokerRegistration } from '../metadata-image';
-import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { explainLeaderless } from './election';
 import {
@@ -41,7 +43,7 @@ export function explainController(state: KafkaState, registration: Registration)
   const isLost = quorum?.isLost === true;
   return {
     sentence: isLost ? quorum.sentence : registered,
-    why: isLost ? quorum.why : (nobody?.why ?? quorum?.why ?? because(RULES.publish)),
+    why: isLost ? quorum.why : (nobody?.why ?? quorum?.why ?? because('0.4')),
     notes: [
       ...(isLost ? [registered] : [...idle, ...(quorum === null ? [] : [quorum.sentence])]),
       ...(nobody === null ? [] : [nobody.sentence, ...nobody.notes]),
@@ -115,7 +117,7 @@ export function explainMetadata(state: KafkaState, offset: number): Explanation 
   return {
     sentence: named(record, sentenceOf(record, current)),
     why: because(
-      RULES.publish,
+      '0.4',
       ...state.brokers.map(({ brokerId, image }) =>
         compare(`applied by broker ${brokerId} up to`, image.offset, '>', 'record', offset),
       ),

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
+
 import type { BrokerId, Ms } from '#core/ids';
 import type { Explanation, Fact } from '#core/model';
 import { because } from '#core/why';
@@ -6,7 +9,6 @@ import { replicaDir, storageOf } from '../disks/log-dirs';
 import type { SlowIo } from '../disks/state';
 import { diskWhy as t } from '../messages/disk-why';
 import { isInOfflineLogDir } from '../metadata-image';
-import { RULES } from '../rule-catalogue';
 import { highWatermarkFinding } from '../rules/high-watermark';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../state';
 import { followerQuotaCheck, isThrottled, leaderQuotaCheck } from '../throttle/quota';
@@ -43,7 +45,7 @@ export function explainOfflineReplica(state: KafkaState, broker: BrokerId): Expl
   ];
   return {
     sentence,
-    why: because(RULES.offlineReplica),
+    why: because('SF-5'),
     notes: notes.filter((note) => note !== null),
   };
 }

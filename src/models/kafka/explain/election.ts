@@ -1,10 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - EL-7 Losing the last ISR member (PartitionChangeBuilder.build)
+
 import { kafkaWhy as t } from '../messages/kafka-why';
 import { braces } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { about, because, condition, type Comparison } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { diskWhy } from '../messages/disk-why';
 import { isInOfflineLogDir, registrationOf } from '../metadata-image';
 import { type KafkaState } from '../state';
@@ -103,7 +105,7 @@ export function explainLeaderless(state: KafkaState, registration: Registration)
       : isr.length > 0
         ? t().offlineIsr(leaderEpoch, braces(isr))
         : t().offlineElr(leaderEpoch, braces(elr)),
-    why: because(RULES.nobody, ...electionComparisons(state, registration)),
+    why: because('EL-7', ...electionComparisons(state, registration)),
     notes,
   };
 }

@@ -1,12 +1,20 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - ST-3 Committed and maximal ISR (Partition.prepareIsrExpand)
+// - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
+// - EX-1 Eligibility for the ISR (Partition.isReplicaIsrEligible)
+// - EX-2 In sync for joining the ISR (Partition.isFollowerInSync)
+// - EX-3 ISR expansion (Partition.maybeExpandIsr)
+// - LR-7 Metadata replaces a proposal (Partition.makeLeader)
+// - BL-1 Leader applies partition metadata (Partition.makeLeader)
+
 import { kafkaFollower as t } from '../messages/kafka-follower';
 import { failedComparison } from '../../common/comparison-text';
 import { braces, milliseconds } from '#i18n/words';
 import type { Explanation } from '#core/model';
-import { because, compare, type Comparison } from '#core/why';
+import { because, cites, compare, type Comparison } from '#core/why';
 import { eligibility } from '../rules/isr-eligible';
 import { inSyncComparisons } from '../rules/isr-expand';
 import { outOfSyncComparisons } from '../rules/isr-shrink';
-import { RULES } from '../rule-catalogue';
 import { registrationOf } from '../metadata-image';
 import {
   brokerState,
@@ -38,7 +46,7 @@ export function explainFollower(followed: Followed): Explanation {
   if (partition === null || partition.isr.includes(brokerId) === isMember) return said;
   const sentence = (isMember ? t().outUnheard : t().inUnheard)(brokerId, leader.brokerId);
   // A change that the leader has asked for has the leader's reasons; any other is the controller's.
-  if (said.why.rule === RULES.inFlight) return { ...said, sentence };
+  if (cites(said.why, 'ST-3')) return { ...said, sentence };
   const newer = compare(
     'partition epoch',
     partition.partitionEpoch,
@@ -46,7 +54,7 @@ export function explainFollower(followed: Followed): Explanation {
     'own',
     leader.partitionEpoch,
   );
-  return { sentence, why: because(RULES.leaderLearns, newer), notes: stateNotes(followed) };
+  return { sentence, why: because('BL-1', newer), notes: stateNotes(followed) };
 }
 
 function stateNotes({ state, leader, follower, remote }: Followed): readonly string[] {
@@ -86,7 +94,7 @@ function explainMember(followed: Followed): Explanation {
   if (proposal?.change === 'shrink' && !proposal.isr.includes(follower.brokerId)) {
     return {
       sentence: t().removalPending(brokerId, braces(proposal.isr)),
-      why: because(RULES.inFlight, ...compared),
+      why: because('ST-3', ...compared),
       notes: [
         state.settings.behaviour.maximalIsr ? t().countsUntilThen : t().countsNoMore,
         ...notes,
@@ -98,14 +106,14 @@ function explainMember(followed: Followed): Explanation {
     const blocked = proposal === null ? [] : [t().inFlight];
     return {
       sentence: t().inOutOfSync(brokerId, end.left.value, end.right.value, ago, limit),
-      why: because(RULES.outOfSync, ...compared),
+      why: because('SH-2', ...compared),
       notes: [checkNote(followed), ...blocked, ...notes],
     };
   }
   if (end?.holds === false) {
     return {
       sentence: t().inCaughtUp(brokerId, remote.logEndOffset),
-      why: because(RULES.outOfSync, ...keepingIn(compared)),
+      why: because('SH-2', ...keepingIn(compared)),
       notes: [t().staysWhileSilent, checkNote(followed), ...notes],
     };
   }
@@ -118,7 +126,7 @@ function explainMember(followed: Followed): Explanation {
       milliseconds(state.nowMs - remote.lastCaughtUpMs),
       milliseconds(state.config.replicaLagTimeMaxMs),
     ),
-    why: because(RULES.outOfSync, ...keepingIn(compared)),
+    why: because('SH-2', ...keepingIn(compared)),
     notes: [
       remote.logEndOffset < 0
         ? t().endUnknown(leaderEnd, until)
@@ -158,7 +166,7 @@ function explainOutsider(followed: Followed): Explanation {
   if (proposal?.isr.includes(follower.brokerId) === true) {
     return {
       sentence: t().additionPending(brokerId, braces(proposal.isr)),
-      why: because(RULES.inFlight, ...compared),
+      why: because('ST-3', ...compared),
       notes: [t().countsAlready, ...notes],
     };
   }
@@ -166,7 +174,7 @@ function explainOutsider(followed: Followed): Explanation {
     remote.logEndOffset < 0 ? [] : inSync.filter(({ holds }) => !holds).map(failedComparison);
   const reasons = [...tooShort, ...ineligible(followed)];
   if (reasons.length > 0) {
-    const rule = tooShort.length > 0 ? RULES.inSync : RULES.eligible;
+    const rule = tooShort.length > 0 ? 'EX-2' : 'EX-1';
     const registered = registrationOf(state.controller.image, follower.brokerId);
     const known = registrationOf(brokerState(state, leader.brokerId).image, follower.brokerId);
     const late = registered !== undefined && known !== undefined && registered !== known;
@@ -180,20 +188,20 @@ function explainOutsider(followed: Followed): Explanation {
   if (proposal !== null) {
     return {
       sentence: t().outInFlight(brokerId, braces(proposal.isr)),
-      why: because(RULES.expand, ...compared),
+      why: because('EX-3', ...compared),
       notes,
     };
   }
   if (leader.alter !== null) {
     return {
       sentence: t().outOlderRequest(brokerId),
-      why: because(RULES.metadataFirst, ...compared),
+      why: because('LR-7', ...compared),
       notes,
     };
   }
   return {
     sentence: t().outUntilFetch(brokerId),
-    why: because(RULES.expand, ...compared),
+    why: because('EX-3', ...compared),
     notes,
   };
 }

@@ -1,3 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - HW-1 No commit below the minimum ISR (Partition.maybeIncrementLeaderHW)
+// - HW-2 Advancing the high watermark (Partition.maybeIncrementLeaderHW)
+// - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+// - HW-4 High watermark after an election (Partition.makeLeader)
+// - BL-2 Becoming the leader (Partition.makeLeader)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
+// - SF-6 Writes stall after a follower’s directory fails (Partition.maybeIncrementLeaderHW)
+
 import { kafkaFollower as t } from '../messages/kafka-follower';
 import { kafkaWhy } from '../messages/kafka-why';
 import { words } from '#i18n/messages/words';
@@ -8,7 +17,6 @@ import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { about, because, compare, compareKnown, knownOrNull } from '#core/why';
 import { highWatermarkFinding, type HighWatermarkFinding } from '../rules/high-watermark';
-import { RULES } from '../rule-catalogue';
 import {
   brokerState,
   maximalIsr,
@@ -46,7 +54,7 @@ export function explainLeaderMark(state: KafkaState, leader: ReplicaState): Expl
     const notes = [saved, sessionNote(state, broker), readable].filter((note) => note !== null);
     return {
       sentence: words().both(t().hwUnchanged(highWatermark), reason),
-      why: because(offline === null ? RULES.becomeLeader : RULES.offlineReplica),
+      why: because(offline === null ? 'BL-2' : 'SF-5'),
       notes,
     };
   }
@@ -54,10 +62,7 @@ export function explainLeaderMark(state: KafkaState, leader: ReplicaState): Expl
   if (highWatermark >= endOffset) {
     return {
       sentence: t().hwAtLogEnd(highWatermark),
-      why: because(
-        RULES.highWatermark,
-        compare('HW', highWatermark, '>=', 'LEO of the leader', endOffset),
-      ),
+      why: because('HW-2', compare('HW', highWatermark, '>=', 'LEO of the leader', endOffset)),
       notes: [readable],
     };
   }
@@ -77,7 +82,7 @@ export function explainLeaderMark(state: KafkaState, leader: ReplicaState): Expl
   if (finding.target > highWatermark) {
     return {
       sentence: t().hwNotRecomputed(highWatermark, finding.target),
-      why: because(RULES.highWatermarkTriggers, ...whyOf(finding, highWatermark).compared),
+      why: because('HW-3', ...whyOf(finding, highWatermark).compared),
       notes: [t().triggers, ends, readable],
     };
   }
@@ -97,7 +102,7 @@ function whyOf({ gate, counted }: HighWatermarkFinding, highWatermark: number) {
       ),
     ),
   );
-  return because(RULES.highWatermark, gate, ...rows);
+  return because('HW-2', gate, ...rows);
 }
 
 /** HW-1: the ISR is too small. */
@@ -118,7 +123,7 @@ function closedGate(
   }
   return {
     sentence: t().hwUnderMinIsr(highWatermark, braces(isr), min),
-    why: because(RULES.highWatermarkGate, gate),
+    why: because('HW-1', gate),
     notes: [...more, ...notes],
   };
 }
@@ -144,7 +149,7 @@ function held(
   if (unknown.length > 0) {
     return {
       sentence: t().hwAwaitsFirstFetch(highWatermark, brokersEach(ids(unknown)), leaderEpoch),
-      why: because(RULES.highWatermarkUnknown, ...why.compared),
+      why: because('HW-4', ...why.compared),
       notes: [...notes, ends, readable],
     };
   }
@@ -152,7 +157,7 @@ function held(
   const isStalled = holders.every(({ brokerId }) => stallEndMs(state, brokerId) !== null);
   return {
     sentence: t().hwHeldBack(highWatermark, lags.join(words().comma)),
-    why: isStalled ? because(RULES.offlineFollower, ...why.compared) : why,
+    why: isStalled ? because('SF-6', ...why.compared) : why,
     notes: [...notes, ends, readable],
   };
 }

@@ -1,10 +1,13 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - ELR-1 Eligible leader replicas (PartitionChangeBuilder.build)
+// - BL-1 Leader applies partition metadata (Partition.makeLeader)
+
 import { kafkaWhy as t } from '../messages/kafka-why';
 import { braces } from '#i18n/words';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { because, compare } from '#core/why';
 import { minIsrOf } from '../rules/high-watermark';
-import { RULES } from '../rule-catalogue';
 import { brokerState, effectiveMinIsr, replicaState, sameSet, type KafkaState } from '../state';
 import { explainLeaderless } from './election';
 import { topicConfigOf } from '../topics/scope';
@@ -48,7 +51,7 @@ export function explainIsr(state: KafkaState, registration: Registration): Expla
   }
   return {
     sentence: t().isr(braces(isr), partitionEpoch),
-    why: because(elr.length > 0 ? RULES.elr : RULES.leaderLearns, enough),
+    why: because(elr.length > 0 ? 'ELR-1' : 'BL-1', enough),
     notes,
   };
 }

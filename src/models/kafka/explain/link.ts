@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - ZN-2 Network partition of a zone (KIP-36)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { EndPoint } from '#core/ids';
 import type { Explanation, Fact } from '#core/model';
 import { because } from '#core/why';
@@ -5,7 +9,6 @@ import { milliseconds, nodeNamed } from '#i18n/words';
 import { linkStates } from '../../common/messages/link-state';
 import { kafkaLink as t } from '../messages/kafka-link';
 import { zoneWhy } from '../messages/zone-why';
-import { RULES } from '../rule-catalogue';
 import { linkOf } from '../rules/links';
 import type { KafkaState } from '../state';
 import { messagesIn } from '../in-flight';
@@ -36,7 +39,7 @@ export function explainLink(state: KafkaState, { from, to }: Direction): Explana
       : t().carriesFetches(milliseconds(state.config.replicaLagTimeMaxMs));
   return {
     sentence: sentence(nodeNamed(from), nodeNamed(to)),
-    why: because(crossesPartition ? RULES.zonePartition : RULES.network),
+    why: because(crossesPartition ? 'ZN-2' : '0.4'),
     notes: [
       ...(crossesPartition ? [zoneWhy().linkCrossesPartition] : []),
       carries,

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import type { EventType } from '#core/event';
 import type { FrameIndex } from '#core/ids';
 import type { Journey } from '#engine/journey';
@@ -9,7 +12,6 @@ import { nameIn } from '#i18n/messages';
 import { messageNamed, milliseconds, nodeNamed } from '#i18n/words';
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { labelText } from '../narration/message-label';
-import { RULES } from '../rule-catalogue';
 
 /** The events at which a kind of message is sent, and the end of the message that they are about. */
 const SENT_AT: Readonly<Record<string, { kinds: readonly EventType[]; about?: 'from' | 'to' }>> = {
@@ -55,7 +57,7 @@ function explainEnded(
       labelText(summary),
       ended(milliseconds(sent.ms - startMs), milliseconds(end.ms - startMs)),
     ),
-    why: inFlight?.why ?? because(RULES.network),
+    why: inFlight?.why ?? because('0.4'),
     notes: [
       ...(hasEffect ? [t().arrivalFrame(end.frame, arrival)] : []),
       ...waitNotes(journey, startMs),

@@ -1,3 +1,13 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FF-1 Follower fetch request (RemoteLeaderEndPoint.buildFetch)
+// - ST-3 Committed and maximal ISR (Partition.prepareIsrExpand)
+// - FN-1 Broker heartbeat (BrokerLifecycleManager)
+// - RA-1 Requesting a reassignment (ReplicationControlManager.alterPartitionReassignments)
+// - RA-7 Cancelling a reassignment (PartitionReassignmentRevert)
+// - LS-2 Deleting records (Partition.deleteRecordsOnLeader)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+// - PC-5 Source of client metadata (NetworkClient)
+
 import { holdsMessages } from '#core/link';
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { labelText } from '../narration/message-label';
@@ -18,8 +28,6 @@ import type { MetadataImage } from '../metadata-image';
 import { targets } from '../../common/messages/targets';
 import type { PartitionIndex } from '#core/ids';
 import { missingBefore, whyWithheld } from '../clients/network/order';
-import { CLIENT_RULES } from '../clients/rule-catalogue';
-import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { fact, registrationFacts, shortRegistration, timeFact, word } from './facts';
 import { untilMs } from './words';
@@ -123,7 +131,7 @@ export function whenOf(state: KafkaState, message: Message): string {
 function whyOf(content: Content): Why {
   switch (content.kind) {
     case 'Fetch':
-      return because(RULES.fetch);
+      return because('FF-1');
     case 'FetchReply':
     case 'ProduceReply':
     case 'ClientReply':
@@ -132,20 +140,20 @@ function whyOf(content: Content): Why {
     case 'ElectLeadersReply':
       return content.why;
     case 'AlterPartitionReassignments':
-      return because(content.replicas === null ? RULES.cancelReassignment : RULES.reassign);
+      return because(content.replicas === null ? 'RA-7' : 'RA-1');
     case 'DeleteRecords':
-      return because(RULES.deleteRecords);
+      return because('LS-2');
     case 'AlterPartition':
-      return because(RULES.inFlight);
+      return because('ST-3');
     case 'Metadata':
-      return because(RULES.publish);
+      return because('0.4');
     case 'Heartbeat':
-      return because(RULES.heartbeat);
+      return because('FN-1');
     case 'ClientMetadata':
     case 'ClientMetadataReply':
-      return because(CLIENT_RULES.metadataSource);
+      return because('PC-5');
     default:
-      return because(RULES.network);
+      return because('0.4');
   }
 }
 

@@ -1,10 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FF-8 Long poll (DelayedFetch.tryComplete)
+
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import { diskWhy } from '../messages/disk-why';
 import { readForFollower } from '../rules/fetch-read';
-import { RULES } from '../rule-catalogue';
 import { brokerState, replicasOf, type KafkaState } from '../state';
 import { fact, timeFact } from './facts';
 import { fetchFacts } from './message';
@@ -42,10 +44,7 @@ export function explainParked(
       place.broker,
       untilTimer(brokerState(state, place.broker), deadlineMs, state.nowMs),
     ),
-    why: because(
-      RULES.longPoll,
-      compare('fetch offset', request.fetchOffset, '>=', 'LEO', endOffset),
-    ),
+    why: because('FF-8', compare('fetch offset', request.fetchOffset, '>=', 'LEO', endOffset)),
     notes: [t().fetchCompletedBy],
     facts,
   };

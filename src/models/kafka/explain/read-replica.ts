@@ -1,10 +1,14 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FF-21 A replica in the consumer’s rack (RackAwareReplicaSelector.select)
+// - FF-23 A follower serves up to its own high watermark (UnifiedLog.read)
+// - FF-25 A read replica leaves the ISR (Partition.fetchRecords)
+
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import { isPolling, phaseOf } from '../clients/consumer/position';
 import type { Consumer } from '../clients/state';
 import { readReplicaWhy as t } from '../messages/read-replica-why';
-import { RULES } from '../rule-catalogue';
 import { linkOf } from '../rules/links';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf } from '../topics/scope';
@@ -35,7 +39,7 @@ export function explainFollowerRead(state: KafkaState, consumer: Consumer): Expl
   const idle = idleNote(broker);
   if (readReplica === undefined) {
     const notes = idle === null ? [] : [idle];
-    return { sentence: t().redirectedInVain(id), why: because(RULES.readReplica), notes };
+    return { sentence: t().redirectedInVain(id), why: because('FF-21'), notes };
   }
   const { leader = null, isr = [] } = partitionOf(state) ?? {};
   const outside = isr.includes(id) ? null : t().outsideIsr(id);
@@ -43,7 +47,7 @@ export function explainFollowerRead(state: KafkaState, consumer: Consumer): Expl
     const timeoutMs = requestMs + settings['request.timeout.ms'];
     const timesOut = request === null ? null : t().timesOut(untilMs(timeoutMs, state.nowMs));
     const notes = [idle, outside, timesOut].filter((note) => note !== null);
-    return { sentence: t().noResponse(id), why: because(RULES.staleReadReplica), notes };
+    return { sentence: t().noResponse(id), why: because('FF-25'), notes };
   }
   const follower = replicaState(state, id);
   const { highWatermark } = follower;
@@ -56,7 +60,7 @@ export function explainFollowerRead(state: KafkaState, consumer: Consumer): Expl
   const expires = t().expires(untilMs(readReplica.expiresMs, state.nowMs));
   return {
     sentence: (readable.holds ? t().fetches : t().awaitsRecords)(id, position.offset),
-    why: because(outside === null ? RULES.followerRead : RULES.staleReadReplica, readable),
+    why: because(outside === null ? 'FF-23' : 'FF-25', readable),
     notes: [...trails, outside, expires].filter((note) => note !== null),
   };
 }

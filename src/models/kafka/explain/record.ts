@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FF-9 Consumers read to the high watermark (Partition.fetchOffsetForTimestamp)
+// - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
+
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { recordValue } from '../../common/comparison-text';
 import type { BrokerId, Offset } from '#core/ids';
@@ -6,7 +10,6 @@ import type { Explanation } from '#core/model';
 import { lackingComparison } from '../../common/record-comparison';
 import type { Registration } from '#core/controller-view';
 import { because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { replicasOf, replicaState, type KafkaState, type ReplicaState } from '../state';
 
 function recordAt({ disk }: ReplicaState, offset: Offset): LogRecord | undefined {
@@ -41,7 +44,7 @@ export function explainRecord(
         onLeader === undefined
           ? t().noRecordThere(value, place, whose)
           : t().otherRecordThere(value, place, whose, onLeader.leaderEpoch),
-      why: because(RULES.truncate, lackingComparison(record, judge.brokerId, judge.disk.log)),
+      why: because('TR-4', lackingComparison(record, judge.brokerId, judge.disk.log)),
       notes,
     };
   }
@@ -49,7 +52,7 @@ export function explainRecord(
     sentence: committed.holds
       ? t().committed(value, place, whose, highWatermark)
       : t().notCommitted(value, place, whose, highWatermark),
-    why: because(RULES.consumer, committed),
+    why: because('FF-9', committed),
     notes,
   };
 }

@@ -1,10 +1,13 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
+
 import { kafkaFacts as t } from '../messages/kafka-facts';
 import { nodeNamed } from '#i18n/words';
 import type { CommandNumber } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import type { Message } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import { brokerState, replicasOf, type KafkaState, type ReplicaState, type Waiter } from '../state';
 import { explainLeaderMark } from './high-watermark';
 import { fact, timeFact } from './facts';
@@ -46,7 +49,7 @@ function explainWaiter(state: KafkaState, replica: ReplicaState, waiter: Waiter)
       ? t().endReached(requiredOffset)
       : t().waitsForEnd(requiredOffset, highWatermark),
     why: because(
-      RULES.complete,
+      'PR-8',
       compare('HW', highWatermark, '>=', 'end of the batch', requiredOffset),
       ...mark.why.compared,
     ),
@@ -68,7 +71,7 @@ function explainUnderWay(state: KafkaState, message: Message): Explanation {
   const underWay = answer ? t().responseInFlight : t().requestInFlight;
   return {
     sentence: underWay(name(from), name(to), whenOf(state, message)),
-    why: because(RULES.network),
+    why: because('0.4'),
     notes: [],
     facts: explainMessage(state, id)?.facts ?? [],
   };

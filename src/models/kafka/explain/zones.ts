@@ -1,8 +1,10 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - QU-1 The controller needs a majority (KafkaRaftClient)
+
 import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';
 import { because, type Why } from '#core/why';
 import { zoneWhy as t } from '../messages/zone-why';
-import { RULES } from '../rule-catalogue';
 import type { KafkaState } from '../state';
 import { isAmong, partitionedLinks } from '../zones/network';
 import { majorityChecks } from '../zones/quorum';
@@ -20,7 +22,7 @@ export function explainQuorum(
   return {
     isLost,
     sentence: (isLost ? t().noQuorum : t().hasQuorum)(connected, voters.length, majority),
-    why: because(RULES.majority, ...majorityChecks(state)),
+    why: because('QU-1', ...majorityChecks(state)),
     facts: voters.map(({ id, broker, zone, state: voterState }) => ({
       name: t().voter(id),
       value:

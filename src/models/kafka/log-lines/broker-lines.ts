@@ -1,9 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - SF-4 One of two log directories fails (BrokerLifecycleManager.propagateDirectoryFailure)
+//
 // What a broker writes to server.log about its process and its log.
 
 import type { EventOf } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
-import { RULES } from '../rule-catalogue';
+import { cites } from '#core/why';
 import { haltLines, logManagerLine, unreportedLogDirText } from './disk-lines';
 import {
   isSince,
@@ -55,7 +58,7 @@ export function processLines(
       transition('SHUTTING_DOWN to SHUTDOWN'),
     ],
   };
-  if (scene.event.why.rule !== RULES.logDirOffline) return logged(...lines[change]);
+  if (!cites(scene.event.why, 'SF-4')) return logged(...lines[change]);
   return logged({ ...lifecycle(unreportedLogDirText(node)), level: 'ERROR' }, ...lines[change]);
 }
 

@@ -1,10 +1,14 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FN-2 Session expiry (ReplicationControlManager.maybeFenceOneStaleBroker)
+// - CS-2 Controlled shutdown of a follower (BrokerHeartbeatManager.calculateNextBrokerState)
+//
 // What the controller writes about elections, fencing and rejected ISR changes.
 
 import type { Registration } from '#core/controller-view';
 import type { EventOf } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
-import { RULES } from '../rule-catalogue';
+import { cites } from '#core/why';
 import { brokerStates, zooKeeperWriteLines } from './isr-lines';
 import { registrationText } from './leadership-lines';
 import {
@@ -126,16 +130,16 @@ export function registrationLines(
     const text = `Directories [${directoryIdOf(broker, 1)}] in broker ${broker} marked offline, remaining directories: [${directoryIdOf(broker)}]`;
     return logged({ ...controllerLine(scene, text, REPLICATION), level: 'WARN' });
   }
-  const { rule } = scene.event.why;
+  const { why } = scene.event;
   if (!usesKRaft(scene)) {
-    const isRequest = change === 'shuttingDown' || rule === RULES.shutdownOther;
+    const isRequest = change === 'shuttingDown' || cites(why, 'CS-2');
     const callback = change === 'unfenced' ? 'New broker startup' : 'Broker failure';
     const text = isRequest
       ? `Shutting down broker ${broker}`
       : `${callback} callback for ${broker}`;
     return logged(controllerLine(scene, text, ''));
   }
-  if (rule === RULES.session) {
+  if (cites(why, 'FN-2')) {
     const epoch = isSince(scene, '4.4') ? ` at epoch ${brokerEpoch}` : '';
     const text = `Fencing broker ${broker}${epoch} because its session has timed out.`;
     return logged(controllerLine(scene, text, REPLICATION));
@@ -146,7 +150,7 @@ export function registrationLines(
       ? `The request from broker ${broker} to unfence has been granted because it has caught up with the offset of its register broker record ${brokerEpoch}.`
       : change === 'shuttingDown'
         ? `${granted} a controlled shutdown.`
-        : rule === RULES.shutdownOther
+        : cites(why, 'CS-2')
           ? `${granted} an immediate shutdown.`
           : shutdownDoneText(scene, broker);
   return logged(controllerLine(scene, text, HEARTBEATS));

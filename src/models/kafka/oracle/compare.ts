@@ -1,5 +1,8 @@
-import { RULES } from '../rule-catalogue';
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - FN-2 Session expiry (ReplicationControlManager.maybeFenceOneStaleBroker)
+
 import type { Registration } from '#core/controller-view';
+import { cites } from '#core/why';
 import { firstUnequal } from '../../common/difference';
 import { bandOf, controllerAway, resultBand, sessionBand } from './bands';
 import type { Driver } from './driver';
@@ -76,7 +79,7 @@ function compareTimes(recording: Recording, outcome: Outcome): RunDifference | n
 function compareSessions(recording: Recording, outcome: Outcome): RunDifference | null {
   const { least, most } = sessionBand(recording.head.sessionTimeoutMs);
   for (const { t, event, frame } of outcome.driver.events) {
-    if (event.type !== 'BrokerRegistrationChanged' || event.why.rule !== RULES.session) continue;
+    if (event.type !== 'BrokerRegistrationChanged' || !cites(event.why, 'FN-2')) continue;
     const silence = Number(event.why.compared[0]?.left.value);
     if (silence > least && (silence <= most || controllerAway(recording, t - silence))) continue;
     const expected = `more than ${least}, at most ${most}`;

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
 // - ST-3 Committed and maximal ISR (Partition.prepareIsrExpand)
 // - AP-1 AlterPartition request (DefaultAlterPartitionManager)
@@ -13,11 +13,10 @@
 // An unanswered request is sent again unchanged after request.timeout.ms, without a limit, as in Kafka.
 
 import type { BrokerId } from '#core/ids';
-import { because, compare, type Why } from '#core/why';
+import { because, compare, type RuleId, type Why } from '#core/why';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import type { AlterPartitionResponseContent } from '../protocol';
 import { completeProduces, wakeParkedFetches } from './purgatory';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { replicasOn } from '../state';
 
@@ -45,7 +44,7 @@ export function submitProposal(
         error: 'OPERATION_NOT_ATTEMPTED',
         action: 'goesBack',
       },
-      because(RULES.metadataFirst),
+      because('LR-7'),
     );
     return;
   }
@@ -144,7 +143,7 @@ export function handleAlterPartitionResponse(
   }
   sim.updateReplica(leaderId, { alter: null });
   if (leading?.proposal?.id !== content.proposalId) {
-    fails(sim, leaderId, { error: content.error, action: 'ignores', rule: RULES.replyIgnored });
+    fails(sim, leaderId, { error: content.error, action: 'ignores', rule: 'LR-1' });
     return;
   }
   if (content.error !== null) {
@@ -164,7 +163,7 @@ function fails(
   }: {
     error: AlterPartitionResponseContent['error'];
     action: 'goesBack' | 'staysPending' | 'asksAgain' | 'ignores';
-    rule: string;
+    rule: RuleId;
   },
 ): void {
   // A response that arrives after the metadata is not a failure (LR-1).
@@ -181,20 +180,20 @@ function handleError(
     case 'INELIGIBLE_REPLICA':
     case 'OPERATION_NOT_ATTEMPTED':
       sim.updateLeading(leader, { proposal: null });
-      fails(sim, leader, { error, action: 'goesBack', rule: RULES.replyBack });
+      fails(sim, leader, { error, action: 'goesBack', rule: 'LR-4' });
       return;
     case 'UNKNOWN_TOPIC_OR_PARTITION':
     case 'FENCED_LEADER_EPOCH':
     case 'INVALID_UPDATE_VERSION':
     case 'INVALID_REQUEST':
     case 'NEW_LEADER_ELECTED':
-      fails(sim, leader, { error, action: 'staysPending', rule: RULES.replyPending });
+      fails(sim, leader, { error, action: 'staysPending', rule: 'LR-5' });
       return;
     default: {
       const proposal = sim.replica(leader).leading?.proposal;
       if (proposal === undefined || proposal === null) return;
       sendRequest(sim, leader, proposal.id, proposal.isr);
-      fails(sim, leader, { error, action: 'asksAgain', rule: RULES.replyRetry });
+      fails(sim, leader, { error, action: 'asksAgain', rule: 'LR-6' });
     }
   }
 }
@@ -222,7 +221,7 @@ function handleSuccess(
     sim.mark(leaderId, 'failedIsrUpdates');
     sim.emit(
       { type: 'AlterPartitionFailed', leader: leaderId, error: null, action: 'staysPending' },
-      because(RULES.replyOld, ...compared),
+      because('LR-2', ...compared),
     );
     return;
   }
@@ -238,7 +237,7 @@ function handleSuccess(
       partitionEpoch,
       by: 'reply',
     },
-    because(RULES.replySuccess, ...compared),
+    because('LR-3', ...compared),
   );
   if (tryAdvanceHighWatermark(sim, leaderId)) wakeAll(sim, leaderId);
 }

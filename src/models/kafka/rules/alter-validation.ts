@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-3 Leader epoch in other requests (KIP-320)
 // - AP-2 AlterPartition validation (ReplicationControlManager.alterPartition)
 // - EL-8 Leader recovery state (Partition.makeLeader)
@@ -10,7 +10,6 @@ import { about, because, compare, compareKnown, type Comparison, type Why } from
 import { changePartition, publish, registeredPartition } from './controller';
 import { standing } from './isr-eligible';
 import type { AlterPartitionContent } from '../protocol';
-import { RULES, type KafkaRuleId } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import { type KafkaState } from '../state';
@@ -27,8 +26,7 @@ function row(
   number: 1 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 13 | 14,
   ...compared: readonly Comparison[]
 ): Why {
-  const rule: KafkaRuleId = `${RULES.alterValidate}.${number}`;
-  return because(rule, ...compared);
+  return because(`AP-2.${number}`, ...compared);
 }
 
 /** AP-2: returns the first check that fails, or null. */

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
 // - BF-1 Becoming a follower (Partition.makeFollower)
 // - BF-2 Starting and stopping the fetcher (ReplicaManager.applyLocalFollowersDelta)
@@ -10,7 +10,6 @@ import type { BrokerId } from '#core/ids';
 import type { Registration } from '#core/controller-view';
 import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { failPurgatory } from './purgatory';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import type { BrokerState, Fetcher, ReplicaState } from '../state';
@@ -21,7 +20,7 @@ export function becomeFollower(sim: Sim, brokerId: BrokerId, registration: Regis
   const before = sim.replica(brokerId);
   const { leader, leaderEpoch, partitionEpoch } = registration;
   if (partitionEpoch < before.partitionEpoch) {
-    sim.routine(brokerId, 'metadataApplied', RULES.becomeFollower);
+    sim.routine(brokerId, 'metadataApplied', 'BF-1');
     return;
   }
   const newEpoch = leaderEpoch > before.leaderEpoch || before.leading !== null;
@@ -30,7 +29,7 @@ export function becomeFollower(sim: Sim, brokerId: BrokerId, registration: Regis
   if (stopsFetching(sim.broker(brokerId), registration))
     sim.updateReplica(brokerId, { fetcher: null });
   if (!newEpoch) {
-    sim.routine(brokerId, 'metadataApplied', RULES.becomeFollower);
+    sim.routine(brokerId, 'metadataApplied', 'BF-1');
     return;
   }
   const { leaderEpoch: own } = before;
@@ -44,7 +43,7 @@ export function becomeFollower(sim: Sim, brokerId: BrokerId, registration: Regis
       partitionEpoch,
       deposed: before.leading !== null,
     },
-    because(RULES.becomeFollower, newer),
+    because('BF-1', newer),
   );
   if (before.leading !== null) failPurgatory(sim, brokerId, before.leading);
   if (sim.replica(brokerId).fetcher !== null) cutWithoutEpochs(sim, brokerId);
@@ -86,7 +85,7 @@ function cutWithoutEpochs(sim: Sim, brokerId: BrokerId): void {
   const compared = compare('LEO', disk.log.endOffset, '>', 'HW', highWatermark);
   truncateReplica(sim, brokerId, {
     offset: highWatermark,
-    why: because(RULES.firstFetch, compared),
+    why: because('BF-4', compared),
     cause: 'highWatermark',
   });
 }

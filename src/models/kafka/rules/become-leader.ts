@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
 // - HW-4 High watermark after an election (Partition.makeLeader)
 // - LR-7 Metadata replaces a proposal (Partition.makeLeader)
@@ -7,8 +7,8 @@
 // - BL-3 A new leader keeps its log (Partition.makeLeader)
 // - BL-4 A new leader checks the high watermark (Partition.makeLeader)
 // - BL-5 No record marks an election (Partition.makeLeader)
-// - RA-3 Replicas during a reassignment (Partition.updateAssignmentAndIsr)
 // - TR-8 Leaders never truncate (Partition.makeLeader)
+// - RA-3 Replicas during a reassignment (Partition.updateAssignmentAndIsr)
 
 import type { BrokerId } from '#core/ids';
 import type { Registration } from '#core/controller-view';
@@ -16,7 +16,6 @@ import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { assignEpoch } from './epoch-cache';
 import { tryAdvanceHighWatermark } from './high-watermark';
 import { completeProduces, wakeParkedFetches } from './purgatory';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, sorted, type Leading, type Remote, type ReplicaState } from '../state';
 import { EMPTY_LIST } from '#core/summary-list';
@@ -26,7 +25,7 @@ export function becomeLeader(sim: Sim, brokerId: BrokerId, registration: Registr
   const replica = sim.replica(brokerId);
   const { leading } = replica;
   if (registration.partitionEpoch < replica.partitionEpoch) {
-    sim.routine(brokerId, 'metadataApplied', RULES.leaderLearns);
+    sim.routine(brokerId, 'metadataApplied', 'BL-1');
     return;
   }
   if (registration.leaderEpoch > replica.leaderEpoch || leading === null) {
@@ -79,7 +78,7 @@ function startEpoch(sim: Sim, brokerId: BrokerId, registration: Registration): v
   );
   sim.emit(
     { type: 'BecameLeader', broker: brokerId, leaderEpoch, partitionEpoch, epochStartOffset, isr },
-    because(RULES.becomeLeader, newer),
+    because('BL-2', newer),
   );
 }
 
@@ -132,7 +131,7 @@ function learnRegistration(
   sim.updateLeading(brokerId, { isr, proposal: null, remotes });
   sim.updateReplica(brokerId, { partitionEpoch });
   if (sameSet(isr, leading.isr) && leading.proposal === null) {
-    sim.routine(brokerId, 'metadataApplied', RULES.leaderLearns);
+    sim.routine(brokerId, 'metadataApplied', 'BL-1');
     return;
   }
   const newer = compare('partition epoch', partitionEpoch, '>=', 'own', replica.partitionEpoch);
@@ -145,6 +144,6 @@ function learnRegistration(
       partitionEpoch,
       by: 'metadata',
     },
-    because(RULES.leaderLearns, newer),
+    because('BL-1', newer),
   );
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 //
@@ -13,7 +13,6 @@ import { runClients } from '../clients/run';
 import { deliver } from './deliver';
 import { linkOf, rejectConnection, withholdMessage } from './links';
 import type { Message } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, isAlive, type KafkaState } from '../state';
 import { nextTimer } from './next-timer';
@@ -95,7 +94,7 @@ export function passTime(sim: Sim, toMs: Ms, stopAfter = Infinity): void {
     if (sim.nowMs === toMs) left -= 1;
   }
   sim.setClock(toMs);
-  sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because(RULES.clock));
+  sim.emit({ type: 'ClockAdvanced', fromMs, toMs }, because('0.4'));
 }
 
 /** Delivers a message, unless its receiver is down or still lacks an earlier message of its connection. */

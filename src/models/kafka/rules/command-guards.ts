@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandType } from '#core/command';
@@ -9,7 +9,6 @@ import { phrasesOf } from '#i18n/phrases';
 import type { Phrase } from '#core/phrase';
 import { kafkaRejections } from '../messages/kafka-rejections';
 import type { Message } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { findMessage } from '../in-flight';
 
@@ -68,11 +67,11 @@ export function reject(
   broker: BrokerId | null,
   error: 'VALUE_ERROR' | 'KEY_ERROR' | 'INVALID_RECORD',
 ): void {
-  sim.emit({ type: 'CommandRejected', command, broker, error, range: null }, because(RULES.clock));
+  sim.emit({ type: 'CommandRejected', command, broker, error, range: null }, because('0.4'));
 }
 
 export function notApplicable(sim: Sim, command: CommandType, reason: Phrase): void {
-  sim.emit({ type: 'CommandNotApplicable', command, reason }, because(RULES.clock));
+  sim.emit({ type: 'CommandNotApplicable', command, reason }, because('0.4'));
 }
 
 /** Names a node in a reason. */

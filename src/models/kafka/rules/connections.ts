@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandOf } from '#core/command';
@@ -7,7 +7,6 @@ import type { LinkView } from '#core/view';
 import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { kafkaRejections } from '../messages/kafka-rejections';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { linkFaultsOf, setLinkFaults } from '../zones/network';
 import { isKnown, notApplicable } from './command-guards';
@@ -39,10 +38,7 @@ export function disconnect(sim: Sim, command: CommandOf<'disconnect'>): void {
     ...peers.flatMap((other) => [disconnected(node, other), disconnected(other, node)]),
   ]);
   const lost = holds ? 0 : sim.loseQueues(isAffected).length;
-  sim.emit(
-    { type: 'ConnectionChanged', node, peer, connected: false, lost },
-    because(RULES.network),
-  );
+  sim.emit({ type: 'ConnectionChanged', node, peer, connected: false, lost }, because('0.4'));
 }
 
 /** Removes every network fault between a node and its peers: disconnections, holds and delays. */
@@ -53,10 +49,7 @@ export function reconnect(sim: Sim, command: CommandOf<'reconnect'>): void {
     sim,
     linkFaultsOf(sim.state).filter((link) => !isAffected(link)),
   );
-  sim.emit(
-    { type: 'ConnectionChanged', node, peer, connected: true, lost: 0 },
-    because(RULES.network),
-  );
+  sim.emit({ type: 'ConnectionChanged', node, peer, connected: true, lost: 0 }, because('0.4'));
 }
 
 function otherNodes(sim: Sim, node: NodeId): readonly NodeId[] {

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
 // - FF-2 Order of fetch checks (ReplicaManager.readFromLog)
 // - FF-2.5 Requests that need the leader (Partition.fetchRecords)
@@ -7,6 +7,8 @@
 // - FF-3 Leader epoch in other requests (KIP-320)
 // - FF-9 Consumers read to the high watermark (Partition.fetchOffsetForTimestamp)
 // - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
+// - LS-1 Log start offset (UnifiedLog.maybeIncrementLogStartOffset)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 
 import type { ClientAnswered } from '../events';
 import type { BrokerId } from '#core/ids';
@@ -15,7 +17,6 @@ import { recordsBetween } from '#core/log';
 import { because, compare, type Why } from '#core/why';
 import { endOffsetFor } from './epoch-cache';
 import type { ClientRequestContent, ClientResponseContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import type { KafkaBehaviour } from '../config-schema';
 import type { Sim } from '../sim';
@@ -75,20 +76,19 @@ function answerOf(
   const { brokerId, leading } = replica;
   const partition = partitionOf(state, brokerState(state, brokerId).image);
   if (partition === null) {
-    return refused('UNKNOWN_TOPIC_OR_PARTITION', because(RULES.notHosted));
+    return refused('UNKNOWN_TOPIC_OR_PARTITION', because('PR-2.3'));
   }
   if (!partition.replicas.includes(brokerId)) {
-    return refused('NOT_LEADER_OR_FOLLOWER', because(RULES.notHosted));
+    return refused('NOT_LEADER_OR_FOLLOWER', because('PR-2.3'));
   }
-  if (replicaDir(state, brokerId).isOffline)
-    return refused('KAFKA_STORAGE_ERROR', because(RULES.offlineReplica));
+  if (replicaDir(state, brokerId).isOffline) return refused('KAFKA_STORAGE_ERROR', because('SF-5'));
   const refusal = epochRejection(content.currentLeaderEpoch, replica.leaderEpoch);
   if (refusal !== null) return refused(refusal.error, refusal.why);
   if (content.api === 'Fetch') return fetch(replica, content);
-  if (leading === null) return refused('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
+  if (leading === null) return refused('NOT_LEADER_OR_FOLLOWER', because('FF-2.5'));
   if (content.api === 'OffsetForLeaderEpoch') return epochEnd(replica, content);
   if (content.earliest !== true) return latest(replica, state.settings.behaviour);
-  return { answer: { ...NOTHING, offset: logStartOf(replica.disk) }, why: because(RULES.consumer) };
+  return { answer: { ...NOTHING, offset: logStartOf(replica.disk) }, why: because('FF-9') };
 }
 
 function refused(error: NonNullable<Answer['error']>, why: Why): { answer: Answer; why: Why } {
@@ -102,11 +102,10 @@ function fetch(
 ): { answer: Answer; why: Why } {
   const { offset, max, lastFetchedEpoch } = content;
   const kept = compare('fetch offset', offset, '>=', 'log start offset', logStartOf(disk));
-  if (!kept.holds && offset >= 0)
-    return refused('OFFSET_OUT_OF_RANGE', because(RULES.logStart, kept));
+  if (!kept.holds && offset >= 0) return refused('OFFSET_OUT_OF_RANGE', because('LS-1', kept));
   if (lastFetchedEpoch !== null) {
     const end = endOffsetFor(disk.epochs, lastFetchedEpoch, disk.log.endOffset);
-    if (end === null) return refused('OFFSET_OUT_OF_RANGE', because(RULES.fetchDivergence));
+    if (end === null) return refused('OFFSET_OUT_OF_RANGE', because('FF-2.10'));
     const compared = [
       compare(
         'last fetched epoch',
@@ -119,18 +118,18 @@ function fetch(
     ];
     if (!compared.every(({ holds }) => holds)) {
       const answer = { ...NOTHING, highWatermark, diverging: end };
-      return { answer, why: because(RULES.fetchDivergence, ...compared) };
+      return { answer, why: because('FF-2.10', ...compared) };
     }
   }
   const inLog = compare('fetch offset', offset, '<=', 'LEO', disk.log.endOffset);
   if (!inLog.holds || offset < 0) {
-    return refused('OFFSET_OUT_OF_RANGE', because(RULES.fetchRange, inLog));
+    return refused('OFFSET_OUT_OF_RANGE', because('FF-2.11', inLog));
   }
   const to = max > 0 ? Math.min(highWatermark, offset + max) : highWatermark;
   const values = recordsBetween(disk.log, { from: offset, to }).map(({ value }) => value);
   return {
     answer: { ...NOTHING, highWatermark, values },
-    why: because(RULES.consumer, inLog, compare('fetch offset', offset, '<', 'HW', highWatermark)),
+    why: because('FF-9', inLog, compare('fetch offset', offset, '<', 'HW', highWatermark)),
   };
 }
 
@@ -140,9 +139,9 @@ function latest(replica: ReplicaState, behaviour: KafkaBehaviour): { answer: Ans
   const start = leading?.epochStartOffset ?? 0;
   const known = compare('HW', highWatermark, '>=', 'start of the leader epoch', start);
   if (!known.holds && behaviour.staleLatestOffset !== true)
-    return refused('OFFSET_NOT_AVAILABLE', because(RULES.consumer, known));
+    return refused('OFFSET_NOT_AVAILABLE', because('FF-9', known));
   const answer = { ...NOTHING, offset: highWatermark, leaderEpoch };
-  return { answer, why: because(RULES.consumer, known) };
+  return { answer, why: because('FF-9', known) };
 }
 
 /** FF-3: an unknown epoch is not an error, but has no end offset. */
@@ -156,5 +155,5 @@ function epochEnd(
     leaderEpoch: end?.epoch ?? -1,
     endOffset: end?.endOffset ?? -1,
   };
-  return { answer, why: because(RULES.fetchDivergence) };
+  return { answer, why: because('FF-2.10') };
 }

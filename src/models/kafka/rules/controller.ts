@@ -1,12 +1,13 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CT-3 New partition (ReplicationControlManager.buildPartitionRegistration)
 // - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
 // - EL-6 Unclean election without delay (PartitionChangeBuilder.electLeader)
 // - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
 // - FN-3 Fencing removes a broker from the ISR (ReplicationControlManager.handleBrokerFenced)
-// - RA-8 Minimum ISR during a reassignment (ReplicationControlManager.getTopicEffectiveMinIsr)
-// - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - OP-6 Enabling unclean elections (ReplicationControlManager.generateLeaderAndIsrUpdates)
+// - RA-4 When a reassignment completes (PartitionReassignmentReplicas.maybeCompleteReassignment)
+// - RA-8 Minimum ISR during a reassignment (ReplicationControlManager.getTopicEffectiveMinIsr)
+// - SF-4 One of two log directories fails (BrokerLifecycleManager.propagateDirectoryFailure)
 //
 // A decision is final at once: the next one sees it, and a crash before its commit does not lose it, because nothing
 // can overrule a single controller. Responses and metadata leave after `commitMs`, the measured time of
@@ -20,7 +21,6 @@ import type { MetadataChange, MetadataRecord, Registration } from '#core/control
 import { because, type Why } from '#core/why';
 import { completionChecks, isReassigning } from '../assignment';
 import { buildPartitionChange, type ChangeRequest } from './partition-change';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import {
   isActive,
@@ -141,7 +141,7 @@ export function changePartition(
     ? completionChecks(assignment, wish.targetIsr ?? before.isr)
     : [];
   const completes = checks.length > 0 && !isReassigning(change.after);
-  const why = completes ? because(RULES.reassignmentComplete, ...checks) : reason.why;
+  const why = completes ? because('RA-4', ...checks) : reason.why;
   const { cause, broker } = reason;
   writePartition(sim, change.after, { cause, broker, why, before, election: change.election });
   return change.after;
@@ -235,7 +235,7 @@ export function removeFromIsrs(sim: Sim, brokerId: BrokerId, reason: Removal): v
 /** SF-4: treats a replica as if its broker were fenced, if its log directory is offline. */
 export function removeOfflineReplica(sim: Sim, brokerId: BrokerId): void {
   if (!isInOfflineLogDir(sim.state.controller.image, sim.state.scope, brokerId)) return;
-  removeFromIsr(sim, brokerId, { cause: 'logDirOffline', why: because(RULES.logDirOffline) });
+  removeFromIsr(sim, brokerId, { cause: 'logDirOffline', why: because('SF-4') });
 }
 
 function removeFromIsr(sim: Sim, brokerId: BrokerId, reason: Removal): void {
@@ -275,6 +275,6 @@ export function createPartition(sim: Sim): void {
     broker: null,
     before: null,
     election: 'isr',
-    why: because(RULES.created),
+    why: because('CT-3'),
   });
 }

@@ -1,13 +1,13 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - LS-2 Deleting records (Partition.deleteRecordsOnLeader)
 // - LS-3 Low watermark (Partition.lowWatermarkIfLeader)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 
 import type { ErrorCode } from '#core/error-codes';
 import type { BrokerId, Offset } from '#core/ids';
 import { because, compare, type Why } from '#core/why';
 import { registrationOf } from '../metadata-image';
 import type { DeleteRecordsContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { logStartOf, type BrokerState, type Deletion, type ReplicaState } from '../state';
 import { advanceLogStart } from './log-start';
@@ -23,16 +23,16 @@ export function serveDeleteRecords(
   const replica = sim.replica(brokerId);
   const { leading } = replica;
   if (replicaDir(sim.state, brokerId).isOffline) {
-    respond(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because(RULES.offlineReplica));
+    respond(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because('SF-5'));
     return;
   }
   if (leading === null) {
-    respond(sim, brokerId, content, 'NOT_LEADER_OR_FOLLOWER', because(RULES.deleteRecords));
+    respond(sim, brokerId, content, 'NOT_LEADER_OR_FOLLOWER', because('LS-2'));
     return;
   }
   const before = content.before === -1 ? replica.highWatermark : content.before;
   const committed = compare('requested offset', before, '<=', 'HW', replica.highWatermark);
-  const why = because(RULES.deleteRecords, committed);
+  const why = because('LS-2', committed);
   if (!committed.holds) {
     respond(sim, brokerId, content, 'OFFSET_OUT_OF_RANGE', why);
     return;
@@ -62,7 +62,7 @@ export function completeDeletions(sim: Sim, leaderId: BrokerId): void {
   for (const { request, requiredOffset: before } of taken) {
     const reached = compare('low watermark', lowWatermark, '>=', 'requested offset', before);
     const result = reached.holds ? lowWatermark : 'REQUEST_TIMED_OUT';
-    respond(sim, leaderId, { request, before }, result, because(RULES.lowWatermark, reached));
+    respond(sim, leaderId, { request, before }, result, because('LS-3', reached));
   }
   sim.updateLeading(leaderId, { deletions: rest });
 }
@@ -75,7 +75,7 @@ export function failDeletions(
   error: ErrorCode,
 ): void {
   for (const { request, requiredOffset: before } of deletions) {
-    respond(sim, brokerId, { request, before }, error, because(RULES.lowWatermark));
+    respond(sim, brokerId, { request, before }, error, because('LS-3'));
   }
 }
 

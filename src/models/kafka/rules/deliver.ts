@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { BrokerId, EndPoint } from '#core/ids';

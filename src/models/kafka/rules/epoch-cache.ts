@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - TR-1 Adding to the leader epoch cache (LeaderEpochFileCache.assign)
 // - TR-2 End offset of a leader epoch (LeaderEpochFileCache.endOffsetFor)
 // - TR-5 Truncating a log (UnifiedLog.truncateTo)

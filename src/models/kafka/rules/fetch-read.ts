@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
 // - FF-2 Order of fetch checks (ReplicaManager.readFromLog)
 // - FF-2.3 Fenced leader epoch (Partition.fetchRecords)
@@ -10,8 +10,10 @@
 // - FF-2.12 Followers read to the log end (Partition.readRecords)
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
-// - TH-3 Throttling on the leader (ReplicaManager.shouldLeaderThrottle)
 // - TR-3 Detecting divergence (Partition.readRecords)
+// - LS-6 A follower behind the log start (AbstractFetcherThread.fetchOffsetAndTruncate)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
+// - TH-3 Throttling on the leader (ReplicaManager.shouldLeaderThrottle)
 
 import type { BrokerId, PartitionIndex } from '#core/ids';
 import type { ErrorCode } from '#core/error-codes';
@@ -20,7 +22,6 @@ import { because, compare, compareKnown, type Comparison, type Why } from '#core
 import { endOffsetFor } from './epoch-cache';
 import type { FetchRead, FetchResponse, FetchRequest } from '../protocol';
 import { deletedRecordsOf } from './log-start';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf, scopedTo } from '../topics/scope';
@@ -44,10 +45,10 @@ export function epochRejection(
   if (requested === null || requested === local) return null;
   const older = compare('epoch of the request', requested, '>=', 'own leader epoch', local);
   if (!older.holds) {
-    return { error: 'FENCED_LEADER_EPOCH', why: because(RULES.fetchEpoch, older) };
+    return { error: 'FENCED_LEADER_EPOCH', why: because('FF-2.3', older) };
   }
   const newer = compare('epoch of the request', requested, '<=', 'own leader epoch', local);
-  return { error: 'UNKNOWN_LEADER_EPOCH', why: because(RULES.fetchEpochNewer, newer) };
+  return { error: 'UNKNOWN_LEADER_EPOCH', why: because('FF-2.4', newer) };
 }
 
 /** FF-2: a follower's fetch, checked in order and read. Changes nothing. */
@@ -60,19 +61,18 @@ export function readForFollower(
   const replica = replicaState(state, brokerId);
   const { leading, disk } = replica;
   const { behaviour } = state.settings;
-  if (partition === null) return failed('UNKNOWN_TOPIC_OR_PARTITION', because(RULES.notHosted));
+  if (partition === null) return failed('UNKNOWN_TOPIC_OR_PARTITION', because('PR-2.3'));
   if (!partition.replicas.includes(brokerId)) {
-    return failed('NOT_LEADER_OR_FOLLOWER', because(RULES.notHosted));
+    return failed('NOT_LEADER_OR_FOLLOWER', because('PR-2.3'));
   }
-  if (replicaDir(state, brokerId).isOffline)
-    return failed('KAFKA_STORAGE_ERROR', because(RULES.offlineReplica));
+  if (replicaDir(state, brokerId).isOffline) return failed('KAFKA_STORAGE_ERROR', because('SF-5'));
   if (behaviour.fetchEpochCheck) {
     const refusal = epochRejection(request.leaderEpoch, replica.leaderEpoch);
     if (refusal !== null) return failed(refusal.error, refusal.why);
   }
-  if (leading === null) return failed('NOT_LEADER_OR_FOLLOWER', because(RULES.fetchNotLeader));
+  if (leading === null) return failed('NOT_LEADER_OR_FOLLOWER', because('FF-2.5'));
   if (!leading.remotes.some((remote) => remote.brokerId === request.follower)) {
-    return failed('UNKNOWN_LEADER_EPOCH', because(RULES.fetchNotReplica));
+    return failed('UNKNOWN_LEADER_EPOCH', because('FF-2.6'));
   }
   const deleted = deletedRecordsOf(disk);
   // A batch is copied whole, even if the log starts inside it.
@@ -84,7 +84,7 @@ export function readForFollower(
       'log start offset',
       deleted.logStartOffset,
     );
-    return failed('OFFSET_OUT_OF_RANGE', because(RULES.behindLogStart, kept));
+    return failed('OFFSET_OUT_OF_RANGE', because('LS-6', kept));
   }
   let compared: readonly Comparison[] = [];
   if (request.lastFetchedEpoch !== null) {
@@ -98,7 +98,7 @@ export function readForFollower(
     ({ compared } = divergence);
   }
   const inLog = compare('fetch offset', request.fetchOffset, '<=', 'LEO', disk.log.endOffset);
-  if (!inLog.holds) return failed('OFFSET_OUT_OF_RANGE', because(RULES.fetchRange, inLog));
+  if (!inLog.holds) return failed('OFFSET_OUT_OF_RANGE', because('FF-2.11', inLog));
   const isListed = isThrottled(state, brokerId, 'leaders');
   const batches = readBatches(disk.log, request.fetchOffset, {
     maxBytes: state.config.replicaFetchMaxBytes,
@@ -113,11 +113,11 @@ export function readForFollower(
   };
   if (isListed && batches.length > 0 && !leading.isr.includes(request.follower)) {
     const allowed = leaderQuotaCheck(state, brokerId);
-    const why = because(RULES.leaderThrottle, allowed);
+    const why = because('TH-3', allowed);
     if (!allowed.holds)
       return { reply: { ...reply, batches: NOTHING }, urgent: false, why, isThrottled: true };
   }
-  return { reply, urgent: batches.length > 0, why: because(RULES.fetchRead, ...compared, inLog) };
+  return { reply, urgent: batches.length > 0, why: because('FF-2.12', ...compared, inLog) };
 }
 
 /** FF-2.10 and TR-3: checks whether the follower's log diverges from the leader's. */
@@ -138,7 +138,7 @@ function divergenceOf(
       'newest own epoch',
       newest,
     );
-    const why = because(RULES.fetchDivergence, known);
+    const why = because('FF-2.10', known);
     // KIP-101 alone: an unknown epoch makes the follower fall back to its own high watermark.
     if (!epochInReply) return { read: diverges({ epoch: null, endOffset: -1 }, why), compared: [] };
     return { read: failed('OFFSET_OUT_OF_RANGE', why), compared: [] };
@@ -152,7 +152,7 @@ function divergenceOf(
   );
   if (!epochInReply) {
     if (offset.holds) return { read: null, compared: [offset] };
-    const why = because(RULES.fetchDivergence, offset);
+    const why = because('FF-2.10', offset);
     return { read: diverges({ epoch: null, endOffset: end.endOffset }, why), compared: [] };
   }
   const epoch = compare(
@@ -164,7 +164,7 @@ function divergenceOf(
   );
   const compared = [epoch, offset];
   if (epoch.holds && offset.holds) return { read: null, compared };
-  return { read: diverges(end, because(RULES.fetchDivergence, ...compared)), compared: [] };
+  return { read: diverges(end, because('FF-2.10', ...compared)), compared: [] };
 }
 
 function diverges(diverging: NonNullable<FetchResponse['diverging']>, why: Why): FetchRead {
@@ -231,7 +231,7 @@ function respondToFetch(
   const records = reply.batches.reduce((count, batch) => count + batch.values.length, 0);
   const { error, diverging, highWatermark } = reply;
   if (records === 0 && error === null && diverging === null) {
-    sim.routine(brokerId, 'fetchAnsweredEmpty', RULES.longPoll);
+    sim.routine(brokerId, 'fetchAnsweredEmpty', 'FF-8');
     return;
   }
   sim.emit(

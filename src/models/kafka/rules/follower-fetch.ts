@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-1 Follower fetch request (RemoteLeaderEndPoint.buildFetch)
 // - FF-10 Stale fetch response (AbstractFetcherThread.processFetchRequest)
 // - FF-11 Response with a diverging epoch (AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete)
@@ -26,7 +26,6 @@ import {
   followLogStart,
   restartAtLogStart,
 } from './log-start';
-import { RULES } from '../rule-catalogue';
 import { epochRejection } from './fetch-read';
 import { changedDisk, changedFetcher } from '../copy-state';
 import type { Sim } from '../sim';
@@ -62,15 +61,14 @@ export function sendFetch(sim: Sim, brokerId: BrokerId): void {
     });
   }
   if (!isSent) return;
-  sim.routine(brokerId, 'fetchSent', RULES.fetch);
+  sim.routine(brokerId, 'fetchSent', 'FF-1');
 }
 
 /** TH-4: a follower that is behind leaves a throttled partition out while it exceeds its rate. */
 function isHeldBack(sim: Sim, brokerId: BrokerId, { lag }: Fetcher): boolean {
   if (lag === 0 || !isThrottled(sim.state, brokerId, 'followers')) return false;
   const allowed = followerQuotaCheck(sim.state, brokerId);
-  if (!allowed.holds)
-    noteThrottled(sim, brokerId, brokerId, because(RULES.followerThrottle, allowed));
+  if (!allowed.holds) noteThrottled(sim, brokerId, brokerId, because('TH-4', allowed));
   return !allowed.holds;
 }
 
@@ -89,10 +87,7 @@ export function markPartitionFailed(
     inFlight: null,
     lag: null,
   });
-  sim.emit(
-    { type: 'FetcherPartitionFailed', broker, leader, cause },
-    because(RULES.failedPartition),
-  );
+  sim.emit({ type: 'FetcherPartitionFailed', broker, leader, cause }, because('SF-10'));
 }
 
 /** FF-1: the follower fetches from its log end offset. */
@@ -138,7 +133,7 @@ export function fetchTimeoutMs(fetcher: Fetcher | null, timeoutMs: Ms): Ms | nul
 /** FF-13: the follower backs off after a timeout or a lost connection. */
 export function fetchLost(sim: Sim, brokerId: BrokerId): void {
   sim.updateFetcher(brokerId, { inFlight: null });
-  backOff(sim, brokerId, 'CONNECTION_LOST', because(RULES.fetchBackoff));
+  backOff(sim, brokerId, 'CONNECTION_LOST', because('FF-13'));
 }
 
 function fetchAgain(sim: Sim, brokerId: BrokerId, afterMs: Ms): void {
@@ -159,7 +154,7 @@ function backOff(
   const again = error === 'CONNECTION_LOST' && fetcher.backoffMs !== null;
   sim.updateFetcher(brokerId, { dueMs: sim.nowMs + retryMs, backoffMs: retryMs });
   if (again) {
-    sim.routine(brokerId, 'fetchFailedAgain', RULES.fetchBackoff);
+    sim.routine(brokerId, 'fetchFailedAgain', 'FF-13');
     return;
   }
   const leader = sender ?? fetcher.leader;
@@ -204,7 +199,7 @@ export function handleFetchResponse(
   }
   if (answersMine) sim.updateFetcher(brokerId, { inFlight: null });
   if (!accepted) {
-    sim.routine(brokerId, 'staleReply', RULES.acceptReply);
+    sim.routine(brokerId, 'staleReply', 'FF-10');
     if (answersMine && fetcher.dueMs === null && !fetcher.failed) fetchAgain(sim, brokerId, 0);
     return;
   }
@@ -249,7 +244,7 @@ function handleDivergence(
   const { highWatermark } = replica;
   const fallBack = diverging.epoch === null && diverging.endOffset < 0;
   const point = fallBack
-    ? { offset: highWatermark, why: because(RULES.firstFetch) }
+    ? { offset: highWatermark, why: because('BF-4') }
     : truncationPoint(replica.disk, diverging);
   if (!sim.behaviour.epochInReply) sim.updateFetcher(brokerId, { sendsEpoch: false });
   fetchAgain(sim, brokerId, replica.fetcher?.backoffMs ?? 0);
@@ -301,12 +296,12 @@ function handleRecords(
         highWatermark,
         fetchTimeMs: null,
       },
-      because(RULES.followerAppend, bound),
+      because('FF-12', bound),
     );
     return;
   }
   if (highWatermark === from) {
-    sim.routine(brokerId, 'fetchedNothing', RULES.followerHighWatermark);
+    sim.routine(brokerId, 'fetchedNothing', 'FF-13');
     return;
   }
   sim.emit(
@@ -317,7 +312,7 @@ function handleRecords(
       from,
       to: highWatermark,
     },
-    because(RULES.followerHighWatermark, bound),
+    because('FF-13', bound),
   );
 }
 
@@ -374,7 +369,7 @@ export function handleReplicaListOffsetsResponse(
     return;
   }
   if (answer.error !== null) {
-    backOff(sim, brokerId, answer.error, because(RULES.fetchBackoff));
+    backOff(sim, brokerId, answer.error, because('FF-13'));
     return;
   }
   fetchAgain(sim, brokerId, 0);
@@ -386,7 +381,7 @@ export function handleReplicaListOffsetsResponse(
   if (!longer.holds) return;
   truncateReplica(sim, brokerId, {
     offset: answer.endOffset,
-    why: because(RULES.followerHighWatermark, longer),
+    why: because('FF-13', longer),
     cause: 'leaderEnd',
   });
 }

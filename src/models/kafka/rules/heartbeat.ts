@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - EL-3 Leader election (PartitionChangeBuilder.electLeader)
 // - FN-1 Broker heartbeat (BrokerLifecycleManager)
@@ -14,8 +14,8 @@
 // - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
 // - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
 // - RG-10 Restart within the session timeout (ClusterControlManager.registerBroker)
-// - SF-4 One of two log directories fails (ReplicationControlManager.handleDirectoriesOffline)
 // - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
+// - SF-4 One of two log directories fails (BrokerLifecycleManager.propagateDirectoryFailure)
 
 import type { BrokerId } from '#core/ids';
 import { because, compare } from '#core/why';
@@ -29,7 +29,6 @@ import {
   writeBroker,
 } from './controller';
 import type { HeartbeatContent, HeartbeatResponseContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { isActive, registrationOf, type BrokerRegistration } from '../metadata-image';
 import { type Session } from '../state';
@@ -58,7 +57,7 @@ export function sendHeartbeat(sim: Sim, brokerId: BrokerId): void {
     ...offlineLogDirsOf(sim.broker(brokerId)),
   });
   reportLogDirs(sim, brokerId);
-  sim.routine(brokerId, 'heartbeat', RULES.heartbeat);
+  sim.routine(brokerId, 'heartbeat', 'FN-1');
 }
 
 /** The controller handles a heartbeat: it renews the session, and may fence, unfence or release the broker. */
@@ -90,7 +89,7 @@ function reply(
   const sent =
     offlineLogDirs === undefined ? content : ({ ...content, confirmsLogDirs: true } as const);
   sim.send('controller', broker, sent, sim.state.controller.committedMs);
-  sim.routine('controller', 'heartbeatAnswered', RULES.heartbeat);
+  sim.routine('controller', 'heartbeatAnswered', 'FN-1');
 }
 
 /** SF-4: in one batch, the replicas in a newly offline directory leave their ISRs. Returns the broker's registration. */
@@ -101,7 +100,7 @@ function registerOfflineLogDirs(
 ): BrokerRegistration {
   if (offlineLogDirs === undefined || known.offlineLogDirs !== undefined) return known;
   const registration = { ...known, offlineLogDirs };
-  writeBroker(sim, registration, { change: 'logDirOffline', why: because(RULES.logDirOffline) });
+  writeBroker(sim, registration, { change: 'logDirOffline', why: because('SF-4') });
   sim.forEachPartition(() => {
     removeOfflineReplica(sim, broker);
   });
@@ -141,11 +140,11 @@ function maybeUnfence(
   writeBroker(
     sim,
     { ...registration, fenced: false },
-    { change: 'unfenced', why: because(RULES.unfence, read) },
+    { change: 'unfenced', why: because('UF-1', read) },
   );
   sim.forEachPartition(() => {
     if (registeredPartition(sim).leader !== null) return;
-    changePartition(sim, {}, { cause: 'unfenced', broker: brokerId, why: because(RULES.election) });
+    changePartition(sim, {}, { cause: 'unfenced', broker: brokerId, why: because('EL-3') });
   });
 }
 
@@ -155,13 +154,13 @@ function mayStop(sim: Sim, registration: BrokerRegistration): boolean {
   if (fenced) return true;
   const leads = sim.state.controller.image.partitions.some(({ leader }) => leader === brokerId);
   if (!shuttingDown && !leads) {
-    const why = because(RULES.shutdownOther);
+    const why = because('CS-2');
     removeFromIsrs(sim, brokerId, { cause: 'shutdown', why });
     writeBroker(sim, { ...registration, fenced: true }, { change: 'fenced', why });
     return true;
   }
   if (!shuttingDown) {
-    const why = because(RULES.shutdownLeader);
+    const why = because('CS-1');
     writeBroker(sim, { ...registration, shuttingDown: true }, { change: 'shuttingDown', why });
     removeFromIsrs(sim, brokerId, { cause: 'shutdown', why });
     touch(sim, brokerId, registration.brokerEpoch, {
@@ -170,7 +169,7 @@ function mayStop(sim: Sim, registration: BrokerRegistration): boolean {
     return false;
   }
   if (leads || !othersHaveRead(sim, brokerId)) return false;
-  const why = because(RULES.shutdownDone);
+  const why = because('CS-4');
   writeBroker(sim, { ...registration, fenced: true }, { change: 'fenced', why });
   return true;
 }
@@ -206,15 +205,15 @@ export function checkSessions(sim: Sim): void {
     );
     if (!over.holds) continue;
     found = true;
-    removeFromIsrs(sim, brokerId, { cause: 'fenced', why: because(RULES.fence, over) });
+    removeFromIsrs(sim, brokerId, { cause: 'fenced', why: because('FN-3', over) });
     writeBroker(
       sim,
       { ...registration, fenced: true },
-      { change: 'fenced', why: because(RULES.session, over) },
+      { change: 'fenced', why: because('FN-2', over) },
     );
   }
   if (found) publish(sim);
-  else sim.routine('controller', 'sessionsChecked', RULES.session);
+  else sim.routine('controller', 'sessionsChecked', 'FN-2');
 }
 
 /** OP-4: the periodic unclean election for leaderless partitions, where the topic allows it. */
@@ -223,7 +222,7 @@ export function checkUncleanElection(sim: Sim, periodMs: number): void {
   const { image } = sim.state.controller;
   sim.forEachPartition(() => {
     if (!heedsUncleanSetting(sim) || registeredPartition(sim).leader !== null) return;
-    const why = because(RULES.uncleanTimer);
+    const why = because('OP-4');
     changePartition(sim, { election: 'unclean' }, { cause: 'uncleanElection', broker: null, why });
   });
   if (sim.state.controller.image !== image) publish(sim);

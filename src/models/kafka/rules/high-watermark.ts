@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - HW-1 No commit below the minimum ISR (Partition.maybeIncrementLeaderHW)
 // - HW-2 Advancing the high watermark (Partition.maybeIncrementLeaderHW)
 // - HW-5 Waiting for a joining follower (Partition.maybeIncrementLeaderHW)
@@ -9,7 +9,6 @@ import type { BrokerId, Ms } from '#core/ids';
 import { mapped } from '../copy-state';
 import { about, because, compare, type Comparison } from '#core/why';
 import { isIsrEligible } from './isr-eligible';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import {
   effectiveMinIsr,
@@ -84,7 +83,7 @@ export function tryAdvanceHighWatermark(sim: Sim, leaderId: BrokerId): boolean {
   const compared = sim.behaviour.strictMinIsr ? [gate, ...ends] : ends;
   sim.emit(
     { type: 'HighWatermarkAdvanced', broker: leaderId, from, to: target },
-    because(RULES.highWatermark, ...compared),
+    because('HW-2', ...compared),
   );
   return true;
 }

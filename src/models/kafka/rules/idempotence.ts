@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ID-1 No producer id, no sequence check (ProducerStateManager)
 // - ID-2 Duplicate batch (ProducerStateEntry.findDuplicateBatch)
 // - ID-3 Stale producer epoch (ProducerAppendInfo.checkProducerEpoch)
@@ -12,7 +12,6 @@ import type { Offset } from '#core/ids';
 import { replaced } from '../copy-state';
 import { batchesAbove, SEQUENCE_LIMIT, type Batch, type Log, type ProducerStamp } from '#core/log';
 import { because, compare, type Why } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import type { ProducerEntry } from '../state';
 
 /** How many batches of a producer are remembered (ID-2). */
@@ -54,12 +53,12 @@ export function checkSequence(
   const { producerEpoch, sequence } = stamp;
   const epoch = compare('producer epoch', producerEpoch, '>=', 'known epoch', known.producerEpoch);
   if (!epoch.holds) {
-    const why = because(RULES.producerEpoch, epoch);
+    const why = because('ID-3', epoch);
     return { kind: 'error', error: 'INVALID_PRODUCER_EPOCH', sequence: null, why };
   }
   if (producerEpoch > known.producerEpoch) {
     const first = compare('first sequence', sequence, '=', 'start of a new epoch', 0);
-    return first.holds ? APPEND : outOfOrder(because(RULES.newEpochSequence, first), 0, sequence);
+    return first.holds ? APPEND : outOfOrder(because('ID-4', first), 0, sequence);
   }
   const last = sequenceAfter(sequence, count - 1);
   const stored = known.batches.find(
@@ -68,13 +67,13 @@ export function checkSequence(
   if (stored !== undefined) {
     const same = compare('first sequence', sequence, '=', 'stored sequence', stored.firstSequence);
     const { baseOffset, nextOffset } = stored;
-    return { kind: 'duplicate', baseOffset, nextOffset, why: because(RULES.duplicate, same) };
+    return { kind: 'duplicate', baseOffset, nextOffset, why: because('ID-2', same) };
   }
   const newest = known.batches.at(-1);
   if (newest === undefined) return APPEND;
   const expected = sequenceAfter(newest.lastSequence, 1);
   const next = compare('first sequence', sequence, '=', 'expected sequence', expected);
-  return next.holds ? APPEND : outOfOrder(because(RULES.sequence, next), expected, sequence);
+  return next.holds ? APPEND : outOfOrder(because('ID-6', next), expected, sequence);
 }
 
 function outOfOrder(why: Why, expected: number, actual: number): ProducerVerdict {

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - EX-1 Eligibility for the ISR (Partition.isReplicaIsrEligible)
 // - CS-6 No ISR or leadership during shutdown (ClusterControlManager.isActive)
 

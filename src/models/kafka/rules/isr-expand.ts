@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
 // - EX-2 In sync for joining the ISR (Partition.isFollowerInSync)
 // - EX-3 ISR expansion (Partition.maybeExpandIsr)
@@ -8,7 +8,6 @@ import type { BrokerId } from '#core/ids';
 import { about, because, compareKnown, knownOrNull, type Comparison } from '#core/why';
 import { submitProposal } from './alter-partition';
 import { eligibility } from './isr-eligible';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sorted, type KafkaState, type Remote, type ReplicaState } from '../state';
 
@@ -46,6 +45,6 @@ export function maybeExpandIsr(sim: Sim, leaderId: BrokerId, follower: BrokerId)
   submitProposal(sim, leaderId, {
     change: 'expand',
     isr: sorted([...leading.isr, follower]),
-    why: because(RULES.expand, ...compared),
+    why: because('EX-3', ...compared),
   });
 }

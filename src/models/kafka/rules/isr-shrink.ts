@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ST-4 One ISR change at a time (Partition.getOutOfSyncReplicas)
 // - SH-1 Periodic ISR check (ReplicaManager.maybeShrinkIsr)
 // - SH-2 Out-of-sync follower (Partition.isFollowerOutOfSync)
@@ -9,7 +9,6 @@ import type { BrokerId } from '#core/ids';
 import { about, because, compare, compareKnown, knownOrNull, type Comparison } from '#core/why';
 import { submitProposal } from './alter-partition';
 import { isCaughtUp } from './high-watermark';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { KafkaState, Leading, Remote, ReplicaState } from '../state';
 
@@ -62,7 +61,7 @@ function checkIsr(sim: Sim, brokerId: BrokerId): void {
   const out =
     leading === null || leading.proposal !== null ? [] : outOfSync(sim.state, leader, leading);
   if (leading === null || out.length === 0) {
-    sim.routine(brokerId, 'isrChecked', RULES.isrCheck);
+    sim.routine(brokerId, 'isrChecked', 'SH-1');
     return;
   }
   const gone = out.map((remote) => remote.brokerId);
@@ -70,6 +69,6 @@ function checkIsr(sim: Sim, brokerId: BrokerId): void {
   submitProposal(sim, brokerId, {
     change: 'shrink',
     isr: leading.isr.filter((member) => !gone.includes(member)),
-    why: because(RULES.shrink, ...compared),
+    why: because('SH-3', ...compared),
   });
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - OP-3 Automatic leader rebalancing (ReplicationControlManager.maybeBalancePartitionLeaders)
 //
 // The periodic election runs only with `autoLeaderRebalance`, counted from the controller's start. New runs have it
@@ -7,7 +7,6 @@
 import type { Ms } from '#core/ids';
 import { because, compareKnown } from '#core/why';
 import type { KafkaSettings } from '../config-schema';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { changePartition, publish, registeredPartition } from './controller';
 
@@ -41,6 +40,6 @@ function rebalanceLeader(sim: Sim): void {
   changePartition(
     sim,
     { election: 'preferred' },
-    { cause: 'preferredElection', broker: null, why: because(RULES.preferredTimer, imbalanced) },
+    { cause: 'preferredElection', broker: null, why: because('OP-3', imbalanced) },
   );
 }

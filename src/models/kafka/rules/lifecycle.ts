@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CS-1 Controlled shutdown (ReplicationControlManager.handleBrokerInControlledShutdown)
 // - CS-9 Heartbeats during shutdown (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)
@@ -10,7 +10,6 @@ import type { BrokerId } from '#core/ids';
 import { because } from '#core/why';
 import type { HeartbeatResponseContent } from '../protocol';
 import { shutDownCleanly } from './process';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { updateQuorum } from '../zones/quorum';
 import { updateStorage } from '../disks/log-dirs';
@@ -44,11 +43,7 @@ export function handleHeartbeatResponse(
 }
 
 /** Starts a controlled shutdown. The broker sends a heartbeat at once (CS-9). */
-export function beginShutdown(
-  sim: Sim,
-  brokerId: BrokerId,
-  why = because(RULES.shutdownLeader),
-): void {
+export function beginShutdown(sim: Sim, brokerId: BrokerId, why = because('CS-1')): void {
   sim.updateBroker(brokerId, {
     lifecycle: 'pendingShutdown',
     heartbeatSentMs: null,

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 //
 // Messages of one kind stay in order on a link, since each kind has one TCP connection. Only a message that is held by
@@ -11,7 +11,6 @@ import { because } from '#core/why';
 import { whyWithheld, type MissingMessage } from '../clients/network/order';
 import type { Message } from '../protocol';
 import { messageLost } from './process';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { KafkaState } from '../state';
 import { linkFaultsOf, setLinkFaults } from '../zones/network';
@@ -33,10 +32,7 @@ export function setLink(sim: Sim, command: CommandOf<'setLink'>): void {
   setLinkFaults(sim, plain ? others : [...others, { from, to, state, delayMs }]);
   const lost =
     state === 'cut' ? sim.loseQueues((queue) => queue.from === from && queue.to === to) : [];
-  sim.emit(
-    { type: 'LinkChanged', from, to, state, delayMs, lost: lost.length },
-    because(RULES.network),
-  );
+  sim.emit({ type: 'LinkChanged', from, to, state, delayMs, lost: lost.length }, because('0.4'));
 }
 
 /** Drops one message in flight. Its sender gets no error. */
@@ -53,7 +49,7 @@ export function dropMessage(sim: Sim, message: Message): void {
       change: 'dropped',
       dueMs: null,
     },
-    because(RULES.network),
+    because('0.4'),
   );
 }
 
@@ -65,7 +61,7 @@ export function delayMessage(sim: Sim, message: Message, ms: Ms | null): void {
   const change = ms === null ? 'held' : 'delayed';
   sim.emit(
     { type: 'MessageChanged', message: id, kind: content.kind, from, to, change, dueMs },
-    because(RULES.network),
+    because('0.4'),
   );
 }
 
@@ -75,7 +71,7 @@ export function reportDelivery(sim: Sim, { id, from, to, content }: Message): vo
   const dueMs = sim.nowMs;
   sim.emit(
     { type: 'MessageChanged', message: id, kind, from, to, change: 'delivered', dueMs },
-    because(RULES.network),
+    because('0.4'),
   );
 }
 

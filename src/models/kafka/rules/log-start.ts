@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - LS-1 Log start offset (UnifiedLog.maybeIncrementLogStartOffset)
 // - LS-4 Followers adopt the log start offset (ReplicaFetcherThread.processPartitionData)
 // - LS-5 Leader epochs below the log start (LeaderEpochFileCache.truncateFromStartAsyncFlush)
@@ -10,7 +10,6 @@ import { boundaryAt, firstDifference, truncateTo } from '#core/log';
 import { because, compare, type Why } from '#core/why';
 import type { DeletedRecords } from '../protocol';
 import type { LogStartAdvanced } from '../replica-events';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { logStartOf, type Disk, type EpochEntry, type LogStart } from '../state';
 
@@ -64,7 +63,7 @@ export function followLogStart(
   advanceLogStart(sim, brokerId, {
     to: Math.min(logStartOffset, replica.highWatermark),
     cause: 'leader',
-    why: because(RULES.followerLogStart, ahead),
+    why: because('LS-4', ahead),
   });
 }
 
@@ -104,7 +103,7 @@ export function restartAtLogStart(
   sim.updateReplica(broker, { highWatermark: to });
   sim.emit(
     { type: 'LogStartAdvanced', broker, from: logStartOf(disk), to, cause: 'behindLeader' },
-    because(RULES.behindLogStart, behind),
+    because('LS-6', behind),
   );
 }
 

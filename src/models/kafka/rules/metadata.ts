@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FN-4 Brokers do not fence themselves (BrokerLifecycleManager)
 // - RG-6 Catching up before unfencing (BrokerLifecycleManager)
 // - OP-5 Changing min.insync.replicas (ConfigurationControlManager)
@@ -13,7 +13,6 @@ import { inheritFetches } from './inherited-fetch';
 import { maybeAskUnfence } from './lifecycle';
 import { deleteReplica } from './reassignment';
 import { scheduleRetention } from './retention';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
 import { replicasOn } from '../state';
@@ -58,8 +57,5 @@ function applyMinIsr(sim: Sim, node: BrokerId, to: number): void {
   const from = sim.replica(node).minInsyncReplicas;
   if (to === from) return;
   sim.updateReplica(node, { minInsyncReplicas: to });
-  sim.emit(
-    { type: 'ConfigChanged', name: 'min.insync.replicas', from, to, node },
-    because(RULES.publish),
-  );
+  sim.emit({ type: 'ConfigChanged', name: 'min.insync.replicas', from, to, node }, because('0.4'));
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - EL-9 Changes that keep the leader epoch (PartitionRegistration.merge)
 // - ELR-6 A new minimum ISR clears the ELR (ConfigurationControlManager)
@@ -19,7 +19,6 @@ import {
   writePartition,
 } from './controller';
 import { changeRetention } from './retention';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { topicConfigOf, topicLayout } from '../topics/scope';
 
@@ -38,20 +37,14 @@ export function serveAlterConfig(sim: Sim, { name, value }: CommandOf<'alterConf
       { uncleanLeaderElection: value !== 0 },
       { kind: 'config', name, value: value === 0 ? 'false' : 'true' },
     );
-    sim.emit(
-      { type: 'ConfigChanged', name, from, to: value, node: 'controller' },
-      because(RULES.uncleanConfig),
-    );
+    sim.emit({ type: 'ConfigChanged', name, from, to: value, node: 'controller' }, because('OP-6'));
     publish(sim);
     return;
   }
   const from = config.minInsyncReplicas;
   if (from === value) return;
   commitConfig(sim, { minInsyncReplicas: value }, { kind: 'config', name, value });
-  sim.emit(
-    { type: 'ConfigChanged', name, from, to: value, node: 'controller' },
-    because(RULES.minIsrChange),
-  );
+  sim.emit({ type: 'ConfigChanged', name, from, to: value, node: 'controller' }, because('OP-5'));
   for (const partition of topicLayout(sim.state).partitions) {
     sim.inPartition(partition, () => {
       clearElr(sim);
@@ -72,7 +65,7 @@ function clearElr(sim: Sim): void {
     broker: null,
     before,
     election: null,
-    why: because(RULES.minIsrChange),
+    why: because('OP-5'),
   });
 }
 
@@ -91,7 +84,7 @@ function electPreferred(sim: Sim): { error: ErrorCode | null; why: Why } {
   const { leader, replicas } = registeredPartition(sim);
   const [preferred = null] = replicas;
   const leads = compareKnown('leader', leader, '=', 'first replica', preferred);
-  const why = because(RULES.electPreferred, leads);
+  const why = because('OP-1', leads);
   if (leads.holds) return { error: 'ELECTION_NOT_NEEDED', why };
   const after = changePartition(
     sim,
@@ -109,7 +102,7 @@ function electUnclean(sim: Sim): { error: ErrorCode | null; why: Why } {
     right: { name: 'leader', value: 'nobody' },
     holds: leader === null,
   };
-  const why = because(RULES.electUnclean, none);
+  const why = because('OP-2', none);
   if (!none.holds) return { error: 'ELECTION_NOT_NEEDED', why };
   const after = changePartition(
     sim,

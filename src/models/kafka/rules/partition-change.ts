@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CT-2 Partition epoch and leader epoch (PartitionRegistration.merge)
 // - EL-1 Building a partition change (PartitionChangeBuilder.build)
 // - EL-2 Who can be elected (ReplicationControlManager.generateLeaderAndIsrUpdates)
@@ -14,9 +14,9 @@
 // - ELR-3 Leaving the ELR (ReplicationControlManager.handleBrokerShutdown)
 // - ELR-4 Last known leader (PartitionChangeBuilder.build)
 // - ELR-5 Electing the last known leader (PartitionChangeBuilder.electLeader)
+// - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
 // - RA-5 Completing a reassignment (PartitionChangeBuilder.completeReassignmentIfNeeded)
 // - RA-9 Removed replicas in the ELR (PartitionChangeBuilder.maybePopulateTargetElr)
-// - CS-7 Shutdown of the last ISR member (ReplicationControlManager.handleBrokerInControlledShutdown)
 
 import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '#core/ids';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 // - TR-7 Epochs and high watermark after a restart (LogLoader)
 // - UF-3 Resuming after a pause (BrokerHeartbeatManager.calculateNextBrokerState)
@@ -7,9 +7,10 @@
 // - RG-1 Process start (BrokerLifecycleManager)
 // - RG-3 Detecting a clean shutdown (ClusterControlManager.registerBroker)
 // - RG-8 What survives a crash (LogLoader)
+// - RS-1 Restart with lost records (KIP-966)
 // - SF-2 A broker halts (LogManager.handleLogDirFailure)
 // - SF-7 Repairing a log directory (LogManager.readBrokerEpochFromCleanShutdownFiles)
-// - RS-1 Restart with lost records (KIP-966)
+// - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 //
 // Where the model is simpler than Kafka:
 // - The connections of a process that dies break at once. A follower then backs off, counted from the crash even if it
@@ -36,7 +37,6 @@ import { producersOf } from './idempotence';
 import { checkpointLogStart, recoveredLogStart } from './log-start';
 import { partsOf, type Content, type Message } from '../protocol';
 import { nextRebalance } from './leader-rebalance';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { MetadataImage } from '../metadata-image';
 import {
@@ -174,16 +174,13 @@ function failFetchesFrom(sim: Sim, node: BrokerId): void {
 export function crash(sim: Sim, node: NodeId, keep: Offset | null): void {
   if (node === 'controller') {
     sim.updateController({ process: 'crashed' });
-    sim.emit(
-      { type: 'NodeChanged', node, change: 'crashed', lostFrom: null },
-      because(RULES.clock),
-    );
+    sim.emit({ type: 'NodeChanged', node, change: 'crashed', lostFrom: null }, because('0.4'));
     closeConnections(sim, node);
     return;
   }
   const before = replicasOn(sim.state, node);
   endProcess(sim, node, 'crashed');
-  const why = because(RULES.crashLog);
+  const why = because('RG-8');
   const lostFrom = before.some(({ disk }) => (keep ?? Infinity) < disk.log.endOffset) ? keep : null;
   sim.forEachPartition(() => {
     // What survives a power failure was on disk.
@@ -219,7 +216,7 @@ function abandon(sim: Sim, brokerId: BrokerId, waiters: readonly { request: numb
   for (const { request } of waiters) {
     // A simulated producer notices the broken connection by itself (PC-8).
     if (isClientRequest(request)) continue;
-    sim.emit({ type: 'ProduceAbandoned', request }, because(RULES.network), brokerId);
+    sim.emit({ type: 'ProduceAbandoned', request }, because('0.4'), brokerId);
   }
 }
 
@@ -242,7 +239,7 @@ export function shutDownCleanly(sim: Sim, brokerId: BrokerId): void {
   endProcess(sim, brokerId, 'stopped');
   sim.emit(
     { type: 'NodeChanged', node: brokerId, change: 'stopped', lostFrom: null },
-    because(isClean ? RULES.shutdownStop : RULES.logDirRepair),
+    because(isClean ? 'CS-8' : 'SF-7'),
   );
   abandonWaiters(sim, brokerId, before);
   closeConnections(sim, brokerId);
@@ -264,21 +261,21 @@ export const NO_CONTROLLER_METERS: ControllerMeters = { uncleanElections: 0, elr
 export function pause(sim: Sim, node: NodeId): void {
   if (node === 'controller') sim.updateController({ process: 'paused' });
   else sim.updateBroker(node, { process: 'paused' });
-  sim.emit({ type: 'NodeChanged', node, change: 'paused', lostFrom: null }, because(RULES.clock));
+  sim.emit({ type: 'NodeChanged', node, change: 'paused', lostFrom: null }, because('0.4'));
 }
 
 /** Resumes a process. Overdue work runs now, in order, and a broker sends a heartbeat at once (UF-3). */
 export function resume(sim: Sim, node: NodeId): void {
   if (node === 'controller') sim.updateController({ process: 'running' });
   else sim.updateBroker(node, { process: 'running' });
-  sim.emit({ type: 'NodeChanged', node, change: 'resumed', lostFrom: null }, because(RULES.resume));
+  sim.emit({ type: 'NodeChanged', node, change: 'resumed', lostFrom: null }, because('UF-3'));
 }
 
 /** Starts a process that is down. Its meters begin at 0, as those of a new JVM do. */
 export function start(sim: Sim, command: CommandOf<'start'>): void {
   const { node } = command;
   const { settings, config } = sim.state;
-  const why = because(RULES.start);
+  const why = because('RG-1');
   if (node === 'controller') {
     startController(sim);
     sim.emit({ type: 'NodeChanged', node, change: 'started', lostFrom: null }, why);
@@ -354,7 +351,7 @@ export function startController(sim: Sim): void {
 
 /** Deletes a stopped broker's partition directories. The next start silently creates empty logs (RG-8). */
 export function loseLog(sim: Sim, brokerId: BrokerId): void {
-  const why = because(RULES.crashLog);
+  const why = because('RG-8');
   sim.forEachPartition(() => {
     const { endOffset } = sim.replica(brokerId).disk.log;
     if (endOffset > 0) truncateReplica(sim, brokerId, { offset: 0, why, cause: 'lostLog' });
@@ -369,6 +366,6 @@ export function loseCleanShutdownFile(sim: Sim, brokerId: BrokerId): void {
   sim.updateBroker(brokerId, { cleanShutdown: null });
   sim.emit(
     { type: 'NodeChanged', node: brokerId, change: 'cleanFileLost', lostFrom: null },
-    because(RULES.registerClean),
+    because('RG-3'),
   );
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - PR-2 Order of produce checks (ReplicaManager.appendRecords)
 // - PR-2.2 Valid acks value (ReplicaManager.appendRecords)
 // - PR-2.3 Broker must host the partition (KafkaApis.handleProduceRequest)
@@ -12,6 +12,8 @@
 // - PR-11 Zombie leader (Partition.appendRecordsToLeader)
 // - FF-15 Offsets in error responses (KafkaApis.handleProduceRequest)
 // - HW-3 When the high watermark is checked (Partition.maybeIncrementLeaderHW)
+// - SF-1 An I/O error takes a log directory offline (LocalLog.maybeHandleIOException)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 //
 // An acks=all write always goes through the purgatory, so that one rule completes it. If the high watermark already
 // covers it, no frame shows it waiting. With acks=0, the append is shown as the success, and a rejection as a closed
@@ -28,7 +30,6 @@ import { minIsrOf, tryAdvanceHighWatermark } from './high-watermark';
 import { checkSequence, rememberBatch } from './idempotence';
 import type { ProduceContent, ProduceResponseContent } from '../protocol';
 import { completeProduces, wakeParkedFetches } from './purgatory';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { withWaiting } from '../waiting-requests';
 import { partitionOf } from '../topics/scope';
@@ -56,20 +57,20 @@ export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceConte
   const { leading } = sim.replica(brokerId);
   const replicas = partition?.replicas;
   if (replicas === undefined) {
-    refuse(sim, brokerId, content, 'UNKNOWN_TOPIC_OR_PARTITION', because(RULES.notHosted));
+    refuse(sim, brokerId, content, 'UNKNOWN_TOPIC_OR_PARTITION', because('PR-2.3'));
     return;
   }
   const { acks } = content;
   if (acks === null) {
-    refuse(sim, brokerId, content, 'INVALID_REQUIRED_ACKS', because(RULES.acks));
+    refuse(sim, brokerId, content, 'INVALID_REQUIRED_ACKS', because('PR-2.2'));
     return;
   }
   if (replicaDir(sim.state, brokerId).isOffline) {
-    refuse(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because(RULES.offlineReplica));
+    refuse(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because('SF-5'));
     return;
   }
   if (leading === null) {
-    const rule = replicas.includes(brokerId) ? RULES.notLeader : RULES.notHosted;
+    const rule = replicas.includes(brokerId) ? 'PR-2.4' : 'PR-2.3';
     refuse(sim, brokerId, content, 'NOT_LEADER_OR_FOLLOWER', because(rule));
     return;
   }
@@ -83,7 +84,7 @@ export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceConte
       minIsrOf(sim.state, sim.replica(brokerId)),
     );
     if (!enough.holds) {
-      refuse(sim, brokerId, content, 'NOT_ENOUGH_REPLICAS', because(RULES.minIsr, enough));
+      refuse(sim, brokerId, content, 'NOT_ENOUGH_REPLICAS', because('PR-2.5', enough));
       return;
     }
     compared.push(enough);
@@ -111,8 +112,8 @@ export function serveProduce(sim: Sim, brokerId: BrokerId, content: ProduceConte
     return;
   }
   if (failsToWrite(sim, brokerId))
-    refuse(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because(RULES.ioError));
-  else append(sim, brokerId, content, acks, because(RULES.append, ...compared));
+    refuse(sim, brokerId, content, 'KAFKA_STORAGE_ERROR', because('SF-1'));
+  else append(sim, brokerId, content, acks, because('PR-3', ...compared));
 }
 
 function refuse(
@@ -201,7 +202,7 @@ function append(sim: Sim, brokerId: BrokerId, content: ProduceContent, acks: Ack
     why,
   );
   const moved = tryAdvanceHighWatermark(sim, brokerId);
-  const answered = because(acks === '0' ? RULES.acks0 : RULES.acks1);
+  const answered = because(acks === '0' ? 'PR-5' : 'PR-6');
   answer(sim, brokerId, content, acks, { baseOffset, nextOffset, duplicate: false, why: answered });
   if (moved) completeProduces(sim, brokerId);
   sim.afterParts(() => {
@@ -296,7 +297,7 @@ function wait(
   if (!reached.holds) {
     sim.emit(
       { type: 'ProduceWaiting', request, values, baseOffset, target: nextOffset, captured: null },
-      because(RULES.wait, reached),
+      because('PR-7', reached),
     );
   }
   completeProduces(sim, brokerId);

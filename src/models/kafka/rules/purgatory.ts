@@ -1,10 +1,11 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - PR-4 An append wakes waiting requests (ReplicaManager.addCompletePurgatoryAction)
 // - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
 // - PR-9 Timeout while under min ISR (Partition.maybeIncrementLeaderHW)
 // - PR-10 Lost leadership fails waiting requests (ReplicaManager.applyLocalFollowersDelta)
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 // - BF-3 A former leader empties its purgatory (ReplicaManager.applyLocalFollowersDelta)
+// - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 
 import type { BrokerId, PartitionIndex } from '#core/ids';
 import { mapped } from '../copy-state';
@@ -15,7 +16,6 @@ import type { FetchRequest } from '../protocol';
 import { failDeletions } from './delete-records';
 import { partitionRead, readForFollower, respondToReads } from './fetch-read';
 import { minIsrOf } from './high-watermark';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { maximalIsr, replicasOn, type Leading, type ParkedFetch, type Waiter } from '../state';
 import { EMPTY_LIST, itemsOf } from '#core/summary-list';
@@ -43,7 +43,7 @@ export function completeProduces(sim: Sim, leaderId: BrokerId): void {
     const covered = compare('HW', highWatermark, '>=', 'end of the batch', waiter.requiredOffset);
     reply(sim, leaderId, waiter, {
       error: enough.holds ? null : 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-      why: because(RULES.complete, covered, enough),
+      why: because('PR-8', covered, enough),
     });
   }
 }
@@ -97,7 +97,7 @@ export function expireProduces(sim: Sim, leaderId: BrokerId): void {
     const late = compare('now', sim.nowMs, '>=', 'deadline', waiter.deadlineMs);
     reply(sim, leaderId, waiter, {
       error: 'REQUEST_TIMED_OUT',
-      why: because(RULES.complete, covered, late),
+      why: because('PR-8', covered, late),
     });
   }
 }
@@ -109,9 +109,7 @@ export function failPurgatory(
   waiting: Pick<Leading, 'waiters' | 'parked' | 'deletions'>,
   error: 'NOT_LEADER_OR_FOLLOWER' | 'KAFKA_STORAGE_ERROR' = 'NOT_LEADER_OR_FOLLOWER',
 ): void {
-  const why = because(
-    error === 'KAFKA_STORAGE_ERROR' ? RULES.offlineReplica : RULES.leadershipLost,
-  );
+  const why = because(error === 'KAFKA_STORAGE_ERROR' ? 'SF-5' : 'PR-10');
   for (const waiter of itemsOf(waiting.waiters)) {
     reply(sim, brokerId, waiter, { error, why });
   }

@@ -1,5 +1,6 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - RA-1 Requesting a reassignment (ReplicationControlManager.alterPartitionReassignments)
+// - RA-2 Starting a reassignment (PartitionReassignmentReplicas)
 // - RA-6 A removed replica deletes its log (ReplicaManager.applyDelta)
 // - RA-7 Cancelling a reassignment (PartitionReassignmentRevert)
 
@@ -9,7 +10,6 @@ import { emptyLog } from '#core/log';
 import { because, compare, type Why } from '#core/why';
 import { registrationOf } from '../metadata-image';
 import type { ReassignmentContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { Disk } from '../state';
 import { completionChecks, isReassigning, movingTo, without } from '../assignment';
@@ -45,7 +45,7 @@ function reassign(sim: Sim, target: readonly BrokerId[], throttle: number | unde
     compare('target replicas', target.length, '>=', 'one copy', 1),
     compare('distinct registered brokers', registered.size, '=', 'target replicas', target.length),
   ];
-  const why = because(RULES.reassign, ...checks);
+  const why = because('RA-1', ...checks);
   if (!checks.every(({ holds }) => holds)) return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
   const before = registeredPartition(sim);
   const assignment = movingTo(before, target);
@@ -54,7 +54,7 @@ function reassign(sim: Sim, target: readonly BrokerId[], throttle: number | unde
   changePartition(
     sim,
     { assignment, election: 'online' },
-    { cause: 'reassignment', broker: null, why: because(RULES.reassignmentStart, ...waitsFor) },
+    { cause: 'reassignment', broker: null, why: because('RA-2', ...waitsFor) },
   );
   return { error: null, why };
 }
@@ -71,12 +71,12 @@ function cancel(sim: Sim): Result {
       'one copy',
       1,
     );
-    return { error: 'NO_REASSIGNMENT_IN_PROGRESS', why: because(RULES.cancelReassignment, moving) };
+    return { error: 'NO_REASSIGNMENT_IN_PROGRESS', why: because('RA-7', moving) };
   }
   const replicas = without(before.replicas, adding);
   const isr = without(before.isr, adding);
   const hasIsr = compare('ISR size', isr.length, '>=', 'one copy', 1);
-  const why = because(RULES.cancelReassignment, hasIsr);
+  const why = because('RA-7', hasIsr);
   if (!hasIsr.holds && !heedsUncleanSetting(sim))
     return { error: 'INVALID_REPLICA_ASSIGNMENT', why };
   changePartition(
@@ -104,6 +104,6 @@ export function deleteReplica(sim: Sim, brokerId: BrokerId): void {
   // An AlterPartition request is still answered after its replica is gone.
   const { minInsyncReplicas, alter } = replica;
   sim.updateReplica(brokerId, { ...freshReplica(brokerId, empty, minInsyncReplicas), alter });
-  sim.emit({ type: 'ReplicaDeleted', broker: brokerId, endOffset }, because(RULES.removedReplica));
+  sim.emit({ type: 'ReplicaDeleted', broker: brokerId, endOffset }, because('RA-6'));
   if (leading !== null) failPurgatory(sim, brokerId, leading);
 }

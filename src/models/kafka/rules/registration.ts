@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - CT-4 Order of metadata records (ReplicationControlManager)
 // - RG-1 Process start (BrokerLifecycleManager)
 // - RG-2 Duplicate broker registration (ClusterControlManager.registerBroker)
@@ -18,7 +18,6 @@ import { because, compare, compareKnown, knownOrNull } from '#core/why';
 import { commit, publish, publishTo, removeFromIsrs, writeBroker } from './controller';
 import { touch } from './heartbeat';
 import type { RegistrationContent, RegistrationResponseContent } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import { offlineLogDirsOf } from '../disks/log-dirs';
@@ -34,7 +33,7 @@ export function sendRegistration(sim: Sim, brokerId: BrokerId): void {
     previousBrokerEpoch,
     ...offlineLogDirsOf(sim.broker(brokerId)),
   });
-  sim.routine(brokerId, 'registrationSent', RULES.start);
+  sim.routine(brokerId, 'registrationSent', 'RG-1');
 }
 
 /** RG-2 to RG-5: the controller handles a broker registration. */
@@ -69,7 +68,7 @@ export function serveRegistration(sim: Sim, content: RegistrationContent): void 
       });
       sim.emit(
         { type: 'RegistrationRefused', broker, error, retryMs: brokerHeartbeatIntervalMs },
-        because(RULES.duplicateRegistration, over),
+        because('RG-2', over),
       );
       return;
     }
@@ -88,7 +87,7 @@ export function serveRegistration(sim: Sim, content: RegistrationContent): void 
       shuttingDown: false,
       ...(offlineLogDirs && { offlineLogDirs }),
     },
-    { change: 'registered', why: because(RULES.register) },
+    { change: 'registered', why: because('RG-5') },
   );
   accept(sim, broker, incarnation, brokerEpoch);
 }
@@ -113,7 +112,7 @@ function leaveIsr(sim: Sim, broker: BrokerId, storedEpoch: number, previousEpoch
   const unclean = !clean.holds && sim.behaviour.eligibleLeaderReplicas;
   removeFromIsrs(sim, broker, {
     cause: 'registered',
-    why: because(unclean ? RULES.registerUnclean : RULES.registerClean, clean),
+    why: because(unclean ? 'RG-4' : 'RG-3', clean),
     uncleanShutdown: unclean,
   });
 }
@@ -145,7 +144,7 @@ export function serveUnregister(sim: Sim, broker: BrokerId): void {
   const { image, sessions } = sim.state.controller;
   const stored = registrationOf(image, broker);
   if (stored === undefined) return;
-  const why = because(RULES.unregister);
+  const why = because('RG-9');
   removeFromIsrs(sim, broker, { cause: 'unregistered', why });
   const brokers = sim.state.controller.image.brokers.filter(({ brokerId }) => brokerId !== broker);
   const { brokerEpoch, fenced, shuttingDown } = stored;

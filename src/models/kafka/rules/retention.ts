@@ -1,9 +1,8 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - LS-7 Retention (UnifiedLog.deleteOldSegments)
 
 import type { BrokerId, Ms } from '#core/ids';
 import { because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { commitConfig, publish } from './controller';
 import { advanceLogStart } from './log-start';
@@ -27,7 +26,7 @@ export function changeRetention(sim: Sim, value: number): void {
       to: value,
       node: 'controller',
     },
-    because(RULES.retention),
+    because('LS-7'),
   );
   publish(sim);
 }
@@ -70,7 +69,7 @@ function deleteExpired(sim: Sim, brokerId: BrokerId): void {
   );
   const committed = compare('HW', replica.highWatermark, '>=', 'LEO', endOffset);
   if (!expired.holds || !committed.holds) return;
-  const why = because(RULES.retention, expired, committed);
+  const why = because('LS-7', expired, committed);
   advanceLogStart(sim, brokerId, { to: endOffset, cause: 'retention', why });
   const { logStart } = sim.replica(brokerId).disk;
   if (logStart === undefined || logStart.segmentOffset === endOffset) return;

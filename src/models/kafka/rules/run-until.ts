@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandOf } from '#core/command';
@@ -10,7 +10,6 @@ import { outcomeDeadlines } from '../clients/run';
 import { isAboutPartition, isAwaitedEvent, type AwaitedEvent } from '../commands/awaited-events';
 import { AWAITED_EVENTS } from './awaited-events';
 import { happenNext } from './clock';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { sameSet, type KafkaState } from '../state';
 import { timersOf, type TimerName } from './running-timers';
@@ -89,7 +88,7 @@ export function runUntil(sim: Sim, command: CommandOf<'runUntil'>): void {
       ...(broker !== undefined && { broker }),
       ...about,
     },
-    because(RULES.clock),
+    because('0.4'),
   );
 }
 

@@ -1,11 +1,10 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
 import type { CommandOf } from '#core/command';
 import type { BrokerId, NodeId, PartitionIndex } from '#core/ids';
 import { because } from '#core/why';
 import type { ClientRequestContent, Content } from '../protocol';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { isAlive } from '../state';
 import { isKnown, reject } from './command-guards';
@@ -49,7 +48,7 @@ export function sendProduce(sim: Sim, command: CommandOf<'produce'>): void {
       acks: parseAcks(acks) ?? acks,
       values,
     },
-    because(RULES.network),
+    because('0.4'),
   );
 }
 
@@ -115,6 +114,6 @@ function sent(sim: Sim, to: NodeId, kind: string): void {
       change: message === undefined ? 'dropped' : 'sent',
       dueMs: message?.dueMs ?? null,
     },
-    because(RULES.network),
+    because('0.4'),
   );
 }

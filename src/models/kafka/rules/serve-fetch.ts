@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-4 Fetch with a stale broker epoch (Replica.updateFetchStateOrThrow)
 // - FF-5 When follower state is updated (Partition.fetchRecords)
 // - FF-6 Last caught-up time (Replica.updateFetchStateOrThrow)
@@ -15,7 +15,6 @@ import { tryAdvanceHighWatermark } from './high-watermark';
 import { maybeExpandIsr } from './isr-expand';
 import type { Content, FetchRead, FetchRequest, Part } from '../protocol';
 import { completeProduces, wakeParkedFetches } from './purgatory';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { registrationOf } from '../metadata-image';
 import { brokerState, type KafkaState, type Remote } from '../state';
@@ -97,7 +96,7 @@ function staleBrokerEpoch(
     'broker epoch in metadata',
     known.brokerEpoch,
   );
-  return compared.holds ? null : because(RULES.staleBrokerEpoch, compared);
+  return compared.holds ? null : because('FF-4', compared);
 }
 
 function park(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
@@ -108,7 +107,7 @@ function park(sim: Sim, brokerId: BrokerId, request: FetchRequest): void {
     (parked) => parked.request.follower !== request.follower,
   );
   sim.updateLeading(brokerId, { parked: [...others, { request, deadlineMs }] });
-  sim.routine(brokerId, 'fetchParked', RULES.longPoll);
+  sim.routine(brokerId, 'fetchParked', 'FF-8');
 }
 
 /** FF-6 and FF-7: updates the leader's view of a follower, then checks the ISR and the high watermark. */
@@ -132,7 +131,7 @@ function updateFollower(sim: Sim, leaderId: BrokerId, read: PartitionRead, fetch
         to: remote.logEndOffset,
         lastCaughtUpMs: remote.lastCaughtUpMs,
       },
-      because(RULES.caughtUp, ...compared),
+      because('FF-6', ...compared),
     );
   }
   completeDeletions(sim, leaderId);

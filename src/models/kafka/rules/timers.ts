@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - RG-8 What survives a crash (LogLoader)
 // - OP-4 Periodic unclean election (ReplicationControlManager.maybeTriggerUncleanLeaderElectionForLeaderlessPartitions)
 
@@ -15,7 +15,6 @@ import { completeDeletions } from './delete-records';
 import { checkpointLogStartIfDue } from './log-start';
 import { checkRetention } from './retention';
 import type { Timer } from './running-timers';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import { replicasOn } from '../state';
 import { giveUpReporting, handleIoError } from '../disks/failure';
@@ -88,7 +87,7 @@ export function fire(sim: Sim, { node, name }: Pick<Timer, 'node' | 'name'>): vo
         checkpointLogStartIfDue(sim, node, period);
       });
       sim.updateTimers(node, { checkpointMs: sim.nowMs + period });
-      sim.routine(node, 'checkpointWritten', RULES.crashLog);
+      sim.routine(node, 'checkpointWritten', 'RG-8');
       return;
     }
     default:

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ID-8 Producer state follows the log (UnifiedLog.rebuildProducerState)
 // - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
 // - TR-5 Truncating a log (UnifiedLog.truncateTo)
@@ -12,7 +12,6 @@ import { because, compare, type Comparison, type Why } from '#core/why';
 import { endOffsetFor, truncateEpochs } from './epoch-cache';
 import { producersOf } from './idempotence';
 import { logStartAtMost } from './log-start';
-import { RULES } from '../rule-catalogue';
 import type { Sim } from '../sim';
 import type { Disk } from '../state';
 
@@ -30,7 +29,7 @@ export function truncationPoint({ log, epochs }: Disk, diverging: EpochEnd): Tru
   ];
   const point = (offset: Offset): TruncationPoint => ({
     offset: Math.min(offset, end),
-    why: because(RULES.truncate, ...compared),
+    why: because('TR-4', ...compared),
   });
   // Before KIP-279 the response had only an offset, and the follower truncated to it regardless of its own epochs.
   if (diverging.epoch === null) return point(diverging.endOffset);
@@ -79,7 +78,7 @@ export function truncateReplica(
   else {
     sim.emit(
       { ...event, belowHighWatermark: replica.highWatermark },
-      because(why.rule, ...why.compared, below),
+      { ...why, compared: [...why.compared, below] },
     );
   }
 }

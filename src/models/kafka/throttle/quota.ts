@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - TH-1 Throttle settings (ReplicationQuotaManager.isThrottled)
 // - TH-5 In-sync traffic counts too (KafkaApis.sizeOfThrottledPartitions)
 

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - TH-2 Throttling a reassignment (ReassignPartitionsCommand.calculateLeaderThrottles)
 //
 // All brokers share one rate, which is set together with the reassignment. kafka-reassign-partitions also gives them
@@ -9,7 +9,6 @@ import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { isReassigning, without, type Assignment } from '../assignment';
 import { throttleChecks } from '../messages/throttle-checks';
-import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';
 import { commit, publish } from '../rules/controller';
 import type { Sim } from '../sim';
@@ -34,7 +33,7 @@ export function setThrottle(
     { throttle: { bytesPerSecond, partitions } },
     { kind: 'config', name: 'leader.replication.throttled.rate', value: bytesPerSecond },
   );
-  sim.emit({ type: 'ThrottleChanged', bytesPerSecond }, because(RULES.throttle));
+  sim.emit({ type: 'ThrottleChanged', bytesPerSecond }, because('TH-2'));
 }
 
 /** TH-2: removes the entries of the partition in scope, if it has any. */
@@ -48,7 +47,7 @@ export function clearThrottle(sim: Sim): void {
     { throttle: { ...throttle, partitions } },
     { kind: 'config', name: 'leader.replication.throttled.replicas', value: '""' },
   );
-  sim.emit({ type: 'ThrottleChanged', bytesPerSecond: null }, because(RULES.throttle));
+  sim.emit({ type: 'ThrottleChanged', bytesPerSecond: null }, because('TH-2'));
 }
 
 /** TH-2: `--verify` removes the throttles, but only once no reassignment is in progress. */

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MP-1 Placing replicas (StripedReplicaPlacer.place)
 // - MP-2 Placing replicas over racks (StripedReplicaPlacer.RackList.place)
 //

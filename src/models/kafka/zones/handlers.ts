@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ZN-1 Zone failure (KIP-36)
 // - ZN-2 Network partition of a zone (KIP-36)
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
@@ -10,7 +10,6 @@ import { phrasesOf } from '#i18n/phrases';
 import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
 import type { CommandsOf } from '../../common/command-definition';
 import { zoneChecks } from '../messages/zone-checks';
-import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';
 import { crash, start } from '../rules/process';
 import type { Sim } from '../sim';
@@ -67,7 +66,7 @@ function switchZone(sim: Sim, command: CommandOf<'failZone' | 'restoreZone'>): v
   const change = fails ? 'failed' : 'restored';
   sim.emit(
     { type: 'ZoneChanged', zone, change, brokers, voters: voters.length, lost: 0 },
-    because(RULES.zoneFailure, ...majorityChecks(outcome.state)),
+    because('ZN-1', ...majorityChecks(outcome.state)),
   );
   switchBrokers(sim, brokers, fails);
 }
@@ -105,7 +104,7 @@ function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>
   const voters = votersOf(sim.state).filter((voter) => voter.zone === zone).length;
   sim.emit(
     { type: 'ZoneChanged', zone, change: heals ? 'healed' : 'partitioned', brokers, voters, lost },
-    because(RULES.zonePartition, ...majorityChecks(sim.state)),
+    because('ZN-2', ...majorityChecks(sim.state)),
   );
 }
 
@@ -122,7 +121,7 @@ function switchVoter(sim: Sim, { type, voter: id }: CommandOf<VoterCommandType>)
     setVotersDown(sim, [voter], crashes);
     sim.emit(
       { type: 'VoterChanged', voter: id, change: crashes ? 'crashed' : 'started' },
-      because(RULES.voter, ...majorityChecks(sim.state)),
+      because('QU-2', ...majorityChecks(sim.state)),
     );
   }
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - ZN-2 Network partition of a zone (KIP-36)
 
 import type { EndPoint, NodeId } from '#core/ids';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - QU-1 The controller needs a majority (KafkaRaftClient)
 // - QU-3 The majority returns (ClusterControlManager.activate)
 //
@@ -7,10 +7,9 @@
 // direction, also separates its voter. Faults between two brokers do not, because voters use other listeners.
 
 import type { CommandOf } from '#core/command';
-import { because, compare, type Comparison } from '#core/why';
+import { because, compare, type Comparison, type RuleId } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { zoneChecks } from '../messages/zone-checks';
-import { RULES } from '../rule-catalogue';
 import { notApplicable } from '../rules/command-guards';
 import { publish } from '../rules/controller';
 import { closeConnections, startController } from '../rules/process';
@@ -37,7 +36,7 @@ export function updateQuorum(sim: Sim): void {
   const majority = majorityOf(settings);
   const counts = { connected, voters: settings.voters.length, majority };
   const checks = majorityChecks(sim.state);
-  const report = (change: 'lost' | 'regained' | 'resized', rule: string): void => {
+  const report = (change: 'lost' | 'regained' | 'resized', rule: RuleId): void => {
     sim.emit({ type: 'QuorumChanged', change, ...counts }, because(rule, ...checks));
   };
   updateTopology(sim, { connected });
@@ -46,14 +45,14 @@ export function updateQuorum(sim: Sim): void {
   if (connected < majority && topology.connected >= majority) {
     updateTopology(sim, { awaitsMajority: controller.process !== 'crashed' });
     sim.updateController({ process: 'crashed' });
-    report('lost', RULES.majority);
+    report('lost', 'QU-1');
     closeConnections(sim, 'controller');
   } else if (connected >= majority && topology.awaitsMajority) {
     updateTopology(sim, { awaitsMajority: false });
     startController(sim);
-    report('regained', RULES.quorumRegained);
+    report('regained', 'QU-3');
     publish(sim);
-  } else report('resized', RULES.majority);
+  } else report('resized', 'QU-1');
 }
 
 /** Whether a node can start: the controller cannot without a majority. If not, this emits the rejection. */

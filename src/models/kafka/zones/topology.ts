@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - QU-2 Dedicated and combined voters (KafkaRaftServer)
 
 import type { BrokerId } from '#core/ids';

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-2.1 Empty batch (RecordBatch.__post_init__)
 // - MK-2.2 Valid acks value (AckMode.parse)
 // - MK-2.3 Leader epoch fencing (PartitionReplicaSet.append)
@@ -14,7 +14,6 @@ import { because, compare, type Comparison, type Why } from '#core/why';
 import { assignBatch } from './batch';
 import { advanceHighWatermark } from './high-watermark';
 import { checkProducer, isStored } from './producers';
-import { RULES } from '../rule-catalogue';
 import { leaderReplica, type MiniKafkaState, type ProduceRequest } from '../state';
 import { settleWaiters } from './waiters';
 
@@ -45,12 +44,12 @@ type Refusal = Pick<ProduceRejected, 'error'> & {
 export function produce(turn: CommandContext<MiniKafkaState>, command: CommandOf<'produce'>): void {
   const acks = parseAcks(command.acks);
   if (command.values.length === 0) {
-    const why = because(RULES.emptyBatch, compare('records', 0, '>', 'none', 0));
+    const why = because('MK-2.1', compare('records', 0, '>', 'none', 0));
     reject(turn, command, { error: 'INVALID_RECORD', why });
     return;
   }
   if (acks === null) {
-    reject(turn, command, { error: 'VALUE_ERROR', why: because(RULES.acksParse) });
+    reject(turn, command, { error: 'VALUE_ERROR', why: because('MK-2.2') });
     return;
   }
   const request: ProduceRequest = {
@@ -79,7 +78,7 @@ function checkLeaderEpoch(state: MiniKafkaState, request: ProduceRequest): Refus
     state.leaderEpoch,
   );
   if (compared.holds) return null;
-  return { error: 'FENCED_LEADER_EPOCH', why: because(RULES.fencing, compared) };
+  return { error: 'FENCED_LEADER_EPOCH', why: because('MK-2.3', compared) };
 }
 
 function checkIsrSize(state: MiniKafkaState, request: ProduceRequest): Refusal | null {
@@ -92,9 +91,7 @@ function checkIsrSize(state: MiniKafkaState, request: ProduceRequest): Refusal |
     'min.insync.replicas',
     config.minInsyncReplicas,
   );
-  return compared.holds
-    ? null
-    : { error: 'NOT_ENOUGH_REPLICAS', why: because(RULES.isrPrecheck, compared) };
+  return compared.holds ? null : { error: 'NOT_ENOUGH_REPLICAS', why: because('MK-2.5', compared) };
 }
 
 function reject(
@@ -153,12 +150,12 @@ function appendAndAnswer(turn: CommandContext<MiniKafkaState>, request: ProduceR
     acks: request.acks,
     batch,
     requestLeaderEpoch: request.leaderEpoch,
-    why: { rule: RULES.append, compared: checked },
+    why: because('MK-2.6', ...checked),
   });
   advanceHighWatermark(turn);
   if (request.acks === 'all') {
     const captured = turn.state.isr;
-    const why = because(RULES.waiter);
+    const why = because('MK-3');
     turn.emit({
       type: 'ProduceWaiting',
       request: turn.commandNumber,
@@ -175,6 +172,6 @@ function appendAndAnswer(turn: CommandContext<MiniKafkaState>, request: ProduceR
     baseOffset: request.acks === '0' ? null : batch.baseOffset,
     nextOffset: batch.nextOffset,
     duplicate: false,
-    why: because(RULES.answer),
+    why: because('MK-2.10'),
   });
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-2.6 Leader append (PartitionLog.append)
 
 import type { LeaderEpoch, Offset } from '#core/ids';

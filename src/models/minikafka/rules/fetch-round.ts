@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-6.1 Truncating a longer follower (PartitionReplicaSet.fetch_followers_once)
 // - MK-6.2 Fetching whole batches (PartitionLog.read_batches)
 // - MK-6.3 Batches must be contiguous (PartitionLog.append_replica_batch)
@@ -13,7 +13,6 @@ import type { CommandContext } from '#core/model';
 import { at } from '#core/vector';
 import { because, compare, type Comparison } from '#core/why';
 import { refreshIsr } from './refresh-isr';
-import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState, type Replica } from '../state';
 
 /**
@@ -61,7 +60,7 @@ function fetch(
       batches: fitting,
       highWatermark,
       fetchTimeMs: failed === undefined ? nowMs : null,
-      why: because(RULES.fetchBudget, ...whatWasCompared(turn.state, fetchOffset, fitting)),
+      why: because('MK-6.2', ...whatWasCompared(turn.state, fetchOffset, fitting)),
     });
   }
   if (failed === undefined) return true;
@@ -75,7 +74,7 @@ function fetch(
     range: null,
     notVisited: visit.notVisited,
     why: because(
-      RULES.fetchContiguous,
+      'MK-6.3',
       compare('batch starts at', failed.baseOffset, '=', `LEO of broker ${visit.follower}`, end),
     ),
   });
@@ -121,11 +120,7 @@ function cutIfLonger(
   } as const;
   if (highWatermark > log.endOffset) {
     const range = { requested: highWatermark, start: 0, end: log.endOffset };
-    const why = because(
-      RULES.truncate,
-      longer,
-      compare('HW', highWatermark, '<=', 'LEO', log.endOffset),
-    );
+    const why = because('MK-7.6', longer, compare('HW', highWatermark, '<=', 'LEO', log.endOffset));
     return { ...refusal, error: 'OFFSET_OUT_OF_RANGE', range, why };
   }
   if (!isBatchBoundary(log, highWatermark)) {
@@ -144,7 +139,7 @@ function cutIfLonger(
       to: highWatermark,
       cause: 'fetch',
       removed: recordsBetween(log, { from: highWatermark, to: log.endOffset }),
-      why: because(RULES.fetchCut, longer, compare('HW', highWatermark, '<', 'LEO', log.endOffset)),
+      why: because('MK-6.1', longer, compare('HW', highWatermark, '<', 'LEO', log.endOffset)),
     });
   }
   const end = Math.min(log.endOffset, highWatermark);
@@ -154,7 +149,7 @@ function cutIfLonger(
     fetchOffset: end,
     error: 'OFFSET_OUT_OF_RANGE',
     range: { requested: end, start: 0, end: leaderEnd },
-    why: because(RULES.fetchCut, compare('fetch offset', end, '<=', 'leader LEO', leaderEnd)),
+    why: because('MK-6.1', compare('fetch offset', end, '<=', 'leader LEO', leaderEnd)),
   };
 }
 
@@ -168,7 +163,7 @@ export function boundaryReason(log: Log, offset: Offset): ReturnType<typeof beca
     'nearest batch start',
     inside?.baseOffset ?? offset,
   );
-  return because(RULES.truncate, boundary);
+  return because('MK-7.6', boundary);
 }
 
 /** Batches that end above `offset`: the first always, further ones while their sizes fit the budget. */

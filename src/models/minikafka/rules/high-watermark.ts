@@ -1,9 +1,8 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
 
 import type { CommandContext } from '#core/model';
 import { about, because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { settleWaiters } from './waiters';
 
@@ -39,7 +38,7 @@ export function advanceHighWatermark(turn: CommandContext<MiniKafkaState>): void
       from: highWatermark,
       to: lowest,
       why: because(
-        RULES.highWatermark,
+        'MK-5',
         compare('lowest LEO in the ISR', lowest, '>', 'HW', highWatermark),
         ...ends,
       ),

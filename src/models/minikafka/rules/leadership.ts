@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
 // - MK-7.1.1 Only ISR members are promoted (PartitionReplicaSet.promote)
 // - MK-7.1.2 A new leader truncates (PartitionReplicaSet.promote)
@@ -12,7 +12,6 @@ import type { CommandContext } from '#core/model';
 import { isBatchBoundary, recordsBetween } from '#core/log';
 import { because, compare, condition } from '#core/why';
 import { boundaryReason } from './fetch-round';
-import { RULES } from '../rule-catalogue';
 import { leaderReplica, replicaOf, type MiniKafkaState } from '../state';
 import { itemsOf } from '#core/summary-list';
 
@@ -27,7 +26,7 @@ export function promote(turn: CommandContext<MiniKafkaState>, command: CommandOf
   const isMember = before.isr.includes(broker);
   const member = condition(`broker ${broker} in the ISR`, isMember);
   if (candidate === undefined || !member.holds) {
-    const why = because(RULES.promoteMember, member);
+    const why = because('MK-7.1.1', member);
     turn.emit({ type: 'PromotionRejected', broker, error: 'NOT_IN_SYNC_REPLICA', why });
     return;
   }
@@ -47,7 +46,7 @@ export function promote(turn: CommandContext<MiniKafkaState>, command: CommandOf
       to: safeEnd,
       cause: 'promotion',
       removed: recordsBetween(log, { from: safeEnd, to: log.endOffset }),
-      why: because(RULES.promoteCut, longer),
+      why: because('MK-7.1.2', longer),
     });
   }
   takeOver(turn, command);
@@ -63,7 +62,7 @@ function takeOver(turn: CommandContext<MiniKafkaState>, command: CommandOf<'prom
     before: { leader, leaderEpoch },
     saved: command.persist !== false,
     why: because(
-      RULES.promoteEpoch,
+      'MK-7.1.3',
       compare('new epoch', leaderEpoch + 1, '>', 'old epoch', leaderEpoch),
       compare(
         'LEO of the new leader',
@@ -75,7 +74,7 @@ function takeOver(turn: CommandContext<MiniKafkaState>, command: CommandOf<'prom
     ),
   });
   if (isr.length > 1 || isr[0] !== broker) {
-    const why = because(RULES.promoteIsr);
+    const why = because('MK-7.1.4');
     turn.emit({ type: 'IsrChanged', before: isr, after: [broker], cause: 'promotion', why });
   }
   for (const waiter of itemsOf(waiters)) {
@@ -85,7 +84,7 @@ function takeOver(turn: CommandContext<MiniKafkaState>, command: CommandOf<'prom
       broker: leader,
       error: 'FENCED_LEADER_EPOCH',
       why: because(
-        RULES.promoteWaiters,
+        'MK-7.1.5',
         compare('epoch of the request', leaderEpoch, '=', 'current epoch', leaderEpoch + 1),
       ),
     });
@@ -129,10 +128,10 @@ export function rejoin(
       to: highWatermark,
       cause: 'rejoin',
       removed: recordsBetween(log, { from: highWatermark, to: log.endOffset }),
-      why: because(RULES.rejoin, longer),
+      why: because('MK-7.3', longer),
     });
   }
-  turn.emit({ type: 'ReplicaRejoined', broker, fetchTimeMs: nowMs, why: because(RULES.rejoin) });
+  turn.emit({ type: 'ReplicaRejoined', broker, fetchTimeMs: nowMs, why: because('MK-7.3') });
   if (isr.includes(broker)) {
     const after = isr.filter((member) => member !== broker);
     turn.emit({
@@ -140,7 +139,7 @@ export function rejoin(
       before: isr,
       after,
       cause: 'rejoin',
-      why: because(RULES.rejoin),
+      why: because('MK-7.3'),
     });
   }
 }
@@ -151,7 +150,7 @@ export function rejectBroker(
   command: { readonly type: 'rejoin' | 'removeFromIsr'; readonly broker: number },
 ): void {
   const isLeader = command.broker === turn.state.leader;
-  const rule = command.type === 'rejoin' ? RULES.rejoin : RULES.removeFromIsr;
+  const rule = command.type === 'rejoin' ? 'MK-7.3' : 'MK-4.2';
   turn.emit({
     type: 'CommandRejected',
     command: command.type,

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-2.4 Duplicate batch (ProducerStateManager.validate)
 // - MK-8.1 Stale producer epoch (ProducerStateManager.validate)
 // - MK-8.4 Out-of-order sequence (ProducerStateManager.validate)
@@ -11,7 +11,6 @@ import { slice } from '#core/vector';
 import type { Batch, Log } from '#core/log';
 import type { CommandContext } from '#core/model';
 import { because, compare, type Why } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import type { MiniKafkaState, ProducerState, ProduceRequest } from '../state';
 
 type CommandOf<Type extends Command['type']> = Extract<Command, { type: Type }>;
@@ -53,7 +52,7 @@ export function checkProducer(
   const fence = known?.fenceEpoch ?? producer.producerEpoch;
   const fenced = compare('producer epoch', producer.producerEpoch, '>=', 'fence epoch', fence);
   if (!fenced.holds) {
-    return { error: 'PRODUCER_FENCED', sequence: null, why: because(RULES.producerFenced, fenced) };
+    return { error: 'PRODUCER_FENCED', sequence: null, why: because('MK-8.1', fenced) };
   }
   const lastSequence = producer.sequence + request.values.length - 1;
   const sameEpoch = known?.epoch === producer.producerEpoch;
@@ -64,7 +63,7 @@ export function checkProducer(
     known?.lastSequence === lastSequence
   ) {
     const why = because(
-      RULES.duplicate,
+      'MK-2.4',
       compare('first sequence', producer.sequence, '=', 'latest batch, first', latest.baseSequence),
       compare('last sequence', lastSequence, '=', 'latest batch, last', known.lastSequence),
     );
@@ -76,7 +75,7 @@ export function checkProducer(
   return {
     error: 'OUT_OF_ORDER_SEQUENCE',
     sequence: { expected, actual: producer.sequence },
-    why: because(RULES.producerSequence, ordered),
+    why: because('MK-8.4', ordered),
   };
 }
 
@@ -140,7 +139,7 @@ export function registerProducer(
   const { producerId, producerEpoch } = command;
   const fence = producerOf(turn.state, producerId)?.fenceEpoch ?? producerEpoch;
   const why = because(
-    RULES.registerEpoch,
+    'MK-8.5',
     compare('producer epoch', producerEpoch, '>=', 'fence epoch', fence),
   );
   if (producerEpoch < fence) {
@@ -168,7 +167,7 @@ export function openProducer(
   const index = identities.findIndex((identity) => identity.name === command.name);
   const producerId = (index === -1 ? identities.length : index) + 1;
   const producerEpoch = (identities[index]?.producerEpoch ?? -1) + 1;
-  const why = because(RULES.openProducer);
+  const why = because('MK-8.6');
   turn.emit({ type: 'ProducerOpened', name: command.name, producerId, producerEpoch, why });
   registerProducer(turn, { type: 'registerProducer', producerId, producerEpoch });
 }

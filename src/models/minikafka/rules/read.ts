@@ -1,11 +1,10 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
 
 import type { CommandOf } from '#core/command';
 import { recordsBetween } from '#core/log';
 import type { CommandContext } from '#core/model';
 import { because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { logEndOffset, replicaOf, type MiniKafkaState } from '../state';
 
 /**
@@ -24,7 +23,7 @@ export function read(turn: CommandContext<MiniKafkaState>, command: CommandOf<'r
       error: 'OFFSET_OUT_OF_RANGE',
       range: { requested: offset, start: 0, end },
       why: because(
-        RULES.read,
+        'MK-5.1',
         compare('offset', offset, '>=', 'log start', 0),
         compare('offset', offset, '<=', 'LEO', end),
       ),
@@ -37,6 +36,6 @@ export function read(turn: CommandContext<MiniKafkaState>, command: CommandOf<'r
     broker: saved.leader,
     offset,
     records: recordsBetween(log, { from: offset, to }),
-    why: because(RULES.read, compare('offset', offset, '<', 'HW', highWatermark)),
+    why: because('MK-5.1', compare('offset', offset, '<', 'HW', highWatermark)),
   });
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-4.1 ISR refresh (PartitionReplicaSet.refresh_isr)
 
 import type { IsrCause } from '../events';
@@ -6,7 +6,6 @@ import type { BrokerId } from '#core/ids';
 import type { CommandContext } from '#core/model';
 import { about, because, compare, type Comparison } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
-import { RULES } from '../rule-catalogue';
 import { leaderReplica, type MiniKafkaState, type Replica } from '../state';
 
 /** The three predicates a follower must meet to be in the ISR, all inclusive; lag is signed. */
@@ -58,10 +57,7 @@ export function refreshIsr(
 
 function refreshReason(state: MiniKafkaState): ReturnType<typeof because> {
   const followers = state.replicas.filter((replica) => replica.brokerId !== state.leader);
-  return because(
-    RULES.refreshIsr,
-    ...followers.flatMap((follower) => isrPredicates(state, follower)),
-  );
+  return because('MK-4.1', ...followers.flatMap((follower) => isrPredicates(state, follower)));
 }
 
 /** Whether two ascending lists of brokers are the same. */

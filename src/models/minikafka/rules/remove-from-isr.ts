@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-4.2 Removing a follower from the ISR (PartitionReplicaSet.remove_from_isr)
 
 import type { Command } from '#core/command';
@@ -6,7 +6,6 @@ import type { CommandContext } from '#core/model';
 import { because } from '#core/why';
 import { advanceHighWatermark } from './high-watermark';
 import { rejectBroker } from './leadership';
-import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';
 
 /**
@@ -25,7 +24,7 @@ export function removeFromIsr(
     return;
   }
   const after = isr.filter((member) => member !== broker);
-  const why = because(RULES.removeFromIsr);
+  const why = because('MK-4.2');
   if (after.length < isr.length)
     turn.emit({ type: 'IsrChanged', before: isr, after, cause: 'removal', why });
   else turn.emit({ type: 'IsrUnchanged', isr, cause: 'removal', why });

@@ -1,11 +1,10 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-1.1 Opening the cluster (BrokerCluster.open)
 // - MK-7.5 Closing the cluster (BrokerCluster.close)
 
 import type { Command } from '#core/command';
 import type { CommandContext } from '#core/model';
 import { about, because, compare } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { itemsOf } from '#core/summary-list';
 
@@ -29,7 +28,7 @@ export function openCluster(turn: CommandContext<MiniKafkaState>, first: boolean
     highWatermark: Math.min(...ends),
     highWatermarkBefore: first ? null : state.highWatermark,
     why: because(
-      RULES.open,
+      'MK-1.1',
       ...state.replicas
         .filter((replica) => replica.brokerId !== leader)
         .map(({ brokerId, log }) =>
@@ -47,9 +46,9 @@ export function restartCluster(
   turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'restartCluster' }>,
 ): void {
-  turn.emit({ type: 'ClusterClosed', how: command.how, why: because(RULES.close) });
+  turn.emit({ type: 'ClusterClosed', how: command.how, why: because('MK-7.5') });
   for (const waiter of itemsOf(turn.state.waiters)) {
-    turn.emit({ type: 'ProduceAbandoned', request: waiter.request, why: because(RULES.close) });
+    turn.emit({ type: 'ProduceAbandoned', request: waiter.request, why: because('MK-7.5') });
   }
   openCluster(turn, false);
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-1.1 Opening the cluster (BrokerCluster.open)
 // - MK-1.5 Manual clock (ManualClock.advance_ms)
 // - MK-7.6 Truncating a log (PartitionLog.truncate_to)
@@ -10,7 +10,6 @@ import type { CommandContext } from '#core/model';
 import { because, compare } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { boundaryReason } from './fetch-round';
-import { RULES } from '../rule-catalogue';
 import { replicaOf, type MiniKafkaState } from '../state';
 
 const reasons = phrasesOf(miniKafkaRejections);
@@ -20,7 +19,7 @@ export function advanceClock(
   turn: CommandContext<MiniKafkaState>,
   command: Extract<Command, { type: 'advanceClock' }>,
 ): void {
-  const why = because(RULES.clock, compare('ms', command.ms, '>=', 'least', 0));
+  const why = because('MK-1.5', compare('ms', command.ms, '>=', 'least', 0));
   if (command.ms < 0) {
     const error = 'VALUE_ERROR';
     turn.emit({
@@ -46,13 +45,13 @@ export function truncateReplica(
   const log = replicaOf(turn.state, broker)?.log;
   const rejected = { type: 'CommandRejected', command: 'truncateReplica', broker } as const;
   if (log === undefined) {
-    turn.emit({ ...rejected, error: 'KEY_ERROR', range: null, why: because(RULES.truncate) });
+    turn.emit({ ...rejected, error: 'KEY_ERROR', range: null, why: because('MK-7.6') });
     return;
   }
   const from = log.endOffset;
   if (to < 0 || to > from) {
     const range = { requested: to, start: 0, end: from };
-    const why = because(RULES.truncate, compare('cut at', to, '<=', 'LEO', from));
+    const why = because('MK-7.6', compare('cut at', to, '<=', 'LEO', from));
     turn.emit({ ...rejected, error: 'OFFSET_OUT_OF_RANGE', range, why });
     return;
   }
@@ -61,7 +60,7 @@ export function truncateReplica(
     return;
   }
   const removed = recordsBetween(log, { from: to, to: from });
-  const why = because(RULES.truncate);
+  const why = because('MK-7.6');
   turn.emit({ type: 'LogTruncated', broker, from, to, cause: 'byHand', removed, why });
 }
 
@@ -75,7 +74,7 @@ export function notApplicable(
     type: 'CommandNotApplicable',
     command: type,
     reason: reasons[reason],
-    why: because(RULES.open),
+    why: because('MK-1.1'),
   });
 }
 

@@ -1,11 +1,10 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - MK-3 acks=all waits for the captured ISR (PartitionReplicaSet.append)
 // - MK-3.2 ISR too small after the append (PartitionReplicaSet._resolve_ack_waiters)
 // - MK-3.3 Completing an acks=all request (PartitionReplicaSet._resolve_ack_waiters)
 
 import type { CommandContext } from '#core/model';
 import { about, because, compare, type Comparison } from '#core/why';
-import { RULES } from '../rule-catalogue';
 import { logEndOffset, type MiniKafkaState } from '../state';
 import { replicatedWaiters, type AckWaiter } from '../waiter-list';
 import { itemsOf } from '#core/summary-list';
@@ -58,7 +57,7 @@ function settle(turn: CommandContext<MiniKafkaState>, waiter: AckWaiter): void {
       request: waiter.request,
       broker: leader,
       error: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
-      why: because(RULES.waiterFails, enough),
+      why: because('MK-3.2', enough),
     });
     return;
   }
@@ -72,6 +71,6 @@ function settle(turn: CommandContext<MiniKafkaState>, waiter: AckWaiter): void {
     baseOffset: waiter.baseOffset,
     nextOffset: waiter.target,
     duplicate: false,
-    why: because(RULES.waiterSucceeds, enough, ...reached),
+    why: because('MK-3.3', enough, ...reached),
   });
 }

@@ -1,4 +1,4 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-20 The leader chooses a read replica (ReplicaManager.findPreferredReadReplica)
 // - FF-21 A replica in the consumer’s rack (RackAwareReplicaSelector.select)
 
@@ -6,7 +6,6 @@ import type { BrokerId } from '#core/ids';
 import { about, because, compare, condition, type Why } from '#core/why';
 import { registrationOf } from '../../metadata-image';
 import type { ClientRequestContent } from '../../protocol';
-import { RULES } from '../../rule-catalogue';
 import { brokerState, replicaState, type KafkaState } from '../../state';
 
 /** The follower that a leader sends a consumer's fetch to; null if the broker serves it itself. */
@@ -44,5 +43,5 @@ export function preferredReadReplica(
     condition('in the ISR', true),
     compare('LEO', best.logEndOffset, '>=', 'fetch offset', offset),
   ].map((each) => about(`broker ${best.brokerId}`, each));
-  return { broker: best.brokerId, why: because(RULES.readReplica, ...compared) };
+  return { broker: best.brokerId, why: because('FF-21', ...compared) };
 }

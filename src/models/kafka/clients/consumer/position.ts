@@ -1,9 +1,11 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - CC-7 Position without a leader epoch (OffsetFetcherUtils)
+
 import type { ConsumerClientState } from '#core/clients-view';
 import type { Offset } from '#core/ids';
 import { because, type Why } from '#core/why';
 import type { Sim } from '../../sim';
 import type { ClientEventOf } from '../events';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Consumer, Position } from '../state';
 import { consumerOf, updateConsumer } from '../store';
 
@@ -42,7 +44,7 @@ export function movePosition(
 
 export function seek(sim: Sim, name: string, offset: Offset): void {
   updateConsumer(sim, name, { exception: null });
-  const why = because(CLIENT_RULES.seek);
+  const why = because('CC-7');
   movePosition(sim, name, positionWithoutEpoch(offset), { reason: 'seek', why });
 }
 

@@ -1,10 +1,9 @@
-// Rules in this file, stated in docs/reference/rules.md:
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-22 Returning to the leader (SubscriptionState.preferredReadReplica)
-// - FF-25 A read replica leaves the ISR (Cluster.nodeIfOnline)
+// - FF-25 A read replica leaves the ISR (Partition.fetchRecords)
 
 import type { BrokerId } from '#core/ids';
 import { because, compare, compareKnown, type Comparison, type Why } from '#core/why';
-import { RULES } from '../../rule-catalogue';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import type { ClientEventOf } from '../events';
@@ -72,6 +71,6 @@ export function returnToLeader(
   updateConsumer(sim, name, { readReplica: undefined, unusableReplica, request: null });
   sim.emit(
     { type: 'ReadReplicaChanged', client: name, broker, ...change },
-    because(RULES.readReplicaEnds, ...compared),
+    because('FF-22', ...compared),
   );
 }

@@ -1,10 +1,14 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - CC-2 Offset reset (SubscriptionState)
+// - CC-3 Consumer fetch (AbstractFetch)
+// - CC-8 Consumer offset out of range (FetchCollector)
+
 import { CLIENT_RECORDS_SHOWN } from '#core/limits';
 import { because } from '#core/why';
 import type { ClientResponseContent } from '../../protocol';
 import type { Sim } from '../../sim';
 import { backoffMs } from '../network/backoff';
 import { handleStaleLeader } from '../network/metadata';
-import { CLIENT_RULES } from '../rule-catalogue';
 import { consumerOf, updateConsumer } from '../store';
 import { isPolling, movePosition, phaseOf, positionWithoutEpoch, throwFromPoll } from './position';
 import { handleEpochEnd } from './validation';
@@ -44,7 +48,7 @@ export function handleConsumerResponse(
   else if (api === 'OffsetForLeaderEpoch') handleEpochEnd(sim, name, response);
   else {
     const reason = consumer.settings['auto.offset.reset'] === 'earliest' ? 'earliest' : 'latest';
-    const reset = because(CLIENT_RULES.reset, ...why.compared);
+    const reset = because('CC-2', ...why.compared);
     movePosition(sim, name, positionWithoutEpoch(offset ?? 0), { reason, why: reset });
   }
 }
@@ -63,7 +67,7 @@ function returnRecords(sim: Sim, name: string, response: ClientResponseContent):
   });
   sim.emit(
     { type: 'RecordsPolled', client: name, broker: answer.broker, records },
-    because(CLIENT_RULES.read, ...why.compared),
+    because('CC-3', ...why.compared),
   );
 }
 
@@ -81,7 +85,7 @@ function handleError(sim: Sim, name: string, response: ClientResponseContent): v
 
 /** CC-8: auto.offset.reset decides, even if that skips records which still exist. */
 function handleOutOfRange(sim: Sim, name: string, response: ClientResponseContent): void {
-  const why = because(CLIENT_RULES.outOfRange, ...response.why.compared);
+  const why = because('CC-8', ...response.why.compared);
   if (consumerOf(sim, name).settings['auto.offset.reset'] === 'none') {
     throwFromPoll(sim, name, { exception: 'OffsetOutOfRangeException', divergence: null, why });
   } else movePosition(sim, name, null, { reason: 'outOfRange', why });

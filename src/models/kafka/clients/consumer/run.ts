@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - CC-2 Offset reset (SubscriptionState)
+//
 // An application stops polling when poll() throws. `seek`, `poll` or `configureConsumer` starts it again.
 
 import { CLUSTER_INTERVAL_MIN_MS } from '#core/limits';
@@ -13,7 +16,6 @@ import {
   sendRequest,
 } from '../network/connections';
 import { refreshMetadata } from '../network/metadata';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Consumer } from '../state';
 import { consumerOf, updateConsumer } from '../store';
 import { isPolling, phaseOf, throwFromPoll } from './position';
@@ -34,7 +36,7 @@ export function runConsumer(sim: Sim, name: string, alarm: Alarm): void {
   if (poll !== null && alarm.isDue(poll.endMs)) updateConsumer(sim, name, { poll: null });
   else if (response !== null) handleConsumerResponse(sim, name, response);
   else if (position === null && settings['auto.offset.reset'] === 'none') {
-    const why = because(CLIENT_RULES.reset);
+    const why = because('CC-2');
     throwFromPoll(sim, name, { exception: 'NoOffsetForPartitionException', divergence: null, why });
   } else {
     const lost = closeFailedConnections(sim, name, alarm);

@@ -1,7 +1,10 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - CC-5 Position validation (SubscriptionState)
+// - CC-6 Truncation detected by a consumer (SubscriptionState)
+
 import { because, compareKnown, knownOrNull } from '#core/why';
 import type { ClientResponseContent } from '../../protocol';
 import type { Sim } from '../../sim';
-import { CLIENT_RULES } from '../rule-catalogue';
 import { consumerOf, updateConsumer } from '../store';
 import { movePosition, throwFromPoll } from './position';
 
@@ -13,11 +16,11 @@ export function handleEpochEnd(sim: Sim, name: string, response: ClientResponseC
   const end = knownOrNull(answer.endOffset ?? -1);
   const intact = compareKnown('end of its last epoch', end, '>=', 'position', position.offset);
   if (intact.holds) {
-    const why = because(CLIENT_RULES.validation, intact);
+    const why = because('CC-5', intact);
     movePosition(sim, name, { ...position, validatedEpoch }, { reason: 'validated', why });
     return;
   }
-  const why = because(CLIENT_RULES.truncation, intact);
+  const why = because('CC-6', intact);
   const divergence = end === null ? null : { offset: end, leaderEpoch: answer.leaderEpoch ?? -1 };
   if (settings['auto.offset.reset'] === 'none') {
     const untilMs = requestMs + settings['request.timeout.ms'];

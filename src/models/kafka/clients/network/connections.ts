@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-8 Request timeout and broken connections (NetworkClient)
+// - PC-17 Order on a connection (NetworkClient)
+//
 // Connecting takes no time, and fails at once if the broker is down, paused or behind a faulty link. A producer gets
 // its id without a request.
 
@@ -9,7 +13,6 @@ import { linkOf } from '../../rules/links';
 import type { Sim } from '../../sim';
 import { isAlive } from '../../state';
 import type { Alarm } from '../alarm';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Client, Connection, OpenRequest } from '../state';
 import { clientOf, clientsOf, updateClient, updateClients } from '../store';
 import { backoffMs } from './backoff';
@@ -135,18 +138,18 @@ export function closeFailedConnections(
   const lost: LostRequest[] = [];
   for (const connection of connections) {
     if (isBroken(sim, connection)) {
-      const why = because(CLIENT_RULES.noResponse);
+      const why = because('PC-8');
       lost.push(...close(sim, name, connection, 'NETWORK_EXCEPTION', why));
       continue;
     }
     if (isReset(sim, connection)) {
-      close(sim, name, connection, 'NETWORK_EXCEPTION', because(CLIENT_RULES.order));
+      close(sim, name, connection, 'NETWORK_EXCEPTION', because('PC-17'));
       continue;
     }
     const sentMs = connection.requests[0]?.sentMs;
     if (sentMs === undefined || !alarm.isDue(sentMs + timeoutMs)) continue;
     const late = compare('time waited', sim.nowMs - sentMs, '>=', 'request.timeout.ms', timeoutMs);
-    const why = because(CLIENT_RULES.noResponse, late);
+    const why = because('PC-8', late);
     lost.push(...close(sim, name, connection, 'REQUEST_TIMED_OUT', why));
   }
   return lost;

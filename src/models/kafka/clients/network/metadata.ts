@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-4 Client metadata refresh (Metadata)
+//
 // A response describes every topic, but a client asks again only about those that it has used. A real client names its
 // topics in the request.
 
@@ -6,7 +9,6 @@ import { because, compare } from '#core/why';
 import type { ClientMetadataResponseContent, CurrentLeader } from '../../protocol';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Client, KnownLeader } from '../state';
 import { clientOf, knownLeader, updateClient, updateConsumer } from '../store';
 import { backoffMs } from './backoff';
@@ -104,8 +106,5 @@ function learnLeader(sim: Sim, name: string, known: KnownLeader, source: BrokerI
   const metadata = client.metadata.toSpliced(sim.state.scope, 1, known);
   updateClient(sim, name, { metadata, refresh: { ...client.refresh, attempts: 0 } });
   if (before === null) return;
-  sim.emit(
-    { type: 'LeaderDiscovered', client: name, ...known, source },
-    because(CLIENT_RULES.metadata, newer),
-  );
+  sim.emit({ type: 'LeaderDiscovered', client: name, ...known, source }, because('PC-4', newer));
 }

@@ -1,3 +1,6 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-17 Order on a connection (NetworkClient)
+//
 // PC-17: each direction of a client's connection is one TCP stream. Only a run with `orderedConnections` gives its
 // messages a `connection`, and nothing here applies to a message without one.
 //
@@ -8,7 +11,6 @@ import { because, compare, type Why } from '#core/why';
 import { messagesIn } from '../../in-flight';
 import { clientNameOf, type Content, type Message } from '../../protocol';
 import type { KafkaState } from '../../state';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Connection, StreamGap } from '../state';
 
 /** An earlier message that keeps a later one from being delivered. */
@@ -56,10 +58,7 @@ export function missingBefore(state: KafkaState, message: Message): MissingMessa
 }
 
 export function whyWithheld({ id }: Message, missing: MissingMessage): Why {
-  return because(
-    CLIENT_RULES.order,
-    compare('this message', id, '>', 'missing message', missing.id),
-  );
+  return because('PC-17', compare('this message', id, '>', 'missing message', missing.id));
 }
 
 /** The gaps after a loss, without those that no message can reach any more. Null if the loss opens no gap. */

@@ -1,10 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-3 Queuing a record (KafkaProducer)
+
 import type { RecordValue } from '#core/log';
 import { countSend } from '#core/tally';
 import { append, at } from '#core/vector';
-import { because, compare } from '#core/why';
+import { because, compare, type RuleId } from '#core/why';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer, ProducerRecord, Queue } from '../state';
 import {
   batchesOf,
@@ -73,7 +75,7 @@ export function callSend(sim: Sim, name: string, value: RecordValue): number {
   return records.size;
 }
 
-export function reportQueued(sim: Sim, name: string, index: number, rule: string): void {
+export function reportQueued(sim: Sim, name: string, index: number, rule: RuleId): void {
   const producer = producerOf(sim, name);
   const { id: record, value, state } = recordOf(producer, index);
   const blocked = state === 'blocked';
@@ -85,7 +87,7 @@ export function reportQueued(sim: Sim, name: string, index: number, rule: string
   const room = compare('earlier batches', earlier, '<', 'buffer capacity', capacityOf(producer));
   sim.emit(
     { type: 'RecordQueued', client: name, record, value, ahead, blocked },
-    because(blocked ? CLIENT_RULES.send : rule, room),
+    because(blocked ? 'PC-3' : rule, room),
   );
 }
 
@@ -121,6 +123,6 @@ function unblock(sim: Sim, name: string, record: ProducerRecord, alarm: Alarm): 
   failRecord(sim, name, index, {
     reason: 'maxBlock',
     exception: metadata.length === 0 ? 'TimeoutException' : 'BufferExhaustedException',
-    why: because(CLIENT_RULES.send, late),
+    why: because('PC-3', late),
   });
 }

@@ -1,7 +1,9 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-12 Delivery timeout (Sender)
+
 import { because, compare } from '#core/why';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer } from '../state';
 import { producerOf, recordOf } from '../store';
 import { dequeue } from './accumulator';
@@ -42,6 +44,6 @@ function expire(sim: Sim, producer: Producer, index: number): void {
   failRecord(sim, name, index, {
     reason: 'deliveryTimeout',
     exception: 'TimeoutException',
-    why: because(CLIENT_RULES.deliveryTimeout, late),
+    why: because('PC-12', late),
   });
 }

@@ -1,3 +1,7 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-10 Retriable errors (Sender)
+// - PC-16 Recovering from a sequence gap (TransactionManager)
+
 import type { BrokerId } from '#core/ids';
 import { because, compare, type Why } from '#core/why';
 import type { ProduceResponseContent } from '../../protocol';
@@ -6,7 +10,6 @@ import type { Sim } from '../../sim';
 import type { AttemptError } from '../events';
 import { backoffMs } from '../network/backoff';
 import { handleStaleLeader } from '../network/metadata';
-import { CLIENT_RULES } from '../rule-catalogue';
 import { expectRecord } from '../score';
 import type { SentBatch } from '../state';
 import { batchesOf, producerOf, recordOf, updateProducer, updateRecord } from '../store';
@@ -84,7 +87,7 @@ function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): vo
     compare('retries used', retries, '<', 'retries', settings.retries),
     compare('age of the batch', ageMs, '<', 'delivery.timeout.ms', settings['delivery.timeout.ms']),
   ];
-  const why = because(CLIENT_RULES.retry, ...attempt.why.compared, ...limits);
+  const why = because('PC-10', ...attempt.why.compared, ...limits);
   const exception = RETRIABLE[error];
   updateRecord(sim, name, batch.index, { brokerError: error });
   if (exception !== undefined && limits.every(({ holds }) => holds)) {
@@ -101,7 +104,7 @@ function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): vo
   // PC-16: the gap is permanent if no earlier batch can still fill it.
   const isGap = error === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && !hasEarlierBatch(producer, batch);
   if ((isGap || error === 'INVALID_PRODUCER_EPOCH') && !batch.renumbered) {
-    bumpEpoch(sim, name, because(CLIENT_RULES.sequenceGap, ...attempt.why.compared));
+    bumpEpoch(sim, name, because('PC-16', ...attempt.why.compared));
   }
 }
 

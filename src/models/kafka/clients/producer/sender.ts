@@ -1,3 +1,9 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-7 Requests in flight (InFlightRequests)
+// - PC-9 Success is final for the producer (Sender)
+// - PC-13 Retries without idempotence (RecordAccumulator)
+// - PC-14 Retries with idempotence (TransactionManager)
+
 import type { PartitionIndex } from '#core/ids';
 import { because, compare } from '#core/why';
 import { changedBatch } from '../../copy-state';
@@ -6,7 +12,6 @@ import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import { awaitResponse, connect, nextRequestId } from '../network/connections';
 import { requestMetadata } from '../network/metadata';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Connection, Producer, SentBatch } from '../state';
 import {
   batchesOf,
@@ -135,7 +140,7 @@ function send(sim: Sim, name: string, batch: SentBatch, attempt: Attempt): void 
     sim.send('client', broker, content);
     const written = { partition, record, request, connection: connection.id };
     updateClients(sim, { unconfirmed: [...clientsOf(sim).unconfirmed, written] });
-    const why = because(CLIENT_RULES.success);
+    const why = because('PC-9');
     acknowledgeRecord(sim, name, index, { broker, offset: -1, duplicate: false, why });
     return;
   }
@@ -150,10 +155,10 @@ function send(sim: Sim, name: string, batch: SentBatch, attempt: Attempt): void 
   sim.send('client', broker, content);
   const limit = producer.settings[MAX_IN_FLIGHT];
   const room = compare('requests in flight', connection.requests.length, '<', MAX_IN_FLIGHT, limit);
-  const resend = sequence === null ? CLIENT_RULES.withoutIdempotence : CLIENT_RULES.withIdempotence;
+  const resend = sequence === null ? 'PC-13' : 'PC-14';
   sim.emit(
     { type: 'RecordSent', client: name, record, value, broker, acks, retries },
-    because(retries === 0 ? CLIENT_RULES.inFlight : resend, room),
+    because(retries === 0 ? 'PC-7' : resend, room),
   );
 }
 

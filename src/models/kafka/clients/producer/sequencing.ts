@@ -1,7 +1,9 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-15 Sequence numbers after an expiry (TransactionManager)
+
 import { because, compareKnown, knownOrNull, type Why } from '#core/why';
 import { changedBatch } from '../../copy-state';
 import type { Sim } from '../../sim';
-import { CLIENT_RULES } from '../rule-catalogue';
 import type { Producer, SentBatch, Sequencing } from '../state';
 import { batchesOf, clientsOf, producerOf, updateClients, updateProducer } from '../store';
 
@@ -101,5 +103,5 @@ function resolveSequence(sim: Sim, name: string, sequencing: Sequencing): void {
     nextSequence - 1,
   );
   if (complete.holds) updateSequencing(sim, name, { unresolved: false });
-  else bumpEpoch(sim, name, because(CLIENT_RULES.afterExpiry, complete));
+  else bumpEpoch(sim, name, because('PC-15', complete));
 }

@@ -1,9 +1,12 @@
+// Rules in this file, listed by `npm run reference` from rule-reference.ts:
+// - PC-3 Queuing a record (KafkaProducer)
+// - PC-6 Waiting for a leader (Sender)
+
 import type { Ms } from '#core/ids';
 import { SEND_INTERVAL_MIN_MS } from '#core/limits';
 import type { Sim } from '../../sim';
 import type { Alarm } from '../alarm';
 import { isReachable } from '../network/connections';
-import { CLIENT_RULES } from '../rule-catalogue';
 import { clientsOf, knownLeader, producerOf, updateClients, updateProducer } from '../store';
 import { letterValue } from '../../../common/letter-value';
 import { callSend, pendingCount, reportQueued } from './accumulator';
@@ -42,7 +45,7 @@ export function runWorkload(sim: Sim, name: string, alarm: Alarm): void {
     const index = callSend(sim, name, value);
     const leader = knownLeader(sim.state, producer)?.leader ?? null;
     if (leader === null || !isReachable(sim, leader)) {
-      reportQueued(sim, name, index, CLIENT_RULES.waiting);
-    } else if (pendingCount(producer) > 0) reportQueued(sim, name, index, CLIENT_RULES.send);
+      reportQueued(sim, name, index, 'PC-6');
+    } else if (pendingCount(producer) > 0) reportQueued(sim, name, index, 'PC-3');
   });
 }
