@@ -10,6 +10,7 @@ import { portableNames } from './vite/portable-names.ts';
 import { buildProgress } from './vite/progress.ts';
 import { showcase } from './vite/showcase.ts';
 import { site, siteAfterwards, siteOnRequest } from './vite/site.ts';
+import { texts } from './vite/texts.ts';
 import { optimizeLate } from './vite/v8-flags.ts';
 import { workerEntry } from './vite/worker-entry.ts';
 
@@ -65,6 +66,7 @@ export default defineConfig({
   // Relative, so that dist works from any sub-path.
   base: './',
   plugins: [
+    texts(),
     svelte(),
     documents(),
     lessons(),

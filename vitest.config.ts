@@ -8,6 +8,7 @@ import page from './vite.config.ts';
 import { documents } from './vite/documents.ts';
 import { lessons } from './vite/lessons.ts';
 import { plainExports } from './vite/plain-exports.ts';
+import { texts } from './vite/texts.ts';
 import { tryCharts } from './vite/try-charts.ts';
 import { V8_FLAGS } from './vite/v8-flags.ts';
 import { workerScopes } from './vite/worker-scopes.ts';
@@ -44,6 +45,7 @@ export default defineConfig({
             preprocess: { style: () => ({ code: '' }) },
             compilerOptions: { runes: true, dev: false, hmr: false },
           }),
+          texts(),
           documents(),
           lessons(),
           tryCharts(),

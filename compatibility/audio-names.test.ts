@@ -8,7 +8,7 @@ import { Session } from '#app/run/session.svelte.ts';
 import { realSimulator } from '#app/run/testing/real-simulator';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import { distinct, RELEASE_0_4, RELEASES_SINCE_0_4, type Release } from './release';
 
 // These are the steps of `record --script` without a browser. e2e/compatibility.spec.ts runs the command itself.

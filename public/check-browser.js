@@ -3,8 +3,13 @@
 (function () {
   var app = document.getElementById('app');
 
+  // The area `startup` by language, with each one's tag (vite/texts.ts).
+  var languages = JSON.parse(
+    document.querySelector('script[data-texts]').getAttribute('data-texts'),
+  );
+
   // The same order as in src/app/ui/language.svelte.ts.
-  function isChinese() {
+  function texts() {
     var wanted = [(/[?&]lang=([^&]*)/.exec(window.location.search) || [])[1]];
     try {
       wanted.push(window.localStorage.getItem('isrscope.language'));
@@ -12,18 +17,21 @@
     } catch (_denied) {
       // Without storage, the browser's languages decide.
     }
-    var supported = wanted.concat(navigator.languages || navigator.language).filter(function (tag) {
-      return /^(en|zh)(-|$)/i.test(tag);
+    var supported = wanted.concat(navigator.languages || navigator.language).map(function (tag) {
+      var codes = Object.keys(languages).filter(function (code) {
+        return (tag + '-').toLowerCase().indexOf(code + '-') === 0;
+      });
+      return languages[codes.pop()];
     });
-    return /^zh/i.test(supported[0]);
+    return supported.filter(Boolean)[0] || languages.en;
   }
 
-  function show(english, chinese) {
+  function show(name) {
     var message = document.createElement('p');
     message.setAttribute('role', 'alert');
-    message.lang = isChinese() ? 'zh-Hans' : 'en';
+    message.lang = texts().tag;
     message.style.margin = '2em';
-    message.textContent = isChinese() ? chinese : english;
+    message.textContent = texts()[name] + ' ';
     // The home page in the HTML stays, because its links lead to articles, which need no application.
     var home = document.getElementById('still-home');
     var shown = home && home.offsetHeight > 0 ? home : app;
@@ -32,14 +40,11 @@
 
   function offerReload() {
     var button = document.createElement('button');
-    button.textContent = isChinese() ? '重新加载' : 'Reload';
+    button.textContent = texts().reload;
     button.onclick = function () {
       window.location.reload();
     };
-    show(
-      'isrscope could not be loaded. The site may have been updated, or you may be offline. Reload the page. ',
-      'isrscope 没能加载。网站可能已更新，也可能是网络已断开。请重新加载页面。',
-    ).appendChild(button);
+    show('notLoaded').appendChild(button);
   }
 
   function onError(event) {
@@ -61,9 +66,6 @@
     });
   } else {
     app.setAttribute('data-unsupported', '');
-    show(
-      'This browser is too old for isrscope. Use Chrome or Edge 110, Firefox 121, Safari 16.4, or a newer version.',
-      '这个浏览器版本过旧，无法运行 isrscope。请使用 Chrome 或 Edge 110、Firefox 121、Safari 16.4 或更新的版本。',
-    );
+    show('tooOld');
   }
 })();

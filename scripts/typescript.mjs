@@ -6,8 +6,10 @@ import { build, runnerImport } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-export async function lessonsPlugin() {
-  return (await runnerImport(resolve(root, 'vite/lessons.ts'))).module.lessons();
+export async function contentPlugins() {
+  const load = async (name) =>
+    (await runnerImport(resolve(root, `vite/${name}.ts`))).module[name]();
+  return [await load('texts'), await load('lessons')];
 }
 
 /** The exports of a TypeScript file; `entry` is relative to the repository. */
@@ -22,7 +24,7 @@ export async function importTypeScript(entry) {
       root,
       configFile: false,
       logLevel: 'warn',
-      plugins: [lessonsPlugin()],
+      plugins: [contentPlugins()],
       build: {
         ssr: file,
         outDir,

@@ -7,6 +7,7 @@ import App from '#app/shell/App.svelte';
 import { PAGE_TOOLS } from '#app/tools';
 import { pageLanguage } from '#app/ui/language.svelte.ts';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
+import { translated } from '#i18n/messages';
 
 registerPageTools(PAGE_TOOLS);
 
@@ -16,13 +17,13 @@ if (target === null) {
   const { scenario } = document.body.dataset;
   const started =
     scenario === undefined
-      ? import('#app/features/essay/start').then(({ start }) => start())
-      : import('#app/features/article/start').then(({ start }) => start(scenario));
+      ? translated(import('#app/features/essay/start')).then(({ start }) => start())
+      : translated(import('#app/features/article/start')).then(({ start }) => start(scenario));
   started.catch(failWantedFigures);
 } else if (target.hasAttribute('data-unsupported')) {
   // public/check-browser.js has told the user that this browser is too old.
 } else if (new URLSearchParams(location.search).get('embed') === '1') {
-  void import('#app/shell/embed/start').then(
+  void translated(import('#app/shell/embed/start')).then(
     ({ start }) => start(target),
     () => {
       // public/check-browser.js shows the message, which needs no language chunk.

@@ -1,27 +1,52 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Lexer, lexer, type Token, type Tokens } from 'marked';
 import type { Plugin } from 'vite';
 import type { Block, Document, Inline } from '#app/ui/documents/document';
+import { LANGUAGE_CODES } from '#i18n/languages';
 
 const PREFIX = 'virtual:';
 /** The files that the site shows. Each is imported as a module, such as `virtual:fidelity`. */
-const FILES = new Map([
-  ...['fidelity', 'glossary', 'glossary.zh'].map(
-    (name) => [PREFIX + name, `docs/${name}.md`] as const,
-  ),
-  ...['essay', 'essay.zh'].map((name) => [PREFIX + name, `src/content/essay/${name}.md`] as const),
-]);
+const ENGLISH = {
+  fidelity: 'docs/fidelity.md',
+  glossary: 'docs/glossary.md',
+  essay: 'src/content/essay/essay.md',
+};
+const TRANSLATED = ['glossary', 'essay'] as const;
+const pathOf = (name: string): string => fileURLToPath(new URL(`../${name}`, import.meta.url));
+/** The translations that exist, each as a module such as `virtual:essay.es`. */
+const TRANSLATIONS = TRANSLATED.flatMap((name) =>
+  LANGUAGE_CODES.map((code) => [`${name}.${code}`, `src/locales/${code}/${name}.md`] as const),
+).filter(([, file]) => existsSync(pathOf(file)));
+const FILES = new Map([...Object.entries(ENGLISH), ...TRANSLATIONS]);
+/** The module that loads a translated document in any language. */
+const LOADERS = 'translated-documents';
+
+function loadersModule(): string {
+  const entries = TRANSLATED.map((name) => {
+    const loaders = LANGUAGE_CODES.map((code) => {
+      const module = FILES.has(`${name}.${code}`) ? `${name}.${code}` : name;
+      return `'${code}': () => import('${PREFIX}${module}')`;
+    });
+    return `${name}: { ${loaders.join(', ')} }`;
+  });
+  return `export default { ${entries.join(', ')} };`;
+}
 
 /** Turns Markdown files into data at build time, so the page needs no parser and inserts no HTML. Markdown that the page cannot show fails the build. */
 export function documents(): Plugin {
   return {
     name: 'documents',
-    resolveId: (id) => (FILES.has(id) ? `\0${id}` : null),
+    resolveId(id) {
+      const module = id.replace(PREFIX, '');
+      return id.startsWith(PREFIX) && (module === LOADERS || FILES.has(module)) ? `\0${id}` : null;
+    },
     load(id) {
-      const name = id.startsWith('\0') ? FILES.get(id.slice(1)) : undefined;
+      const module = id.startsWith(`\0${PREFIX}`) ? id.slice(PREFIX.length + 1) : '';
+      if (module === LOADERS) return loadersModule();
+      const name = FILES.get(module);
       if (name === undefined) return null;
-      const path = fileURLToPath(new URL(`../${name}`, import.meta.url));
+      const path = pathOf(name);
       this.addWatchFile(path);
       return `export default ${JSON.stringify(documentOf(name, readFileSync(path, 'utf8')))};`;
     },

@@ -1,12 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import type * as Compiler from '#content/compiler/compile';
 
-const DOCUMENT = /^(.*[\\/]src[\\/]content[\\/](?!essay).*\.md)(?:\?(.*))?$/;
+const DOCUMENT =
+  /^(.*[\\/]src[\\/](?:content[\\/](?!essay)|locales[\\/].+[\\/]lessons[\\/]).*\.md)(?:\?(.*))?$/;
 
 let compiler: Promise<typeof Compiler> | undefined;
 
@@ -34,6 +35,21 @@ async function loadCompiler(): Promise<typeof Compiler> {
   }
 }
 
+/** A translation has the name of its English document. */
+function englishPathOf(path: string): string {
+  const [, source] = /^(.*[\\/]src)[\\/]locales[\\/]/.exec(path) ?? [];
+  if (source === undefined) return path;
+  const content = join(source, 'content');
+  const english = readdirSync(content, { recursive: true, encoding: 'utf8' }).find(
+    (file) => basename(file) === basename(path),
+  );
+  if (english === undefined)
+    throw new Error(
+      `${path}: No lesson in src/content has this name. Name a translation as its English file is named.`,
+    );
+  return join(content, english);
+}
+
 /** Turns the documents of the built-in lessons into data. A mistake in one fails the build, with its line. */
 export function lessons(): Plugin {
   return {
@@ -47,10 +63,11 @@ export function lessons(): Plugin {
         if (asked.has('raw')) return null;
         const part = (['guide', 'article'] as const).find((each) => asked.has(each)) ?? 'lesson';
         const { compile } = await (compiler ??= loadCompiler());
-        const data = compile(path, part, (file) => {
+        const read = (file: string) => {
           this.addWatchFile(file);
           return readFileSync(file, 'utf8');
-        });
+        };
+        const data = compile(path, part, read, englishPathOf(path));
         return { code: `export default ${JSON.stringify(data)};`, moduleType: 'js' };
       },
     },

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { RENDERED_FOLDERS } from './site-paths.ts';
 import { join } from 'node:path';
 import type { Connect } from 'vite';
 
@@ -7,7 +8,7 @@ const CHECK_EVERY_MS = 100;
 /** An article's relative URLs are wrong without the slash after its folder. A static host adds it too. */
 export const addSlash: Connect.NextHandleFunction = ({ url = '' }, response, next) => {
   const [, folder, query = ''] =
-    /^(\/(?:zh\/)?(?:learn|messages)(?:\/[\w-]+)*)(\?.*)?$/.exec(url) ?? [];
+    new RegExp(String.raw`^(/${RENDERED_FOLDERS}(?:/[\w-]+)*)(\?.*)?$`).exec(url) ?? [];
   if (folder === undefined) next();
   else response.writeHead(302, { Location: `${folder}/${query}` }).end();
 };

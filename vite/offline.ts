@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { LANGUAGE_FOLDERS, RENDERED_FOLDERS } from './site-paths.ts';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
@@ -7,7 +8,7 @@ const SERVICE_WORKER = 'sw.js';
 /** Files that a user may add to `public/`, which hosts read but do not serve. */
 const HOST_SETTINGS = ['_headers', '_redirects'];
 /** The service worker keeps only the essay and visited articles. The previews and the sitemap are for other sites, and videos are too large. */
-const NOT_PRECACHED = /^(zh\/)?(learn|messages)\/|^videos\/|^sitemap\.xml$/;
+const NOT_PRECACHED = new RegExp(String.raw`^(${RENDERED_FOLDERS}|videos)/|^sitemap\.xml$`);
 
 /** Builds the service worker to `sw.js` and, when all else is written, tells it the files of this version. */
 export function offline(): Plugin {
@@ -48,6 +49,7 @@ export function offline(): Plugin {
       const version = hash.digest('hex').slice(0, 12);
       const filled = program
         .replaceAll('__FILES__', () => JSON.stringify(hashed))
+        .replaceAll('__LANGUAGE_FOLDERS__', () => JSON.stringify(LANGUAGE_FOLDERS))
         .replaceAll('__VERSION__', () => JSON.stringify(version));
       writeFileSync(path, filled);
       // The service worker recognizes the page by this element, because a host may alter the rest of the HTML.

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { LANGUAGE_CODES } from '#i18n/languages';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
 
@@ -7,7 +8,10 @@ const ENDINGS = ['webm', 'thumbnail.png', 'vtt', 'md'];
 
 /** The recordings in a public folder that have every file that Teach links to, as a query string by language. */
 export function showcaseIn(folder: string): string {
-  const recorded = Object.entries({ en: VIDEO, zh: `${VIDEO}.zh` }).filter(([, path]) =>
+  const recorded = LANGUAGE_CODES.map((code): [string, string] => [
+    code,
+    code === 'en' ? VIDEO : `${VIDEO}.${code}`,
+  ]).filter(([, path]) =>
     ENDINGS.every((ending) => existsSync(resolve(folder, `${path}.${ending}`))),
   );
   return new URLSearchParams(recorded).toString();

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { contentTypeOf } from '#cli/static-server';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
+import { RENDERED_FOLDERS } from './site-paths.ts';
 import { addSlash } from './middleware.ts';
 import type { RenderedPart } from './render-site.ts';
 import { tryCharts } from './try-charts.ts';
@@ -146,7 +147,7 @@ export function siteOnRequest(): Plugin {
       middlewares.use(addSlash);
       middlewares.use(({ url = '' }, response, next) => {
         const path = url.replace(/^\/|\?.*/g, '').replace(/\/$/, '/index.html');
-        if (!/^((zh\/)?(learn|messages)|assets)\//.test(path)) {
+        if (!new RegExp(`^(${RENDERED_FOLDERS}|assets)/`).test(path)) {
           next();
           return;
         }

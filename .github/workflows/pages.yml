@@ -39,8 +39,8 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends fonts-noto-cjk
-          for lang in en zh; do
-            npm run record -- replication-in-one-minute --lang "$lang" --built dist --out public/videos
+          for folder in src/locales/*/; do
+            npm run record -- replication-in-one-minute --lang "$(basename "$folder")" --built dist --out public/videos
           done
       # Teach offers the video only in a build that has it. The sources are those that were tested.
       - run: npm run build

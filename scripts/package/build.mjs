@@ -3,7 +3,7 @@ import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { importTypeScript, lessonsPlugin } from '../typescript.mjs';
+import { importTypeScript, contentPlugins } from '../typescript.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -51,7 +51,7 @@ export async function buildCommandLine(entries, outDir) {
     root,
     configFile: false,
     logLevel: 'error',
-    plugins: [lessonsPlugin()],
+    plugins: [contentPlugins()],
     ssr: { noExternal: true, external: ['playwright', 'vite'] },
     build: {
       ssr: true,

@@ -10,6 +10,7 @@ const SOURCES = [
   'vite',
   'scripts/package',
   'scripts/record',
+  'scripts/texts',
   'scripts/browsers.mjs',
   'index.html',
   'vite.config.ts',

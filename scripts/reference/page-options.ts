@@ -6,6 +6,7 @@ import { readRoute } from '#app/ui/routes/route';
 import { CLI_TOOLS } from '#cli/tools';
 import { SCENARIO_ALIASES } from '#input/scenario-aliases';
 import type { Tool } from '#input/tool';
+import { LANGUAGE_CODES } from '#i18n/languages';
 import { code, codeList, meanings, page, table } from './markdown';
 import { declaration, membersOf, named, variantsOf, type Definition } from './source';
 
@@ -24,7 +25,7 @@ export function keysPage(): string {
 export function urlsPage(): string {
   const contentRoute = declaration('src/app/ui/routes/content-route.ts', 'ContentRoute');
   return page('URLs', [
-    'The parameters `?lang=en`, `?lang=zh`, `?presenter` and [`?embed=1`](embed.md) go before the `#`.',
+    `The parameters ${LANGUAGE_CODES.map((language) => `\`?lang=${language}\``).join(', ')}, \`?presenter\` and [\`?embed=1\`](embed.md) go before the \`#\`.`,
     '## Runs',
     routeTable([
       ...variantsOf(declaration(ROUTE, 'Route')),
@@ -35,7 +36,11 @@ export function urlsPage(): string {
     '## Tools',
     routeTable(CLI_TOOLS.flatMap(routesOf)),
     '## Articles',
-    'These are folders of the site, and need no JavaScript. The essay, the course, the glossary, the legend and the known messages are also under `zh/`.',
+    `These are folders of the site, and need no JavaScript. The essay, the course, the glossary, the legend and the known messages are also under ${LANGUAGE_CODES.slice(
+      1,
+    )
+      .map((language) => `\`${language}/\``)
+      .join(', ')}.`,
     table(
       ['Example', 'Opens'],
       [

@@ -11,12 +11,12 @@ import {
 import { produce, Run } from '#models/kafka/testing/play';
 import election from './course/unclean-leader-election.md';
 import disk from './course/disk-failure.md';
-import { lessons } from './zh';
+import { chinese } from './testing/chinese';
 import { questionGroups } from './questions';
 import { replaceABroker } from './questions/replace-a-broker';
 
-const diskZh = defined(lessons.scenarios['disk-failure']);
-const electionZh = defined(lessons.scenarios['unclean-leader-election']);
+const diskZh = defined(chinese.scenarios['disk-failure']);
+const electionZh = defined(chinese.scenarios['unclean-leader-election']);
 
 describe.each([
   [1, 2],

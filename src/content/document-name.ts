@@ -1,6 +1,6 @@
 import { scenarioIdOf } from '#input/scenario-aliases';
 
-/** The id of the scenario in a document such as `./course/leader-failover.zh.md`, which is named after its URL. */
+/** The id of the scenario in a document such as `./course/leader-failover.md`, which is named after its URL. */
 export function idOfDocument(path: string): string {
   return scenarioIdOf(path.replace(/.*[\\/]/, '').replace(/\..*/, ''));
 }

@@ -4,6 +4,8 @@ import type { ClusterConfig } from '#core/model';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { miniKafka } from '#models/minikafka/model';
 import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
+import exerciseTexts from '#messages/exercises';
+import { defined } from '#core/testing/defined';
 import { exercises } from './exercises';
 import { scenarios } from './catalogue';
 
@@ -40,9 +42,10 @@ function solvedAt(id: string, config: ClusterConfig, commands: readonly Command[
 describe('exercises', () => {
   it('are the chapter’s three, start from a scenario and have texts', () => {
     expect(exercises.map(({ number }) => number)).toEqual(['1', '2', '3']);
-    for (const { scenarioId, title, task, hint, answer } of exercises) {
+    for (const { id, scenarioId } of exercises) {
       expect(scenarios.map(({ id }) => id)).toContain(scenarioId);
-      for (const text of [title, task, hint, answer]) {
+      for (const part of ['title', 'task', 'hint', 'answer']) {
+        const text = defined<string>(Reflect.get(exerciseTexts(), `${id}.${part}`));
         expect(text.trim()).not.toBe('');
         expect(text.length, text).toBeLessThanOrEqual(400);
         expect(text).not.toMatch(/!|\s\s|["']/);

@@ -1,10 +1,16 @@
+import type { Language } from '#i18n/languages';
+import type { ScenarioTexts } from '#i18n/lesson-texts';
 import { loadLanguage } from '#i18n/load';
-import type { Chosen, Language } from '#i18n/messages';
+import type { Chosen } from '#i18n/messages';
+import { linkNameOf } from '#input/scenario-aliases';
 
-/** Loads a language together with its lesson texts, for the worker. */
-export async function loadLanguageAndLessons(language: Language): Promise<Chosen> {
-  const known = await loadLanguage(language);
-  if (language === 'en') return known;
-  const { lessons } = await import('./zh');
-  return { ...known, lessons };
+const translations = import.meta.glob<ScenarioTexts>('../locales/*/lessons/*.md', {
+  import: 'default',
+});
+
+/** Loads a language together with its translations of the scenarios, for the worker. */
+export function loadLanguageAndLessons(language: Language): Promise<Chosen> {
+  return loadLanguage(language, (id) =>
+    translations[`../locales/${language}/lessons/${linkNameOf(id)}.md`]?.(),
+  );
 }

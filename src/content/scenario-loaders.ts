@@ -1,11 +1,12 @@
 import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
+import { inUse, translated } from '#i18n/messages';
 import { COURSE } from './course/order';
 import { byScenario } from './document-name';
 import { SCENARIO_ORDER } from './scenarios/order';
 
 const documents = byScenario(
-  import.meta.glob<Scenario>(['./course/*.md', './scenarios/*/*.md', '!**/*.*.md'], {
+  import.meta.glob<Scenario>(['./course/*.md', './scenarios/*/*.md'], {
     import: 'default',
   }),
 );
@@ -25,7 +26,8 @@ export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new
       const load = documents.get(place.id);
       if (load === undefined)
         throw new Error(`${place.id} is in an order.ts, but has no document.`);
-      return { ...(await load()), ...place };
+      inUse.scenarios.add(place.id);
+      return { ...(await translated(load())), ...place };
     },
   ]),
 );

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { exercises } from './exercises';
 import { scenarios } from './catalogue';
 import { CHAPTERS } from '#lessons/scenario';
-import { localizeChapter, localizeExercise, localizeScenario } from '#lessons/localize';
+import { localizeScenario } from '#lessons/localize';
 import { charactersOf } from '#i18n/characters';
 import { loadLanguageAndLessons } from './load-language';
 import { choose, ENGLISH } from '#i18n/messages';
-import { lessons } from './zh';
+import { chinese as lessons } from './testing/chinese';
+import chapterTitles from '#messages/chapters';
 
 /** So many scenarios at the start of the list must have Chinese. */
 const TRANSLATED = 22;
@@ -66,19 +66,8 @@ describe.each(translated)('Chinese of $number $id', (scenario) => {
   });
 });
 
-test('no Chinese is kept for a scenario that is gone', () => {
-  const ids = scenarios.map(({ id }) => id);
-  expect(Object.keys(lessons.scenarios).filter((id) => !ids.includes(id))).toEqual([]);
-});
-
-test('chapters and exercises are in Chinese, every one', async () => {
-  choose(await loadLanguageAndLessons('zh'));
-  for (const chapter of CHAPTERS) expect(localizeChapter(chapter)).toMatch(/\p{Script=Han}/u);
-  for (const exercise of exercises) {
-    const localized = localizeExercise(exercise);
-    for (const text of Object.values(localized)) expect(text).toMatch(/\p{Script=Han}/u);
-  }
-  expect(Object.keys(lessons.exercises)).toEqual(exercises.map(({ id }) => id));
+test('every chapter has a title to translate', () => {
+  expect(Object.keys(chapterTitles()).toSorted()).toEqual(CHAPTERS.toSorted());
 });
 
 test('a scenario without Chinese is shown in English and says so', async () => {

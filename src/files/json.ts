@@ -1,6 +1,6 @@
 import { printParseErrorCode, visit, type JSONPath, type JSONVisitor } from 'jsonc-parser';
 import { FileError, positionAt, type Position } from './file-error';
-import { files as t } from './messages/files';
+import t from '#messages/files';
 import { foldName } from './names';
 import { withPlainSpaces } from './plain-spaces';
 

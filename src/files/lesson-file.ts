@@ -1,5 +1,6 @@
 import type { InputError } from '#core/model';
 import type { Scenario } from '#lessons/scenario';
+import { translated } from '#i18n/messages';
 import type { FileError } from './file-error';
 import { positionOfField } from './json';
 import { isMarkdown } from './markdown/is-markdown';
@@ -25,7 +26,7 @@ export async function readLessonFile(source: Source): Promise<LessonFile> {
       locate: (error) => locate(error, text),
     };
   }
-  const { lesson, lines } = (await import('./markdown/read')).readMarkdown(source);
+  const { lesson, lines } = (await translated(import('./markdown/read'))).readMarkdown(source);
   return {
     lesson,
     isMarkdown: true,

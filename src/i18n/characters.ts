@@ -1,16 +1,18 @@
-/** A Chinese character takes as long to read, and says as much, as so many letters. */
-const LETTERS_OF_CHARACTER = 3;
+import { LANGUAGES } from './languages';
 
-/** How much there is to read in a text, in letters. */
+/** For each script that is denser than Latin, its characters and the number of letters that each one adds. */
+const DENSE_SCRIPTS = Array.from(
+  new Map(Object.values(LANGUAGES).map((entry) => [entry.script, entry.lettersPerCharacter])),
+).flatMap(([script, letters]) =>
+  script && letters
+    ? [{ pattern: new RegExp(`\\p{Script=${script}}`, 'gu'), added: letters - 1 }]
+    : [],
+);
+
+/** How much there is to read in a text, in Latin letters. */
 export function charactersOf(text: string): number {
-  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
-  return text.length + characters * (LETTERS_OF_CHARACTER - 1);
-}
-
-/** Joins the parts of a Chinese sentence, with a space where a Chinese character meets a letter or a digit. */
-export function joined(...parts: readonly (string | number)[]): string {
-  return parts.map(String).reduce((text, part) => {
-    const seam = text.slice(-1) + part.slice(0, 1);
-    return text + (/\p{Script=Han}\w|\w\p{Script=Han}/u.test(seam) ? ' ' : '') + part;
-  }, '');
+  return DENSE_SCRIPTS.reduce(
+    (sum, { pattern, added }) => sum + added * (text.match(pattern)?.length ?? 0),
+    text.length,
+  );
 }

@@ -1,15 +1,20 @@
-import { chosen, type Language } from './messages';
-
-const TAGS = { en: 'en', zh: 'zh-CN' } as const;
+import { LANGUAGES, type Language } from './languages';
+import { chosen } from './messages';
 
 /** The tag of the language that is chosen, for `lang` and Intl. */
 export function languageTag(): string {
-  return TAGS[chosen().language];
+  return LANGUAGES[chosen().language].tag;
 }
 
 /** `lang` for a text that is in another language than the page, so that it is read as what it is; else undefined. */
 export function foreign(language: Language): string | undefined {
-  return language === chosen().language ? undefined : TAGS[language];
+  return language === chosen().language ? undefined : LANGUAGES[language].tag;
+}
+
+/** What the chosen language calls another one. */
+export function languageName(language: Language): string {
+  const names = new Intl.DisplayNames(languageTag(), { type: 'language', fallback: 'none' });
+  return names.of(language) ?? LANGUAGES[language].name;
 }
 
 const known = new Map<string, Intl.NumberFormat>();

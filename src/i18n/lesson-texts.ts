@@ -44,20 +44,3 @@ export interface ConclusionTexts {
   readonly hint: string;
   readonly success: string;
 }
-
-/** The texts of an exercise in another language. */
-export interface ExerciseTexts {
-  readonly title: string;
-  readonly task: string;
-  readonly hint: string;
-  readonly answer: string;
-}
-
-/** What a language other than English says of the lessons. Whatever it lacks is shown in English. */
-export interface LessonTexts {
-  /** Titles of chapters by their English ones. */
-  readonly chapters: Readonly<Record<string, string>>;
-  /** By id. */
-  readonly scenarios: Readonly<Record<string, ScenarioTexts>>;
-  readonly exercises: Readonly<Record<string, ExerciseTexts>>;
-}

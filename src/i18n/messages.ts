@@ -1,28 +1,31 @@
-import type { LessonTexts } from './lesson-texts';
+/** Looks up messages in the chosen language. `scripts/texts` compiles each area of `src/locales` into a call of `messages`. */
+import type { Language } from './languages';
+import type { ScenarioTexts } from './lesson-texts';
 import { isolate } from './user-text';
 
-/** The languages there are; English is the one in which every text is written first. */
-export type Language = 'en' | 'zh';
-
-/** A message: the text itself, or a function that puts values into it. */
-export type Message = string | ((...values: never[]) => string);
-
-/** The messages of an area by name. */
-export type Area = Readonly<Record<string, Message>>;
-
-/** What stands where a message has a place: numbers are written as they are, or by `number` of format.ts. */
+/** The value of a parameter. */
 export type Value = string | number;
 
-/** A language and what it says, by area and name; no tables for English, which is compiled in. */
+/** The messages of an area as their callers see them: a text, or a function of the message's parameters. */
+export type Area = Readonly<Record<string, string | ((...values: never[]) => string)>>;
+
+/** The messages of an area as the build has compiled them. */
+export type CompiledArea = Readonly<Record<string, string | ((values: string[]) => string)>>;
+
+/** A language, with the translations that have been loaded so far. English needs none. */
 export interface Chosen {
   readonly language: Language;
-  readonly tables: Readonly<Record<string, Area>> | null;
-  /** What it says of the lessons; null for English and on the page, which gets them from the worker. */
-  readonly lessons: LessonTexts | null;
+  readonly areas: Readonly<Record<string, CompiledArea>>;
+  /** By scenario id. The page has none, because it gets a lesson's texts from the worker. */
+  readonly scenarios: Readonly<Record<string, ScenarioTexts>>;
+  /** Loads the translations of whatever has come into use since. */
+  readonly loadMissing?: () => Promise<void>;
 }
 
-/** English, with which everything begins. */
-export const ENGLISH: Chosen = { language: 'en', tables: null, lessons: null };
+export const ENGLISH: Chosen = { language: 'en', areas: {}, scenarios: {} };
+
+/** The names of the catalogues and the ids of the scenarios whose English has been loaded. */
+export const inUse = { catalogues: new Set<string>(), scenarios: new Set<string>() };
 
 let current = ENGLISH;
 let onRead: (() => unknown) | undefined;
@@ -43,64 +46,56 @@ export function watchReadsOfChosen(listener: () => unknown): void {
   onRead = listener;
 }
 
-/** The messages of English with their kinds, but not their wording. */
-type Kinds<English extends Area> = {
-  readonly [Name in keyof English]: English[Name] extends string ? string : English[Name];
-};
+/** Waits for a dynamic import, and then for the translations of its texts. If those are out of reach, its texts are English. */
+export async function translated<Module>(chunk: Promise<Module>): Promise<Module> {
+  const module = await chunk;
+  await current.loadMissing?.().catch(() => undefined);
+  return module;
+}
 
-/** Gives the messages of an area in the chosen language. */
-export interface Messages<English extends Area> {
-  (): English;
+/** Gives the messages of an area in the chosen language, and in English where that language lacks one. */
+export interface Messages<Texts extends Area> {
+  (): Texts;
   readonly area: string;
 }
 
-/** What another language says of an area of English: the same names with the same places, each may be missing. */
-export type Translation<English extends () => Area> = Partial<ReturnType<English>>;
-
-/**
- * Declares the messages of an area in English. Answers a function that gives them in the language that is chosen
- * when it is called; what that language lacks is given in English. Called while something is drawn or derived, it
- * lets that follow the language.
- */
-export function messages<English extends Area>(
+export function messages<Texts extends Area>(
+  catalogue: string,
   area: string,
-  english: English,
-): Messages<Kinds<English>> {
-  let known: Chosen | null = null;
-  let given = english as Kinds<English>;
-  const inChosenLanguage = (): Kinds<English> => {
-    const now = chosen();
-    if (now !== known) {
-      known = now;
-      given = withIsolatedValues({ ...english, ...now.tables?.[area] }) as Kinds<English>;
+  english: CompiledArea,
+): Messages<Texts> {
+  inUse.catalogues.add(catalogue);
+  let translation: CompiledArea | undefined;
+  let texts: Area | undefined;
+  const inChosenLanguage = (): Texts => {
+    const wanted = chosen().areas[area];
+    if (texts === undefined || wanted !== translation) {
+      translation = wanted;
+      texts = callable({ ...english, ...wanted });
     }
-    return given;
+    return texts as Texts;
   };
   inChosenLanguage.area = area;
   return inChosenLanguage;
 }
 
-/** Makes every message isolate its string values, since any of them may be a user's text. */
-function withIsolatedValues(area: Area): Area {
-  const entries = Object.entries(area).map(([name, message]): [string, Message] => {
-    if (typeof message === 'string') return [name, message];
-    const format = (...values: unknown[]): string =>
-      message(...(values.map((one) => (typeof one === 'string' ? isolate(one) : one)) as never[]));
-    return [name, Object.defineProperty(format, 'length', { value: message.length })];
-  });
-  return Object.fromEntries(entries);
+/** Any string may be a user's text, so it is isolated. Numbers become strings, because compiled code would add two neighbours. */
+function callable(area: CompiledArea): Area {
+  const asText = (value: unknown) => (typeof value === 'string' ? isolate(value) : String(value));
+  return Object.fromEntries(
+    Object.entries(area).map(([name, message]) => [
+      name,
+      typeof message === 'string' ? message : (...values: unknown[]) => message(values.map(asText)),
+    ]),
+  );
 }
 
-/** A number within a name: another language has one entry for all of them, with `#` in its place. */
+/** A number within a name. An area has one entry for all such names, with `#` in the number's place. */
 const ID = /\b(broker|leader|write|record) (-?\d+)/;
 
-/**
- * A short name, such as that of a number or a field, in the language that is chosen. In English it is what the program
- * calls it, so that there is no table; what `area` of another language lacks stays as it is.
- */
-export function nameIn(area: string, name: string): string {
-  const names = chosen().tables?.[area];
-  if (names === undefined) return name;
-  const localized = names[name.replace(ID, '$1 #')];
-  return typeof localized === 'string' ? localized.replace('#', ID.exec(name)?.[2] ?? '') : name;
+/** The text for a name that a model gives to a number or a field. A name without an entry, such as LEO, stays as it is. */
+export function nameIn(names: Readonly<Record<string, string>>, name: string): string {
+  const key = name.replace(ID, '$1 #');
+  const text = Object.hasOwn(names, key) ? names[key] : undefined;
+  return text?.replace('#', ID.exec(name)?.[2] ?? '') ?? name;
 }

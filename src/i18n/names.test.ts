@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { zh } from './zh';
+import compared from '#messages/compared';
+import factNames from '#messages/fact-names';
+import metricNames from '#messages/metric-names';
+
+const AREAS: Record<string, () => object> = {
+  compared,
+  'fact-names': factNames,
+  'metric-names': metricNames,
+};
 
 const files = import.meta.glob<string>('../models/**/*.ts', {
   eager: true,
@@ -9,10 +17,10 @@ const files = import.meta.glob<string>('../models/**/*.ts', {
 
 /** The code that names operands, facts and metrics. */
 const sources = Object.entries(files)
-  .filter(([path]) => !/\.test\.ts$|comparison-text|\/(messages|narration|oracle)\//.test(path))
+  .filter(([path]) => !/\.test\.ts$|comparison-text|\/(narration|oracle)\//.test(path))
   .map(([, source]) => source);
 
-/** What is the same in Chinese. */
+/** What is the same in every language. */
 const SAME =
   /^(?:HW|LEO|ISR|ELR|acks|leader|broker|broker #|(?:leader |broker |partition |producer )epoch|producer id|t|ms|[a-z]+(?:[.][a-z]+)+)$/;
 
@@ -26,9 +34,9 @@ function namesAfter(before: string): readonly string[] {
   );
 }
 
-/** Names that the Chinese area lacks. */
+/** Names that the area lacks. */
 function missing(area: string, names: readonly string[]): readonly string[] {
-  const given = Object.keys(zh[area] ?? {});
+  const given = Object.keys(AREAS[area]?.() ?? {});
   return [...new Set(names)].filter((name) => !given.includes(name) && !SAME.test(name));
 }
 
@@ -40,7 +48,7 @@ test.each([
   ['fact-names', String.raw`\bword\(`],
   ['metric-names', String.raw`\b(?:number|brokerNumber)\(`],
   ['metric-names', 'NUMBERS ='],
-])('Chinese of %s has every name that stands after %s', (area, before) => {
+])('the area %s has every name that stands after %s', (area, before) => {
   const names = namesAfter(before);
   expect(names.length).toBeGreaterThan(0);
   expect(missing(area, names)).toEqual([]);

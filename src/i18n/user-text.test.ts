@@ -12,7 +12,9 @@ test('a quoted value cannot reorder its sentence or split its line', () => {
 });
 
 test('every message isolates its values, but only once', () => {
-  const t = messages('user-text', { open: (title: string) => `Open “${title}” now` });
+  const t = messages<{ open: (title: string) => string }>('page', 'user-text', {
+    open: ([title]) => `Open “${title}” now`,
+  });
   const sentence = t().open('\u202eabc');
   expect(sentence).toBe('Open “\u2068\u202eabc\u2069” now');
   expect(isolate(sentence)).toBe(sentence);

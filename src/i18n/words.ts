@@ -1,6 +1,8 @@
-import { words as t } from './messages/words';
+import t from '#messages/words';
 import { isolate, oneLine } from './user-text';
 import { number } from './format';
+import { LANGUAGES } from './languages';
+import { chosen } from './messages';
 import type { BrokerId, EndPoint, Offset } from '#core/ids';
 import type { RecordValue } from '#core/log';
 
@@ -91,7 +93,7 @@ export function namedPartitions(names: readonly string[]): string {
 
 const HAN = /\p{Script=Han}/gu;
 
-/** A Chinese word has about two characters. */
+/** Two Han characters count as one word. */
 export function wordCount(text: string): number {
   const words = text
     .replace(HAN, ' ')
@@ -103,7 +105,11 @@ export function wordCount(text: string): number {
 /** The text as a sentence starts with it. */
 export function capitalized(text: string): string {
   // A setting keeps its spelling.
-  return /^[a-z]+(=|\.[a-z])/.test(text) ? text : t().begin(text);
+  const isSetting = /^[a-z]+(=|\.[a-z])/.test(text);
+  if (isSetting) return text;
+  const isolated = isolate(text);
+  if (LANGUAGES[chosen().language].isCaseless) return isolated;
+  return isolated.charAt(0).toUpperCase() + isolated.slice(1);
 }
 
 /** The offsets of a batch: offset 3, offsets 3 to 5. `to` is exclusive. */

@@ -3,7 +3,7 @@
  * that a browser's own URLs need.
  *
  *   https://host/learn/NAME/#38?view=space-time   →  #/kafka/NAME/38?view=space-time
- *   https://host/zh/learn/NAME#step-caught%20up   →  #/kafka/NAME/caught%20up
+ *   https://host/es/learn/NAME#step-caught%20up   →  #/kafka/NAME/caught%20up
  *   https://host/learn/minikafka/NAME/index.html  →  #/minikafka/NAME
  *   https://host/learn/glossary/#isr              →  #/glossary/isr
  *   https://host/learn/questions/NAME/            →  #/questions/NAME
@@ -26,7 +26,7 @@ const ARTICLE_URL = new RegExp(
     String.raw`^(?:[^\s#]*?=)??https?://[^\s?#|]*/learn`,
     String.raw`(?:/(?<model>minikafka|questions(?=/(?!index)[a-z])))?(?:/(?<name>[a-z\d-]+))??(?:/index\.html)?`,
     String.raw`(?:/?\?[^\s#|]*)?`,
-    // Without a fragment, only punctuation, a link's text or the rest of a Chinese sentence may follow.
+    // Without a fragment, only punctuation, a link's text or the rest of a sentence in Han characters may follow.
     String.raw`(?:/?#(?<fragment>.*)|[^\w#]{0,12}(?:(?:\||\]\(|[\u3000-\u9fff，；：！？（）]).*)?)$`,
   ].join(''),
   'i',

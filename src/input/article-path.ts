@@ -1,15 +1,16 @@
 /** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
 import { METHOD_QUESTION } from '#core/method-question';
-import { chosen, type Language } from '#i18n/messages';
+import { folderOf, type Language } from '#i18n/languages';
+import { chosen } from '#i18n/messages';
 import { ESSAY_NAME } from './article-link';
 import { linkNameOf } from './scenario-aliases';
 
 /** The table of contents, above all articles of a language. */
 export function contentsPath(language: Language): string {
-  return language === 'en' ? 'learn/' : `${language}/learn/`;
+  return `${folderOf(language)}learn/`;
 }
 
-/** Every built-in scenario has an article in English, and the course's lessons and the overview have one in Chinese too. */
+/** Every built-in scenario has an article in English, and the course's lessons and the overview have one in every language. */
 export function articlePath(
   { modelId, scenarioId }: { modelId: string; scenarioId: string },
   language: Language,

@@ -18,13 +18,13 @@ const ENCODINGS_MAX = 3;
 /** No id, code or setting ends in anything but a letter, a digit, `_`, `-` or `+`. */
 const PUNCTUATION = String.raw`[^\p{L}\p{N}_+-]`;
 const MARKS_MAX = 12;
-/** The last mark of a position, its last Chinese clause, or the Chinese words after a frame's number. */
+/** The last mark of a position, its last clause in Han characters, or the Han characters after a frame's number. */
 const LAST_PART = new RegExp(
   String.raw`(${PUNCTUATION}|[，。；：！？、（）](?!\d+$)[\p{L}\d ]+|(?<=^\d+)\p{sc=Han}+)$`,
   'u',
 );
-/** Chinese puts no space between a link and the rest of the sentence. A further setting or digit is not prose. */
-const CHINESE_TAIL = /(?<=[\w)>.,"”])[\u3000-\u9fff，；：！？（）](?!\d+$)[^=]{0,200}$/;
+/** Han text has no space between a link and the rest of the sentence. A further setting or digit is not prose. */
+const HAN_TAIL = /(?<=[\w)>.,"”])[\u3000-\u9fff，；：！？（）](?!\d+$)[^=]{0,200}$/;
 const LAST_MARKS = new RegExp(`${PUNCTUATION}{1,${MARKS_MAX}}$`, 'u');
 /** What follows the URL in Slack's `<URL|text>` and in Markdown's `[URL](URL)`, unless it reads as a setting or a frame. */
 const LINK_TEXT = /(\||%7C|\]\()(?![\w.-]+=|\d+$).*/i;
@@ -123,7 +123,7 @@ export function displayQuery(isSpaceTime: boolean, partition: string | null): st
 
 /**
  * The hashes that a hash can stand for, to be tried in order. There are several only if the position ends in
- * punctuation or a Chinese clause, as a step's label may. The unchanged position then comes first.
+ * punctuation or a clause in Han characters, as a step's label may. The unchanged position then comes first.
  */
 export function readHash(hash: string): readonly [string, ...string[]] {
   let route = hash.replace(/^#?\/?/, '');
@@ -196,7 +196,7 @@ function repairedPositions(position: string): readonly string[] {
 }
 
 function withoutTail(text: string): string {
-  return plainQuery(text.replace(LINK_TEXT, '')).replace(CHINESE_TAIL, '').replace(LAST_MARKS, '');
+  return plainQuery(text.replace(LINK_TEXT, '')).replace(HAN_TAIL, '').replace(LAST_MARKS, '');
 }
 
 /** A text that is not valid percent-encoding stays as it is. */

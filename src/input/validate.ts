@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { InputError } from '#core/model';
 import { inQuotes } from '#i18n/words';
-import { checks as t } from './messages/checks';
+import t from '#messages/checks';
 
 /** A schema whose checks need no waiting. */
 export type Schema<Value> = v.GenericSchema<unknown, Value>;
@@ -54,8 +54,8 @@ function reasonOf(issue: v.BaseIssue<unknown>): string {
   if (type === 'min_value') return t().below(shown(input), requirement);
   if (type === 'max_value') return t().above(shown(input), requirement);
   const isText = typeof input === 'string';
-  if (type === 'min_length') return t().fewerThan(requirement, isText);
-  if (type === 'max_length') return t().moreThan(requirement, isText);
+  if (type === 'min_length') return t().fewerThan(Number(requirement), isText);
+  if (type === 'max_length') return t().moreThan(Number(requirement), isText);
   return t().isNot(shown(input), expectedOf(issue.expected));
 }
 

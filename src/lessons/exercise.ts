@@ -9,13 +9,9 @@ import type { ClusterConfig } from '#core/model';
  * is asked about every frame.
  */
 export interface Exercise {
+  /** Its texts are under this id in the area `exercises`. */
   readonly id: string;
   readonly number: string;
-  readonly title: string;
-  readonly task: string;
-  readonly hint: string;
-  /** The reference answer. */
-  readonly answer: string;
   /** Only a run of this model can solve it. */
   readonly modelId: string;
   /** Scenario to start from. */

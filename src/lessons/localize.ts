@@ -1,6 +1,6 @@
-import type { StepTexts, ConclusionTexts, ExerciseTexts } from '#i18n/lesson-texts';
-import { chosen, type Language } from '#i18n/messages';
-import type { Exercise } from './exercise';
+import type { StepTexts, ConclusionTexts } from '#i18n/lesson-texts';
+import { languageOfText, type Language } from '#i18n/languages';
+import { chosen } from '#i18n/messages';
 import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 
 /** A step in the language that is chosen. */
@@ -22,12 +22,12 @@ export interface Localized {
 
 /** A scenario's texts in the chosen language. */
 export function localizeScenario({ id, title, summary, start }: Scenario): Localized {
-  const { language, lessons } = chosen();
-  const texts = lessons?.scenarios[id];
+  const { language, scenarios } = chosen();
+  const texts = scenarios[id];
   if (texts === undefined) {
     return {
-      // A user's lesson can be written in either language.
-      language: /\p{Script=Han}/u.test(title + start.text) ? 'zh' : 'en',
+      // A user's lesson can be written in any language.
+      language: languageOfText(title + start.text),
       title,
       summary,
       step: (step) => ({ ...step, name: step.name ?? step.label }),
@@ -65,19 +65,9 @@ export function localizeScenario({ id, title, summary, start }: Scenario): Local
   };
 }
 
-/** A chapter's title in the language that is chosen. */
-export function localizeChapter(title: string): string {
-  return chosen().lessons?.chapters[title] ?? title;
-}
-
-/** An exercise's words in the language that is chosen. */
-export function localizeExercise({ id, title, task, hint, answer }: Exercise): ExerciseTexts {
-  return chosen().lessons?.exercises[id] ?? { title, task, hint, answer };
-}
-
 /** A lesson's takeaway and challenge in the chosen language. */
 export function localizeConclusion(scenarioId: string, conclusion: Conclusion): ConclusionTexts {
   const { task = '', hint = '', success = '' } = conclusion.challenge ?? {};
   const english = { takeaway: conclusion.takeaway, task, hint, success };
-  return { ...english, ...chosen().lessons?.scenarios[scenarioId]?.conclusion };
+  return { ...english, ...chosen().scenarios[scenarioId]?.conclusion };
 }

@@ -1,6 +1,7 @@
 import type { ClusterConfig } from '#core/config';
 import type { TimelineModel } from '#engine/timeline-model';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
+import { translated } from '#i18n/messages';
 import { modelOf } from './index';
 
 /** Each model's rules are a chunk of their own, fetched when its first run is opened. */
@@ -13,7 +14,7 @@ export class ModelNotLoaded extends Error {}
 export async function loadModel(modelId: string): Promise<TimelineModel<unknown>> {
   const load = loaders[`./${modelOf(modelId).id}/model.ts`];
   if (load === undefined) throw new Error(`src/models/${modelId} has no model.ts`);
-  return await load().catch((cause: unknown) => {
+  return await translated(load()).catch((cause: unknown) => {
     throw new ModelNotLoaded(`The model ${modelId} could not be loaded.`, { cause });
   });
 }

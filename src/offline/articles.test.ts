@@ -73,6 +73,7 @@ async function installed(version: string) {
     return typeof body === 'number' ? new Response('', { status: body }) : new Response(body);
   });
   vi.stubGlobal('__FILES__', [['index.html', '', false]]);
+  vi.stubGlobal('__LANGUAGE_FOLDERS__', ['', 'zh/']);
   vi.stubGlobal('__VERSION__', version);
   vi.stubGlobal('self', {
     registration: { scope: SCOPE, unregister: () => Promise.resolve(true) },

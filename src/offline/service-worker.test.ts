@@ -44,6 +44,7 @@ async function worker(
     ['index.html', integrity(BUILD['index.html']), false],
     ['glossary.js', integrity(BUILD['glossary.js']), true],
   ]);
+  vi.stubGlobal('__LANGUAGE_FOLDERS__', ['', 'zh/']);
   vi.stubGlobal('__VERSION__', 'new');
   vi.stubGlobal('caches', {
     open: () => Promise.resolve(cache),

@@ -18,6 +18,8 @@ type BuildFile = readonly [path: string, integrity: string, optional: boolean];
 declare const __FILES__: readonly BuildFile[];
 /** Filled in by the build; differs whenever one of the files does. */
 declare const __VERSION__: string;
+/** Filled in by the build: each language's folder with its slash, and an empty string for English. */
+declare const __LANGUAGE_FOLDERS__: readonly string[];
 
 /** All applications on a host share its caches, so ours are named after our scope. */
 const PREFIX = `isrscope ${self.registration.scope} `;
@@ -35,9 +37,10 @@ const LOCAL_WAIT_MS = 2_000;
 /** How long a visit waits for an article if there is something else to show, in ms. */
 const ARTICLE_WAIT_MS = 4_000;
 /** An article's path below the scope (src/input/article-path.ts). The table of contents has no name. */
-const ARTICLE_PATH =
-  /^(?<folder>(?<zh>zh\/)?(?:learn(?:\/(?<model>minikafka|questions(?=\/(?!index)[a-z])))?(?:\/(?<name>[a-z\d-]+))?|messages(?:\/(?<message>[A-Z_]+))?))(?<end>\/|\/index\.html)?$/;
-const ESSAY_URLS = ['learn/invent/', 'zh/learn/invent/'].map(urlOf);
+const ARTICLE_PATH = new RegExp(
+  String.raw`^(?<folder>(?<language>${__LANGUAGE_FOLDERS__.join('|')})(?:learn(?:/(?<model>minikafka|questions(?=/(?!index)[a-z])))?(?:/(?<name>[a-z\d-]+))?|messages(?:/(?<message>[A-Z_]+))?))(?<end>/|/index\.html)?$`,
+);
+const ESSAY_URLS = __LANGUAGE_FOLDERS__.map((folder) => urlOf(`${folder}learn/invent/`));
 /** The articles that have no route in the player. */
 const WITHOUT_ROUTE = /^(legend|invent)$/;
 /** Tells an article from whatever else a host sends. The host may reorder attributes and remove their quotes. */
@@ -243,7 +246,7 @@ function articleAt(url: string): Article | null {
   if (!url.startsWith(scope)) return null;
   const found = ARTICLE_PATH.exec((origin + pathname).slice(scope.length))?.groups;
   if (found === undefined) return null;
-  const { folder = '', zh, model = 'kafka', message, end } = found;
+  const { folder = '', language = '', model = 'kafka', message, end } = found;
   const name = WITHOUT_ROUTE.test(found['name'] ?? '') ? undefined : found['name'];
   const [, frame, label] = /^#(?:((?:\d|try(?!-?[a-z])).*)|step-(.+))/.exec(hash) ?? [];
   const position = hash === '#section-try' ? 'try' : (frame ?? label);
@@ -256,7 +259,9 @@ function articleAt(url: string): Article | null {
   return {
     url: urlOf(`${folder}/`),
     lacksSlash: end === undefined,
-    playerUrl: urlOf(`./${zh === undefined ? '' : '?lang=zh'}#/${route.filter(Boolean).join('/')}`),
+    playerUrl: urlOf(
+      `./${language && `?lang=${language.slice(0, -1)}`}#/${route.filter(Boolean).join('/')}`,
+    ),
     forwards: isScenario && frame !== undefined,
   };
 }

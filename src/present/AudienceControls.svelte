@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { present as t } from './messages/present';
+  import t from '#messages/present';
   import type { PresentAction } from './keys';
   import { getUiContext } from '#app/ui/context';
-  import { common } from '#app/ui/messages/common';
+  import common from '#messages/common';
 
   /** The audience view's buttons. They are hidden while the pointer is idle. */
   interface Props {

@@ -1,8 +1,9 @@
 <script lang="ts">
   import type { Moment } from '#app/run/moment';
   import { motionOf } from '#app/run/motion';
-  import { runningClockText, timelineMessages as t } from '#app/drawing/layout';
+  import { runningClockText } from '#app/drawing/layout';
   import { modelOf } from '#models/index';
+  import t from '#messages/timeline';
 
   /** The time since the start of the run, and whether it passes in slow motion or fast-forward. MiniKafka gives its name instead, since its rules are not Kafka's. */
   const { moment }: { moment: Moment } = $props();

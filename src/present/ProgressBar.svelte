@@ -1,6 +1,6 @@
 <script lang="ts">
   import { capitalized } from '#i18n/words';
-  import { present as t } from './messages/present';
+  import t from '#messages/present';
   import { progressBarSpace, progressBarWindow } from './layout/text-size';
   import type { AgendaStep } from './agenda';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { WindowLink, type WindowChannel } from './window-link.svelte';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import type { Revision, WindowMessage, WindowRole, PresentationState } from './window-messages';
 
 const START: PresentationState = {

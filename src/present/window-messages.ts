@@ -1,6 +1,6 @@
 import type { PlaylistPosition } from '#lessons/playlist';
 import type { FrameIndex } from '#core/ids';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 
 /** A run by what opens it in another window: a scenario's own run has none of its own. */
 export interface RunReference {

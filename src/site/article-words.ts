@@ -2,11 +2,14 @@ import type { ArticleGuide, ArticleWords } from '#content/course/guide';
 import { COURSE, lessonNumberOf } from '#content/course/order';
 import { chosen } from '#i18n/messages';
 
-const documents = import.meta.glob<ArticleGuide>('../content/course/*.md', {
-  eager: true,
-  query: '?article',
-  import: 'default',
-});
+const documents = import.meta.glob<ArticleGuide>(
+  ['../content/course/*.md', '../locales/*/lessons/*.md'],
+  {
+    eager: true,
+    query: '?article',
+    import: 'default',
+  },
+);
 
 /**
  * A lesson's rationale and transition in the chosen language, or else in English. A scenario outside the course has none.
@@ -16,9 +19,9 @@ export function articleWordsOf(
   scenarioId: string,
   nextId: string | undefined = COURSE[lessonNumberOf(scenarioId)],
 ): Partial<ArticleWords> {
-  const path = `../content/course/${scenarioId}`;
-  const english = documents[`${path}.md`];
+  const english = documents[`../content/course/${scenarioId}.md`];
   if (english === undefined) return {};
-  const { rationale, transition } = documents[`${path}.${chosen().language}.md`] ?? english;
+  const { rationale, transition } =
+    documents[`../locales/${chosen().language}/lessons/${scenarioId}.md`] ?? english;
   return english.leadsTo === nextId ? { rationale, transition } : { rationale };
 }

@@ -4,6 +4,24 @@ import { scenarioHash, parseRoute } from '#app/ui/routes/route';
 import { chosen } from '#i18n/messages';
 import { stepSection } from '#input/article-link';
 import { contentsPath, questionPath } from '#input/article-path';
+import { folderOf, LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
+
+/** The same page in the other languages. */
+export type Translations = readonly {
+  readonly tag: string;
+  readonly name: string;
+  readonly path: string;
+}[];
+
+/** `path` is that of a page in the chosen language. */
+export function translationsOf(path: string): Translations {
+  const { language } = chosen();
+  const english = path.slice(folderOf(language).length);
+  return LANGUAGE_CODES.filter((code) => code !== language).map((code) => ({
+    ...LANGUAGES[code],
+    path: folderOf(code) + english,
+  }));
+}
 
 export function contents(): string {
   return contentsPath(chosen().language);

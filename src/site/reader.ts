@@ -7,7 +7,7 @@ import { commentaryOf } from '#content/commentary';
 import { hasFigure } from '#content/course/guides';
 import { exercises } from '#content/exercises';
 import { scenarioLoaders } from '#content/scenario-loaders';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import { TRY_LABEL } from '#input/try-position';
 import { gradeQuestions } from '#lessons/grading';
 import type {

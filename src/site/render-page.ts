@@ -1,8 +1,7 @@
 import type { Component } from 'svelte';
-import { shell } from '#app/shell/messages/shell';
 import { languageTag } from '#i18n/format';
-import { chosen } from '#i18n/messages';
 import type { Excerpt } from './excerpt';
+import { translationsOf, type Translations } from './links';
 import { rootOf, type Page } from './page';
 import { stillMarkup } from './still-markup';
 
@@ -15,8 +14,7 @@ type Heading = Pick<Page, 'path' | 'title' | 'description'> &
 /** What every page's component gets. */
 interface Placed {
   readonly root: string;
-  /** The path of the page in the other language; null if there is none. */
-  readonly translation: string | null;
+  readonly translations: Translations;
 }
 
 /** Renders a component as a page in the chosen language. */
@@ -26,15 +24,14 @@ export function pageOf<Props extends object>(
   props: NoInfer<Omit<Props, keyof Placed>>,
 ): Page {
   const { path } = heading;
-  const { language } = chosen();
   const root = rootOf(path);
-  const other = language === 'en' ? `zh/${path}` : path.replace('zh/', '');
-  const placed = { ...props, root, translation: isTranslated ? other : null } as Props & Placed;
+  const translations = isTranslated ? translationsOf(path) : [];
+  const placed = { ...props, root, translations } as Props & Placed;
   return {
     preview: SHARED_PREVIEW,
     ...heading,
     languageTag: languageTag(),
-    translations: isTranslated ? { [shell().otherLanguageTag]: other } : {},
+    translations: Object.fromEntries(translations.map((other) => [other.tag, other.path])),
     body: stillMarkup(component, placed, root),
   };
 }

@@ -4,19 +4,20 @@ import '#app/ui/kit/kit.css';
 import '#app/shell/fonts.css';
 import { glossaryParts, termFinder, type TermPart } from '#app/ui/glossary/glossary';
 import { glossaryText } from '#app/ui/glossary/glossary-text';
-import { common } from '#app/ui/messages/common';
+import common from '#messages/common';
 import { contentTitle } from '#app/ui/routes/content-pages';
 import { COURSE } from '#content/course/order';
 import { ONE_MINUTE } from '#content/one-minute';
 import { questionGroups } from '#content/questions/index';
-import { chosen, type Language } from '#i18n/messages';
+import { LANGUAGE_CODES, type Language } from '#i18n/languages';
+import { chosen } from '#i18n/messages';
 import { questionPath } from '#input/article-path';
 import { registerTools } from '#input/tool';
 import type { LearnEntry } from '#worker/protocol/learn';
 import { essayPage } from './essay/essay-page';
 import type { Excerpt } from './excerpt';
 import { articleOfEntry, contents, playerAt } from './links';
-import { site as t } from './messages/site';
+import t from '#messages/site';
 import { type Page, type SitePart } from './page';
 import Article from './pages/Article.svelte';
 import Contents from './pages/Contents.svelte';
@@ -47,22 +48,20 @@ export async function siteJobs(
 ): Promise<ReadonlyMap<string, () => Promise<SitePart>>> {
   registerTools(tools);
   const reader = new Reader();
-  const [chinese, english] = [
-    await editionIn('zh', reader, tools),
-    await editionIn('en', reader, tools),
-  ];
+  const editions: Edition[] = [];
+  for (const language of LANGUAGE_CODES) editions.push(await editionIn(language, reader, tools));
   const essayIn = (language: Language) => async () => {
     await reader.choose(language);
     return await essayPage(reader.simulator);
   };
-  const jobOf = (id: string) => [id, () => scenarioPages(reader, id, [english, chinese])] as const;
+  const jobOf = (id: string) => [id, () => scenarioPages(reader, id, editions)] as const;
   // `npm start` serves each page once it is rendered, so those that the home page leads to come first.
   return new Map([
     ['essay', essayIn('en')],
     jobOf(ONE_MINUTE.scenarioId),
-    ['other pages', () => otherPages(reader, [english, chinese])],
-    ['Chinese essay', essayIn('zh')],
-    ...english.entries.map(({ id }) => jobOf(id)),
+    ['other pages', () => otherPages(reader, editions)],
+    ...LANGUAGE_CODES.slice(1).map((code) => [`essay ${code}`, essayIn(code)] as const),
+    ...(editions[0]?.entries ?? []).map(({ id }) => jobOf(id)),
   ]);
 }
 

@@ -1,4 +1,4 @@
-import { common as t } from '#app/ui/messages/common';
+import t from '#messages/common';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { Caption } from './layout/script';
 import { answerLine } from '#present/stops';

@@ -17,7 +17,6 @@ export { cardBox } from './stage/layout/backdrop';
 export { contentsOf, type Scene } from './stage/layout/scene';
 export { GLYPHS } from './timeline/layout/glyphs';
 export { clockText, runningClockText } from './timeline/layout/clock';
-export { timeline as timelineMessages } from './timeline/messages/timeline';
 export type { StagePlaces } from './stage/layout/places';
 export {
   CONTROL,

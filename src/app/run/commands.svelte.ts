@@ -5,7 +5,7 @@ import type { RunCondition } from '#models/kafka/commands/time';
 import { basicsOf } from '#models/basics';
 import type { ClusterConfig } from '#core/model';
 import type { Debriefing } from './debriefing.svelte';
-import { run as t } from './messages/run';
+import t from '#messages/run';
 import type { Preview } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';

@@ -2,7 +2,7 @@ import type { Command } from '#core/command';
 import type { RunCondition } from '#models/kafka/commands/time';
 import { RUN_LIMIT_MS } from '#core/limits';
 import type { Session } from './session.svelte';
-import { run as t } from './messages/run';
+import t from '#messages/run';
 
 /**
  * The command that advances a cluster's clock by `to` ms, until a condition holds, or (null) to the next

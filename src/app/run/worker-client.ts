@@ -10,7 +10,7 @@ import {
   type WorkerResponse,
 } from '#worker/protocol/index';
 import { endWhenCached } from './back-forward-cache';
-import { run as t } from './messages/run';
+import t from '#messages/run';
 import type { Simulator, SimulatorNotice } from './simulator';
 
 /**

@@ -1,8 +1,8 @@
 <script lang="ts">
   import SaveAllWork from '../features/all-work/SaveAllWork.svelte';
   import { reloadButton } from '../ui/ChunkOutlet.svelte';
-  import { common } from '../ui/messages/common';
-  import { shell as t } from './messages/shell';
+  import common from '#messages/common';
+  import t from '#messages/shell';
   import { investigate } from './chunks';
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { shellDialogs as t } from './messages/shell-dialogs';
+  import t from '#messages/shell-dialogs';
   import { keyTable } from './key-table';
-  import { common } from '../ui/messages/common';
+  import common from '#messages/common';
   import Dialog from '../ui/Dialog.svelte';
   import { MarkList } from '../drawing/legend';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shell as t } from './messages/shell';
+  import t from '#messages/shell';
   import { foreign } from '#i18n/format';
   import { getRunContext } from '../run/context';
   import { announcedStep } from './announced-step';

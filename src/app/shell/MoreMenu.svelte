@@ -7,9 +7,12 @@
   import { getUiContext } from '../ui/context';
   import { dependOn } from '../ui/depend-on';
   import { contentTitle } from '../ui/routes/content-pages';
-  import { common } from '../ui/messages/common';
+  import common from '#messages/common';
   import { openVideoExport, switchLanguage } from './actions';
-  import { shell as t } from './messages/shell';
+  import t from '#messages/shell';
+  import { languageName } from '#i18n/format';
+  import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
+  import { chosen } from '#i18n/messages';
 
   interface Item {
     readonly name: string;
@@ -157,10 +160,13 @@
       {/if}
       <div class="group">
         <button type="button" class="item" onclick={theme.next}>{t().theme(theme.current)}</button>
-        <button type="button" class="item" onclick={() => switchLanguage(context)}>
-          {t().languageItem}
-          <span lang={t().otherLanguageTag}>{t().otherLanguageName}</span>
-        </button>
+        {#each LANGUAGE_CODES.filter((code) => code !== chosen().language) as code (code)}
+          {@const { tag, name } = LANGUAGES[code]}
+          <button type="button" class="item" onclick={() => switchLanguage(context, code)}>
+            {t().languageItem(languageName(code), code)}
+            <span lang={tag}>{name}</span>
+          </button>
+        {/each}
         {@render item({
           name: t().keys,
           key: '?',

@@ -3,11 +3,14 @@ import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbo
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
-import { shell as t } from './messages/shell';
+import t from '#messages/shell';
+import type { Language } from '#i18n/languages';
 
-/** Switches to the other language. The run, the frame and whatever is open stay as they are. */
-export async function switchLanguage({ session, notify }: RunContext): Promise<void> {
-  const next = pageLanguage.current === 'en' ? 'zh' : 'en';
+/** Switches the language. The run, the frame and whatever is open stay as they are. */
+export async function switchLanguage(
+  { session, notify }: RunContext,
+  next: Language,
+): Promise<void> {
   try {
     await pageLanguage.show(next);
   } catch {

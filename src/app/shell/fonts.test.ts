@@ -16,7 +16,7 @@ function rangesOf(css: string): ReadonlySet<number> {
 test('every mark that the page writes is in a font that it brings along', () => {
   const known = rangesOf(readFileSync(`${SHELL}fonts.css`, 'utf8'));
   const sources = readdirSync(`${SHELL}../..`, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.(ts|svelte)$/.test(file) && !file.endsWith('.test.ts'),
+    (file) => /\.(ts|svelte)$|^locales.en.*json$/.test(file) && !file.endsWith('.test.ts'),
   );
   const missing = new Set<string>();
   for (const file of sources) {

@@ -1,4 +1,4 @@
-import { shellDialogs as t } from './messages/shell-dialogs';
+import t from '#messages/shell-dialogs';
 
 /** The keys and what they do, for the keyboard help and the reference. */
 export function keyTable(): readonly (readonly [keys: string, action: string])[] {

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { common as t } from './messages/common';
+  import t from '#messages/common';
 
   export { loadFailure, reloadButton };
 </script>

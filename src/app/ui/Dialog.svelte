@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { common as t } from './messages/common';
+  import t from '#messages/common';
   import type { Snippet } from 'svelte';
   import { rememberFocus } from './keep-focus';
 

@@ -1,4 +1,5 @@
 import { untrack } from 'svelte';
+import { translated } from '#i18n/messages';
 
 /**
  * A dynamically imported module as reactive state. Unlike `{#await import()}`, it renders a module that has already
@@ -14,7 +15,7 @@ export class Chunk<Module> {
   /** Starts loading unless the module is already here, so a call after a failure tries again. Safe in `$derived`. */
   load(): this {
     if (untrack(() => this.module) !== null) return this;
-    this.importModule().then(
+    translated(this.importModule()).then(
       (module) => {
         this.module = module;
         this.failed = false;

@@ -1,6 +1,7 @@
 import { languageTag } from '#i18n/format';
 import { loadLanguage } from '#i18n/load';
-import { choose, chosen, watchReadsOfChosen, type Chosen, type Language } from '#i18n/messages';
+import { languageOfTag, type Language } from '#i18n/languages';
+import { choose, chosen, watchReadsOfChosen, type Chosen } from '#i18n/messages';
 import { writeSaved, readSaved } from './local-storage';
 
 const KEY = 'isrscope.language';
@@ -12,12 +13,9 @@ function languageToStart(
   browser: readonly string[],
 ): Language {
   const wanted = [new URLSearchParams(search).get('lang'), stored, ...browser];
-  return wanted.map(languageOf).find((language) => language !== null) ?? 'en';
-}
-
-function languageOf(tag: string | null): Language | null {
-  const [primary] = (tag ?? '').toLowerCase().split('-');
-  return primary === 'en' || primary === 'zh' ? primary : null;
+  return (
+    wanted.map((tag) => languageOfTag(tag ?? '')).find((language) => language !== null) ?? 'en'
+  );
 }
 
 /** The page's language. Every text depends on `shown`, and so follows a change. */

@@ -1,4 +1,4 @@
-import { modelDifferences as t } from './messages/model-differences';
+import t from '#messages/model-differences';
 
 /** The points on which MiniKafka and Kafka differ, in the order of their page. */
 export const MODEL_DIFFERENCES = {

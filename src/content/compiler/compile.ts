@@ -15,9 +15,13 @@ export type Part = 'lesson' | 'guide' | 'article';
 /** The documents that have been read, by their text. The page, the worker and the articles import the same ones. */
 const documents = new Map<string, Document>();
 
-/** `read` gives a file's text. Throws an Error that names the file and the line. */
-export function compile(path: string, part: Part, read: (path: string) => string): unknown {
-  const englishPath = path.replace(/(\.[\w-]+)?\.md$/, '.md');
+/** `englishPath` differs from `path` for a translation, and `read` gives a file's text. Throws an Error that names the file and the line. */
+export function compile(
+  path: string,
+  part: Part,
+  read: (path: string) => string,
+  englishPath = path,
+): unknown {
   const text = read(englishPath);
   const english =
     documents.get(text) ?? naming(englishPath, () => readMarkdown({ text, name: null }));

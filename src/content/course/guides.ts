@@ -4,7 +4,7 @@ import { byScenario } from '../document-name';
 import type { LessonGuide } from './guide';
 
 const guides = byScenario(
-  import.meta.glob<LessonGuide>(['./*.md', '!./*.*.md'], {
+  import.meta.glob<LessonGuide>('./*.md', {
     eager: true,
     query: '?guide',
     import: 'default',
@@ -13,7 +13,7 @@ const guides = byScenario(
 
 /** The guides to a lesson's goal, in its order and in the chosen language. None for a user's lesson. */
 export function guidesOf(scenarioId: string): LessonGuide['challenge'] {
-  const translated = chosen().lessons?.scenarios[scenarioId]?.guide;
+  const translated = chosen().scenarios[scenarioId]?.guide;
   return (
     guides.get(scenarioId)?.challenge.map((part, at) => ({ ...part, ...translated?.[at] })) ?? []
   );

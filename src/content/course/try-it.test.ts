@@ -8,7 +8,7 @@ import { resultSentence } from '#lessons/try-it/words';
 import { sampled } from '#testing/sweep';
 import { Sweep } from '#worker/try-it/sweep';
 import { scenarios } from '../catalogue';
-import { lessons as chinese } from '../zh';
+import { chinese } from '../testing/chinese';
 import { COURSE } from './order';
 import { testDataOf } from './testing/lesson-data';
 

@@ -1,5 +1,5 @@
 import type { Ms } from '#core/ids';
-import { designs as t } from './messages/designs';
+import t from '#messages/designs';
 
 /** What became of the orders by the end of a day. `blocked` means that the new one has not been acknowledged. */
 export interface Outcome {

@@ -1,4 +1,4 @@
-import { alertMethod as t } from './messages/alert-method';
+import t from '#messages/alert-method';
 import { METHOD_QUESTION } from '#core/method-question';
 import {
   step,

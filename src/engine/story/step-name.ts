@@ -1,7 +1,7 @@
 import type { SimulationEvent } from '#core/event';
 import type { PartitionIndex } from '#core/ids';
 import { capitalized, nodeNamed } from '#i18n/words';
-import { stepNames as t } from './messages/step-names';
+import t from '#messages/step-names';
 import { keyEventsIn, mainOf, type StoryStep } from './step';
 
 /** A few words for the timeline. The step must concern the `partition`, for which null means the whole cluster. */

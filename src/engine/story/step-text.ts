@@ -5,7 +5,7 @@ import { chosen, type Chosen } from '#i18n/messages';
 import { brokersNamed, namedPartitions, paragraph, wordCount } from '#i18n/words';
 import type { TrackHandle } from '../track-handle';
 import { conditionIn } from './cluster-state';
-import { stepWords as t } from './messages/step-words';
+import t from '#messages/step-words';
 import {
   byGravity,
   keyEventsIn,

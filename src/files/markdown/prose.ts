@@ -3,17 +3,17 @@ import { Lexer, type Token } from 'marked';
 import { InputError } from '#core/model';
 import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
 import { startsBlock } from './blocks';
-import { markdownErrors as t } from './messages/markdown-errors';
+import t from '#messages/markdown-errors';
 
 /** No spelling of a text within the limit is longer, and the time that Markdown's emphasis takes grows with the square. */
 const SPELLING_MAX = 10 * LESSON_TEXT_MAX;
 const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }));
-const CHINESE = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
-const BREAK_IN_CHINESE = new RegExp(`(?<=${CHINESE})\\n(?=${CHINESE})`, 'gu');
+const HAN = '[\\p{Script=Han}\\u3001-\\u303f\\uff00-\\uffef]';
+const BREAK_IN_HAN = new RegExp(`(?<=${HAN})\\n(?=${HAN})`, 'gu');
 
-/** Lines as one. Chinese has no space where a line ends. */
+/** Lines as one. Han text has no space where a line ends. */
 export function joined(lines: string): string {
-  return lines.replace(BREAK_IN_CHINESE, '').replaceAll('\n', ' ');
+  return lines.replace(BREAK_IN_HAN, '').replaceAll('\n', ' ');
 }
 
 /** The text without its emphasis, links and pictures. HTML stays as it is written. Throws InputError. */

@@ -3,8 +3,8 @@ import { chosen } from '#i18n/messages';
 import { byteRate, ended, milliseconds } from '#i18n/words';
 import { MEASURE_UNITS } from './measure-names';
 import type { Measured } from './measures';
-import { measureNames } from './messages/measure-names';
-import { tryItWords as t } from './messages/try-it-words';
+import measureNames from '#messages/measure-names';
+import t from '#messages/try-it-words';
 import type { TryIt, Unit } from './try-it';
 
 export function valueText(value: number, unit: Unit): string {
@@ -56,7 +56,7 @@ export function withDefaultTexts(tryIt: TryIt): TryIt {
 
 /** A lesson's Try it in the chosen language. */
 export function localizeTryIt(scenarioId: string, tryIt: TryIt): TryIt {
-  const texts = chosen().lessons?.scenarios[scenarioId]?.tryIt;
+  const texts = chosen().scenarios[scenarioId]?.tryIt;
   if (texts === undefined) return tryIt;
   const { slider, switch: words, regions, ...plain } = texts;
   return {

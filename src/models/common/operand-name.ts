@@ -1,33 +1,10 @@
-import { chosen, nameIn } from '#i18n/messages';
+import { nameIn } from '#i18n/messages';
 import type { Operand, Why } from '#core/why';
-
-/** English labels for operand names that are too terse to show. Events keep the names that the rules give them. */
-const LABELS: Readonly<Record<string, string>> = {
-  'HW in the reply': 'HW in the response',
-  'LEO of the leader': 'leader LEO',
-  'HW of the leader': 'leader HW',
-  budget: 'fetch size limit',
-  cap: 'maximum lag',
-  'cut at': 'truncation offset',
-  'end at the leader': 'epoch end offset on the leader',
-  'end of its last epoch': 'end offset of its last epoch',
-  'epoch in the clean-shutdown file': 'epoch in the clean-shutdown marker',
-  'epoch of the answer': 'epoch in the response',
-  'its registration': 'registered broker epoch',
-  'largest own epoch up to it': 'closest local epoch',
-  'leader epoch of the answer': 'leader epoch in the response',
-  least: 'minimum',
-  metadata: 'latest metadata offset',
-  'metadata it has': 'applied metadata offset',
-  'neither fenced nor stopping': 'not fenced or shutting down',
-  'newest own epoch': 'latest local epoch',
-  'not stopping': 'not shutting down',
-  'own end of that epoch': 'local end offset of that epoch',
-};
+import compared from '#messages/compared';
 
 /** The label of a compared number, or of a word used as a value, in the chosen language. */
 export function operandName(name: string): string {
-  return chosen().language === 'en' ? (LABELS[name] ?? name) : nameIn('compared', name);
+  return nameIn(compared(), name);
 }
 
 function localized({ name, value }: Operand): Operand {

@@ -4,7 +4,7 @@ import { at } from '#core/vector';
 import { brokerOf } from '#core/view';
 import { phrasesOf } from '#i18n/phrases';
 import { logMatching } from '../common/log-matching';
-import { invariantMessages as t } from '../common/messages/invariants';
+import t from '#messages/invariants';
 import type { MiniKafkaHistory } from './history';
 
 const findings = phrasesOf(t);

@@ -34,7 +34,7 @@ const PROGRESS_BAR_WIDTH = 1110;
 
 /** How many progress bar labels fit side by side, at most nine. */
 export function progressBarSpace(labels: readonly string[]): number {
-  // A Chinese character or punctuation mark is as wide as the type is high.
+  // A Han character or punctuation mark is as wide as the type is high.
   const widthOf = (label: string): number =>
     label.length * 11.6 + (label.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0) * (20 - 11.6);
   const widest = Math.max(1, ...labels.map(widthOf));

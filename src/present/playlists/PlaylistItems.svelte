@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { playlist as t } from './messages/playlist';
+  import t from '#messages/playlist';
   import { tick } from 'svelte';
   import {
     hasMoreThanText,

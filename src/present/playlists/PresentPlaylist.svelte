@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { playlist as t } from './messages/playlist';
+  import t from '#messages/playlist';
   import type { Playlist, PlaylistPosition } from '#lessons/playlist';
   import type { Catalogue } from '#worker/protocol/index';
   import { playlistProblem } from './labels';

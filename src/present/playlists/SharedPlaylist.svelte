@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { playlist as t } from './messages/playlist';
+  import t from '#messages/playlist';
   import type { Catalogue } from '#worker/protocol/index';
   import { getRunContext } from '#app/run/context';
   import { linkedPlaylist } from './linked-playlist';

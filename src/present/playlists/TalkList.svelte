@@ -2,7 +2,7 @@
   import type { Catalogue } from '#worker/protocol/index';
   import type { PlaylistPosition } from '#lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
-  import { playlist as t } from './messages/playlist';
+  import t from '#messages/playlist';
   import { readyMadeTalks } from '#content/talks/talks';
   import { toolSlides } from './talk-endings';
 

@@ -1,10 +1,11 @@
 <script lang="ts">
   import DecisionFigure from '#app/features/essay/DecisionFigure.svelte';
-  import { essay as t } from '#app/features/essay/messages/essay';
+  import t from '#messages/essay';
   import Workbench from '#app/features/essay/Workbench.svelte';
   import { plainText } from '#app/ui/documents/document';
   import InlineText from '#app/ui/documents/InlineText.svelte';
-  import { site } from '../messages/site';
+  import site from '#messages/site';
+  import type { Translations } from '../links';
   import Layout from '../pages/Layout.svelte';
   import type { EssayBlock } from './essay-content';
   import EssayFigure from './EssayFigure.svelte';
@@ -13,16 +14,16 @@
 
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly content: readonly EssayBlock[];
   }
-  const { root, translation, content }: Props = $props();
+  const { root, translations, content }: Props = $props();
   const sections = $derived(
     content.flatMap((block) => (block.kind === 'heading' && block.depth === 2 ? block : [])),
   );
 </script>
 
-<Layout {root} {translation}>
+<Layout {root} {translations}>
   <article>
     <h1>{t().title}</h1>
     {#each content as block (block)}

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { FigureWords } from '#app/features/essay/figure-words';
-  import { essay } from '#app/features/essay/messages/essay';
-  import { common } from '#app/ui/messages/common';
-  import { site as t } from '../messages/site';
+  import essay from '#messages/essay';
+  import common from '#messages/common';
+  import t from '#messages/site';
 
   /** A figure's still (essay-markup.ts), and its answers for where nothing can be played. */
   interface Props {

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { essay as t } from '#app/features/essay/messages/essay';
+  import t from '#messages/essay';
   import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
   import StoryStage from '#app/features/essay/StoryStage.svelte';
   import PreviewFrame from '../pages/PreviewFrame.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { essay as t } from '#app/features/essay/messages/essay';
+  import t from '#messages/essay';
   import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
   import type { PlayedFigure } from '#app/features/essay/stories';
   import StoryStage from '#app/features/essay/StoryStage.svelte';

@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { cardMessages } from '#app/drawing/parts';
-  import { essay as t } from '#app/features/essay/messages/essay';
+  import t from '#messages/essay';
   import OutcomeText from '#app/features/essay/OutcomeText.svelte';
   import { NINE_DAYS } from '#content/essay/bad-days';
   import {
@@ -10,8 +9,9 @@
     type Decision,
     type Design,
   } from '#content/essay/design';
-  import { designs } from '#content/essay/messages/designs';
+  import designs from '#messages/designs';
   import type { Outcome } from '#content/essay/outcome';
+  import cardMessages from '#messages/cards';
   import type { EssayBlock } from './essay-content';
 
   /** The workbench as a table: Kafka's design, and what each other choice makes worse. */

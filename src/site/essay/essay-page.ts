@@ -1,6 +1,5 @@
-import english from 'virtual:essay';
-import chinese from 'virtual:essay.zh';
-import { essay as t } from '#app/features/essay/messages/essay';
+import documents from 'virtual:translated-documents';
+import t from '#messages/essay';
 import type { Simulator } from '#app/run/simulator';
 import { chosen } from '#i18n/messages';
 import { essayPath } from '#input/article-path';
@@ -11,10 +10,10 @@ import { essayContent } from './essay-content';
 import Essay from './Essay.svelte';
 import EssayPreview from './EssayPreview.svelte';
 
-/** The essay in the chosen language. Both languages have the English preview. */
+/** The essay in the chosen language. Every language has the English preview. */
 export async function essayPage(simulator: Simulator): Promise<SitePart> {
   const { language } = chosen();
-  const content = await essayContent(simulator, language === 'en' ? english : chinese);
+  const content = await essayContent(simulator, (await documents.essay[language]()).default);
   const { title, description } = t();
   const preview = previewOf('invent');
   const heading = { path: essayPath(language), title, description, preview, isTranslated: true };

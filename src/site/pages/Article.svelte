@@ -1,8 +1,8 @@
 <script lang="ts">
   import { withUnitsJoined } from '#app/drawing/layout';
-  import { learn } from '#app/features/learn/messages/learn';
+  import learn from '#messages/learn';
   import type { Marked } from '#app/ui/glossary/glossary';
-  import { lessonEnding } from '#app/ui/messages/lesson-ending';
+  import lessonEnding from '#messages/lesson-ending';
   import { commentaryOf } from '#content/commentary';
   import { COURSE } from '#content/course/order';
   import { foreign } from '#i18n/format';
@@ -10,8 +10,8 @@
   import { stepSection, TRY_SECTION } from '#input/article-link';
   import { TRY_LABEL } from '#input/try-position';
   import type { LearnEntry } from '#worker/protocol/learn';
-  import { articleOfEntry, contents, playerAt } from '../links';
-  import { site as t } from '../messages/site';
+  import { articleOfEntry, contents, playerAt, type Translations } from '../links';
+  import t from '#messages/site';
   import { articleWordsOf } from '../article-words';
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';
@@ -25,7 +25,7 @@
   /** A scenario as a text with figures. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly entry: LearnEntry;
     /** Every scenario, in Learn's order. */
     readonly entries: readonly LearnEntry[];
@@ -33,7 +33,7 @@
     readonly findTerms: (text: string) => readonly Marked[];
     readonly tools: readonly SiteTool[];
   }
-  const { root, translation, entry, entries, content, findTerms, tools }: Props = $props();
+  const { root, translations, entry, entries, content, findTerms, tools }: Props = $props();
   const { run, steps, tryIt } = $derived(content);
   const lessonId = $derived(COURSE.find((id) => id === entry.id));
   const group = $derived(entries.filter((each) => each.group === entry.group));
@@ -76,7 +76,7 @@
   {/each}
 {/snippet}
 
-<Layout {root} {translation}>
+<Layout {root} {translations}>
   <p class="place">
     <a href={root + contents()}>
       {lessonId === undefined ? learn()[`${entry.group}Heading`] : t().bookTitle}

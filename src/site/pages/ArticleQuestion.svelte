@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { lesson as t } from '#app/features/lesson/messages/lesson';
+  import t from '#messages/lesson';
   import BreakableName from '#app/ui/BreakableName.svelte';
   import { misconceptionOf } from '#content/misconceptions';
   import type { QuestionInfo } from '#worker/protocol/index';
-  import { site } from '../messages/site';
+  import site from '#messages/site';
 
   const { question }: { question: QuestionInfo } = $props();
   const { choices, right, corrects } = $derived(question);

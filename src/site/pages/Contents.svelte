@@ -1,31 +1,31 @@
 <script lang="ts">
   import EssayLink from '#app/features/learn/EssayLink.svelte';
-  import { courseParts } from '#app/features/learn/messages/course-parts';
-  import { learn } from '#app/features/learn/messages/learn';
-  import { common } from '#app/ui/messages/common';
+  import courseParts from '#messages/course-parts';
+  import learn from '#messages/learn';
+  import common from '#messages/common';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '#content/course/order';
-  import { alertMethod } from '#content/questions/messages/alert-method';
+  import alertMethod from '#messages/alert-method';
   import { METHOD_QUESTION } from '#core/method-question';
   import { questionPath } from '#input/article-path';
   import type { LearnEntry } from '#worker/protocol/learn';
-  import { articleOfEntry } from '../links';
-  import { site as t } from '../messages/site';
+  import { articleOfEntry, type Translations } from '../links';
+  import t from '#messages/site';
   import type { SiteTool } from '../site-tool';
   import Layout from './Layout.svelte';
 
   /** The course's table of contents, and every other article in its language. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly entries: readonly LearnEntry[];
     readonly tools: readonly SiteTool[];
   }
-  const { root, translation, entries, tools }: Props = $props();
+  const { root, translations, entries, tools }: Props = $props();
   const GROUPS = ['kafka', 'minikafka', 'history'] as const;
 </script>
 
-<Layout {root} {translation}>
+<Layout {root} {translations}>
   <h1>{t().bookTitle}</h1>
   <p>{t().bookLead}</p>
   <p>{t().bookAudience}</p>

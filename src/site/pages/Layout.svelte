@@ -1,22 +1,23 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { site as t } from '../messages/site';
+  import t from '#messages/site';
+  import type { Translations } from '../links';
   import SiteBar from './SiteBar.svelte';
 
   /** The bar and the column of text that all articles share. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     /** The entry of the top bar that is marked. */
     readonly section?: string;
     readonly children: Snippet;
   }
-  const { root, translation, section = 'library', children }: Props = $props();
+  const { root, translations, section = 'library', children }: Props = $props();
 </script>
 
 <div class="page">
   <a class="skip-link button" href="#main">{t().skipToText}</a>
-  <SiteBar {root} {section} {translation} />
+  <SiteBar {root} {section} {translations} />
   <!-- Unless this takes the focus, Firefox skips its first link. -->
   <main id="main" tabindex="-1">{@render children()}</main>
 </div>

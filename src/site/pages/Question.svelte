@@ -6,7 +6,8 @@
   import { questionPath } from '#input/article-path';
   import { toolRoute } from '#input/tool';
   import type { Excerpt } from '../excerpt';
-  import { site as t } from '../messages/site';
+  import t from '#messages/site';
+  import type { Translations } from '../links';
   import type { SiteTool } from '../site-tool';
   import AnswerLayout from './AnswerLayout.svelte';
   import ArticleExcerpt from './ArticleExcerpt.svelte';
@@ -14,18 +15,18 @@
   /** A question's short answer, its cases and a figure. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly question: AskedQuestion;
     readonly known: Known;
     readonly excerpt: Excerpt;
     readonly tools: readonly SiteTool[];
   }
-  const { root, translation, question, known, excerpt, tools }: Props = $props();
+  const { root, translations, question, known, excerpt, tools }: Props = $props();
 </script>
 
 <AnswerLayout
   {root}
-  {translation}
+  {translations}
   parent={{ path: questionPath(null), title: contentTitle('questions') }}
 >
   <h1><BreakableName text={question.ask} /></h1>

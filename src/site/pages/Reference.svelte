@@ -2,20 +2,21 @@
   import { MarkList } from '#app/drawing/legend';
   import GlossaryList from '#app/features/reference/GlossaryList.svelte';
   import QuestionList from '#app/features/reference/QuestionList.svelte';
+  import type { Translations } from '../links';
   import type { ReferenceContent } from '../reference-content';
   import Layout from './Layout.svelte';
 
   /** The glossary, the legend or the questions. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly title: string;
     readonly content: ReferenceContent;
   }
-  const { root, translation, title, content }: Props = $props();
+  const { root, translations, title, content }: Props = $props();
 </script>
 
-<Layout {root} {translation}>
+<Layout {root} {translations}>
   <h1>{title}</h1>
   <div class="flow">
     {#if content === 'legend'}

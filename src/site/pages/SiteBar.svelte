@@ -1,23 +1,19 @@
 <script lang="ts">
   import Bar from '#app/shell/Bar.svelte';
-  import { shell as t } from '#app/shell/messages/shell';
-  import { inPlayer } from '../links';
+  import { inPlayer, type Translations } from '../links';
 
   /** The top bar of a page that works without a script. */
   const {
     root,
-    translation,
+    translations,
     section,
-  }: { root: string; translation: string | null; section: string | null } = $props();
+  }: { root: string; translations: Translations; section: string | null } = $props();
 </script>
 
 <Bar home={root + inPlayer('')} current={section}>
-  {#if translation !== null}
-    {@const tag = t().otherLanguageTag}
-    <a class="language" href={root + translation} lang={tag} hreflang={tag}>
-      {t().otherLanguageName}
-    </a>
-  {/if}
+  {#each translations as { tag, name, path } (tag)}
+    <a class="language" href={root + path} lang={tag} hreflang={tag}>{name}</a>
+  {/each}
 </Bar>
 
 <style>
@@ -25,5 +21,8 @@
     margin-left: auto;
     padding: var(--space-3) 6px;
     color: var(--ink2);
+  }
+  .language + .language {
+    margin-left: 0;
   }
 </style>

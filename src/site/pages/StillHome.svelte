@@ -2,7 +2,7 @@
   import Hero from '#app/features/home/Hero.svelte';
   import OneMinute from '#app/features/home/OneMinute.svelte';
   import Sections from '#app/features/home/Sections.svelte';
-  import { home } from '#app/features/home/messages/home';
+  import home from '#messages/home';
   import { OrderPlayer } from '#app/features/home/order-player.svelte.ts';
   import { startHash } from '#app/features/learn/entries.svelte.ts';
   import SitePage from '#app/shell/SitePage.svelte';
@@ -10,7 +10,8 @@
   import { COURSE } from '#content/course/order';
   import { contentsPath } from '#input/article-path';
   import type { OrderStill } from '#worker/protocol/home';
-  import { site as t } from '../messages/site';
+  import t from '#messages/site';
+  import { translationsOf } from '../links';
   import SiteBar from './SiteBar.svelte';
 
   /** The home page until the application has drawn its own, which looks the same. */
@@ -29,7 +30,7 @@
 </script>
 
 <div id="still-home">
-  <SiteBar {root} section={null} translation={contentsPath('zh')} />
+  <SiteBar {root} section={null} translations={translationsOf(contentsPath('en'))} />
   <SitePage page="home">
     <Hero {player} {course} isStill />
     <noscript><p>{t().needsScript}</p></noscript>

@@ -5,7 +5,7 @@
   import { chartLayout } from '#app/features/try-it/layout/chart';
   import OutcomeChart from '#app/features/try-it/OutcomeChart.svelte';
   import { valueText } from '#lessons/try-it/words';
-  import { site as t } from '../messages/site';
+  import t from '#messages/site';
   import type { ArticleTry } from '../reader';
   import Figure from './Figure.svelte';
 

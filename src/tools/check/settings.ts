@@ -119,6 +119,11 @@ export function needsEveryReplica({ acks, minIsr, replicas }: CheckSettings): bo
   return acks === 'all' && replicas > 1 && minIsr >= replicas;
 }
 
+/** The replicas and the min.insync.replicas with which one broker can be down. */
+export function withSpareReplica({ replicas }: CheckSettings): [replicas: number, minIsr: number] {
+  return [Math.max(3, replicas), Math.max(2, replicas - 1)];
+}
+
 /** Orders releases by their first two numbers. */
 export function releaseRank(release: string): number {
   const [major = 0, minor = 0] = release.split('.').map(Number);

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { alertMethod } from '#content/questions/messages/alert-method';
-import { drillTexts } from './content/messages/drill-texts';
+import alertMethod from '#messages/alert-method';
+import drillTexts from '#messages/drill-texts';
 import { loadLanguage } from '#i18n/load';
 import { choose, ENGLISH } from '#i18n/messages';
 import { leftOfflineBy, OUTAGES } from '#models/kafka/testing/outages';

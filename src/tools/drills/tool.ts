@@ -1,5 +1,5 @@
 import type { Tool } from '#input/tool';
-import { drillsTool as t } from './messages/drills-tool';
+import t from '#messages/drills-tool';
 
 declare module '#input/tool' {
   interface ToolPages {

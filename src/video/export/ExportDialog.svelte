@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { video as t } from '../messages/video';
+  import t from '#messages/video';
   import { onDestroy, untrack } from 'svelte';
   import type { VideoScript } from '../layout/script';
   import {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { video as t } from '../messages/video';
+  import t from '#messages/video';
   import { bytesText } from './plan';
   import type { ExportPhase } from './exporter.svelte';
 

@@ -3,10 +3,11 @@ import { least, sum } from 'd3';
 import type { Ms } from '#core/ids';
 import { charactersOf } from '#i18n/characters';
 import { firstSentence } from '#i18n/words';
+import { languageTag } from '#i18n/format';
 import { printable } from './file-text';
 
 const SUBTITLE_MS_MAX = 7_000;
-/** In letters. A Chinese character takes the room of two. */
+/** In letters. A Han character takes the room of two. */
 const LINE_WIDTH_MAX = 42;
 
 /** How long a text takes to say, in letters. A digit or a capital of an acronym is a word, and punctuation is a pause. */
@@ -24,9 +25,10 @@ function widthOf(text: string): number {
 /** Splits a text near its middle, at best after a clause, and never between a name and its number. */
 function halvesOf(text: string, mostWidth = Infinity): readonly string[] {
   const places = (granularity: 'word' | 'grapheme'): number[] =>
-    Array.from(new Intl.Segmenter('zh', { granularity }).segment(text), ({ index }) => index).slice(
-      1,
-    );
+    Array.from(
+      new Intl.Segmenter(languageTag(), { granularity }).segment(text),
+      ({ index }) => index,
+    ).slice(1);
   const between = places('word').filter((at) =>
     /^(?: .|[^“（ ]\p{Script=Han}|[，；：].)/u.test(text.slice(at - 1)),
   );

@@ -1,5 +1,6 @@
 // The gallery: one page that plays every video of a folder, with captions and chapters. Needs nothing but the folder.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { LANGUAGES } from '#i18n/languages';
 import { printable } from '../layout/file-text';
 import { companionFiles, type Companions } from '../layout/plan';
 import { clock } from '../layout/transcript';
@@ -94,8 +95,8 @@ function videoOf(folder: string, { id, file, width, height, language }: Entry, n
   const base = html(id);
   return `<video controls preload="none" width="${width}" height="${height}" poster="${base}.png" aria-label="${name}">
           <source src="${html(file)}" type="video/${file.endsWith('.mp4') ? 'mp4' : 'webm'}" />
-          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="${language === 'zh' ? 'zh' : 'en'}" label="${language === 'zh' ? '中文' : 'English'}" />
-          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="${language === 'zh' ? 'zh' : 'en'}" label="Chapters" />
+          <track kind="captions" src="${trackOf(`${folder}/${id}.vtt`)}" srclang="${language}" label="${LANGUAGES[language].name}" />
+          <track kind="chapters" src="${trackOf(`${folder}/${id}.chapters.vtt`)}" srclang="${language}" label="Chapters" />
         </video>`;
 }
 

@@ -1,5 +1,6 @@
 // What npm run record understands.
 import { statSync } from 'node:fs';
+import { LANGUAGE_CODES } from '#i18n/languages';
 import { parseArgs } from 'node:util';
 
 const FORMATS = ['webm', 'mp4', 'gif'] as const;
@@ -8,7 +9,7 @@ const SIZES = ['1280x720', '1920x1080', '3840x2160'] as const;
 export const OPTIONS_HELP = `  --course          only the lessons of the course, both parts
   --join            with --course or one playlist: also joins the videos and slides into one, with a chapter for each
   --voice COMMAND   speaks each caption with a program that reads standard input and writes the WAV file {out}:
-                      eSpeak NG   "espeak-ng --stdin -w {out}"; add -v cmn-latn-pinyin for Chinese
+                      eSpeak NG   "espeak-ng --stdin -w {out}"; add -v VOICE for another language
                       Piper       "python3 -m piper -m en_US-lessac-medium -f {out}", after pip install piper-tts
                                   and python3 -m piper.download_voices en_US-lessac-medium
                       macOS       "say -o {out} --data-format=LEF32@22050"
@@ -23,7 +24,7 @@ export const OPTIONS_HELP = `  --course          only the lessons of the course,
   --link URL        the link and QR code on the closing card (the scenario's article below SITE_URL, if that is set)
   --vertical        the phone's layout at 1080x1920, or at a portrait --size, with margins for a video app's
                     controls; adds .vertical to the ID
-  --lang NAME       en or zh (en); zh adds .zh to the ID
+  --lang NAME       ${LANGUAGE_CODES.join(' or ')} (en); any but en is added to the ID, as in ID.${LANGUAGE_CODES[1]}
   --model NAME      only scenarios of this model: minikafka or kafka
   --size WxH        ${SIZES.join(', ')} (1280x720), or another even size from 320x180 to 3840x2160;
                     with --live of the form 16:9, from 1280x720
@@ -97,7 +98,7 @@ export function optionsOf(args: string[]) {
     throw new Error(
       `--size is “${values.size}”; --vertical needs a portrait size, such as 1080x1920`,
     );
-  const lang = oneOf('lang', values.lang ?? 'en', ['en', 'zh']);
+  const lang = oneOf('lang', values.lang ?? 'en', LANGUAGE_CODES);
   // The page is laid out for the smallest of these; smaller letters could not be read.
   const [leastWidth, leastHeight] = isLive
     ? [1280, 720]

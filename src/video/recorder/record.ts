@@ -15,7 +15,7 @@ import { beginningOf } from '../layout/frames';
 import { shotsOf, shotsOfCard } from '../layout/pacing';
 import { companionsOf, framesOf, joinedTextsOf, type JoinedPart } from '../layout/plan';
 import type { Slide } from '../layout/script';
-import { videoCaptions } from '../messages/video-captions';
+import videoCaptions from '#messages/video-captions';
 import { publish } from './gallery';
 import { joinVideos } from './join';
 import type { RecordOptions } from './options';

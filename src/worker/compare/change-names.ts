@@ -2,7 +2,7 @@ import type { Pair } from '#engine/comparison/axis';
 import type { TrackHandle } from '#engine/track-handle';
 import { series } from '#i18n/words';
 import { configFormOf } from '#models/config-forms';
-import { comparisons as t } from '../messages/comparisons';
+import t from '#messages/comparisons';
 import type { SettingChanges } from '../protocol';
 import { CLIENT_SETTING } from '../vary/settings';
 

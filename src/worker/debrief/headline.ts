@@ -7,7 +7,7 @@ import { frameAt, framesIn } from '#engine/frame-at-time';
 import { batchIn, framesOfRecord, holdersOf } from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, quoted, roundedDuration } from '#i18n/words';
-import { debriefOutcomes as t } from '../messages/debrief-outcomes';
+import t from '#messages/debrief-outcomes';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';
 import { outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';
@@ -20,6 +20,7 @@ export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
   const [value, count] = [quoted(records.slice(0, 1)), records.length];
   if (hasUnknown(run, outcome))
     return count === 1 ? t().unknown(value) : t().unacknowledged(value, count);
+  if (first.kind === 'failed') return t().failed(value, count);
   const isOnlySent = outcome.harms.some((harm) => isOfRecords(harm) && !harm.isAcknowledged);
   return t()[first.kind === 'lost' && isOnlySent ? 'sentAndLost' : first.kind](value, count - 1);
 }

@@ -1,10 +1,11 @@
 import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
+import { translated } from '#i18n/messages';
 import type { ScenarioLoaders } from '../scenarios/scenarios';
 
 /** Each makes its lesson in the current language. */
 export const figureLoaders: ScenarioLoaders = new Map(
   FIGURE_LESSONS.map((each) => [
     each.id,
-    async () => (await import('./day-lesson')).figureLesson(each),
+    async () => (await translated(import('./day-lesson'))).figureLesson(each),
   ]),
 );

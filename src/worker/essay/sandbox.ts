@@ -1,7 +1,7 @@
 import { configOf } from '#content/essay/bad-days';
 import type { Design } from '#content/essay/design';
 import { unstoredRun } from '../links/write-link';
-import { designTalk as t } from '../messages/design-talk';
+import t from '#messages/design-talk';
 import { writeRunFile } from '../runs/run-file';
 
 /** The same as in a new sandbox. */

@@ -2,7 +2,7 @@ import type { BrokerId, Offset } from '#core/ids';
 import { recordsBetween, type Log } from '#core/log';
 import { quoted } from '#i18n/words';
 import { brokerOf } from '#core/view';
-import { requestFacts as t } from '../messages/request-facts';
+import t from '#messages/request-facts';
 import type { Frame } from '#engine/frame';
 
 /**

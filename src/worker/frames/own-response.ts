@@ -3,7 +3,7 @@ import type { SimulationEvent } from '#core/event';
 import type { CommandNumber } from '#core/ids';
 import type { PreviewedEvent } from '#engine/preview';
 import { quoted } from '#i18n/words';
-import { preview as t } from '../messages/preview';
+import t from '#messages/preview';
 
 /** The event that ends the request of a command, whose own events come first; undefined while it has no outcome. */
 export function responseTo(

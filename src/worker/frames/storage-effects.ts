@@ -5,7 +5,7 @@ import { isOutpaced } from '#core/throttle-view';
 import { brokerOf, type ClusterView } from '#core/view';
 import type { PreviewedEvent } from '#engine/preview';
 import { roundedDuration } from '#i18n/words';
-import { preview as t } from '../messages/preview';
+import t from '#messages/preview';
 
 /** Whether a command makes a disk or a fetcher fail or slow down. That shows only with the next writes. */
 export function isStorageFault({ type }: Command): boolean {

@@ -5,7 +5,7 @@ import type { Violation } from '#engine/record-frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { textOf } from '#i18n/phrases';
 import { paragraph } from '#i18n/words';
-import { violations as t } from '../messages/violations';
+import t from '#messages/violations';
 import type { ViolationAccount } from '../protocol';
 
 /** The reason for each violation of the run, and for those up to a frame, what their partition has lost by then. */

@@ -1,14 +1,16 @@
 import type { Exercise } from '#lessons/exercise';
 import type { Scenario } from '#lessons/scenario';
-import { localizeChapter, localizeExercise, localizeScenario } from '#lessons/localize';
+import { localizeScenario } from '#lessons/localize';
 import { TRY_LABEL } from '#input/try-position';
 import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { DAY_LABELS, FIGURE_LESSONS } from '#content/essay/figure-lessons';
-import { chosen } from '#i18n/messages';
-import { designTalk } from '../messages/design-talk';
+import { chosen, nameIn } from '#i18n/messages';
+import designTalk from '#messages/design-talk';
 import { MODELS } from '#models/index';
 import { charactersOf } from '#i18n/characters';
-import { worker as t } from '../messages/worker';
+import t from '#messages/worker';
+import chapterTitles from '#messages/chapters';
+import exerciseTexts from '#messages/exercises';
 import type { RunRepository } from '../runs/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
 
@@ -46,7 +48,14 @@ export function catalogueOf(
     exercises: exercises.map((exercise) => {
       const { id, number, modelId, scenarioId } = exercise;
       const solvedBy = repository.solutions.get(id) ?? null;
-      return { id, number, modelId, scenarioId, solvedBy, ...localizeExercise(exercise) };
+      const text = (part: string) => nameIn(exerciseTexts(), `${id}.${part}`);
+      const texts = {
+        title: text('title'),
+        task: text('task'),
+        hint: text('hint'),
+        answer: text('answer'),
+      };
+      return { id, number, modelId, scenarioId, solvedBy, ...texts };
     }),
     runs: repository.summaries(),
   };
@@ -56,7 +65,7 @@ function chaptersOf(scenarios: readonly Scenario[]): Catalogue['chapters'] {
   const chapters = new Map<string, ScenarioSummary[]>();
   for (const scenario of scenarios) {
     const isGuest = scenario.id.startsWith(GUEST_PREFIX);
-    const title = isGuest ? t().guestChapter : localizeChapter(scenario.chapter);
+    const title = isGuest ? t().guestChapter : nameIn(chapterTitles(), scenario.chapter);
     chapters.set(title, [...(chapters.get(title) ?? []), summaryOf(scenario)]);
   }
   return [...chapters].map(([title, list]) => ({ title, scenarios: list }));

@@ -1,9 +1,10 @@
-import { chosen } from '#i18n/messages';
+import { chosen, nameIn } from '#i18n/messages';
 import { minutesOf } from '#lessons/duration';
 import { labelOf } from '#lessons/grading';
 import { kafkaVersionOf } from '#lessons/kafka-version';
-import { localizeChapter, localizeConclusion, localizeScenario } from '#lessons/localize';
+import { localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Chapter, Scenario, Source } from '#lessons/scenario';
+import chapterTitles from '#messages/chapters';
 import type { LessonRecap, LearnEntry, LearnGroup } from '../protocol/learn';
 
 const GROUP_OF_CHAPTER: Partial<Record<Chapter, LearnGroup>> = {
@@ -24,7 +25,7 @@ export function learnEntryOf(scenario: Scenario): LearnEntry {
     modelId,
     number,
     group: GROUP_OF_CHAPTER[chapter] ?? 'kafka',
-    chapter: localizeChapter(chapter),
+    chapter: nameIn(chapterTitles(), chapter),
     title,
     summary,
     language,
@@ -69,7 +70,7 @@ function sourceName(source: Source): readonly string[] {
 }
 
 function keyPointsOf(scenario: Scenario): readonly string[] {
-  const versions = [chosen().lessons?.scenarios[scenario.id], scenario];
+  const versions = [chosen().scenarios[scenario.id], scenario];
   return versions
     .flatMap((texts) => [texts?.conclusion?.takeaway, texts?.tryIt?.question])
     .filter((text) => text !== undefined);
@@ -85,7 +86,7 @@ function textsOf(scenario: Scenario): readonly string[] {
   const captions = [...lessonSteps.map((step) => localized.step(step)), ...lessonSteps].flatMap(
     ({ text, name }) => (name === undefined ? [text] : [text, name]),
   );
-  const rules = [chosen().lessons?.scenarios[scenario.id], scenario].flatMap(
+  const rules = [chosen().scenarios[scenario.id], scenario].flatMap(
     (texts) => texts?.tryIt?.explanation ?? [],
   );
   return [...new Set([...captions, ...questions, ...rules, summary])];

@@ -19,7 +19,7 @@ test('a copy has the translated feedback of each choice, and no English that wou
   const lesson = readAs('lesson', { text, name: null });
   const question = { ask: '谁？', ifOnly: [null, '二'], feedback: ['一。', null, '三。'] };
   const own = { title: '', summary: '', steps: { later: { name: '', text: '', question } } };
-  choose({ ...ENGLISH, lessons: { chapters: {}, exercises: {}, scenarios: { own } } });
+  choose({ ...ENGLISH, scenarios: { own } });
   onTestFinished(() => {
     choose(ENGLISH);
   });

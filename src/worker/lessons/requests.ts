@@ -5,7 +5,7 @@ import { shortHash } from '#core/short-hash';
 import type { TrackHandle } from '#engine/track-handle';
 import { readLessonFile, type LessonFile } from '#files/lesson-file';
 import { writeLesson } from '#files/lesson-format';
-import { files } from '#files/messages/files';
+import files from '#messages/files';
 import { locate, readAs, type Source } from '#files/read-file';
 import { fileNameOf } from '#i18n/file-name';
 import { number } from '#i18n/format';
@@ -18,7 +18,7 @@ import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { asUserLesson, GUEST_PREFIX, isOwnLessonId, OWN_PREFIX } from '#lessons/user-lesson';
 import { checkTitle } from '../validation/check-input';
 import { learnEntryOf } from '../learn/entries';
-import { ownLessons as t } from '../messages/own-lessons';
+import t from '#messages/own-lessons';
 import type { TextFile } from '../protocol';
 import type { EditedLesson, GoalChoice, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
 import { checkFrame } from '../validation/check-frame';
@@ -33,6 +33,7 @@ import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
 import { runsClock } from '#engine/runs-clock';
+import { translated } from '#i18n/messages';
 import { withProgress } from '../tasks/long-task';
 import { proposingChallenge } from './propose-challenge';
 import { withProposedSteps } from './propose-steps';
@@ -180,7 +181,7 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
 /** Any scenario as a Markdown file. */
 export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   const lesson = asUserLesson(await find(context, id), 'lesson');
-  const { writeMarkdown } = await import('#files/markdown/write');
+  const { writeMarkdown } = await translated(import('#files/markdown/write'));
   return { type: 'file', name: fileNameOf(lesson.title, 'md'), text: writeMarkdown(lesson) };
 }
 

@@ -1,5 +1,5 @@
 import type { FrameIndex } from '#core/ids';
-import { links as t } from '#files/messages/links';
+import t from '#messages/links';
 import type { RunFile } from '#files/run-format';
 import { isShareCode } from '#input/share-code';
 import { isUserLessonId } from '#lessons/user-lesson';

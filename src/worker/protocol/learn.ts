@@ -1,5 +1,5 @@
 import type { FrameIndex, CommandNumber } from '#core/ids';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import type { KafkaVersion } from '#lessons/kafka-version';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 

@@ -10,7 +10,7 @@ import type { BrokerId, FrameIndex, Ms, CommandNumber } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { Pair } from '#engine/comparison/axis';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import type { AwaitedRecord } from '#lessons/awaited-record';
 import type { Cut } from '#lessons/edit';
 import type { Probe, ProbeValue, Scenario } from '#lessons/scenario';

@@ -9,7 +9,7 @@ import type { MetGoals } from '#core/sandbox-goal';
 import type { FrameView } from '#core/view';
 import type { GradedQuestion } from '#lessons/grading';
 import type { Source } from '#lessons/scenario';
-import type { Language } from '#i18n/messages';
+import type { Language } from '#i18n/languages';
 import type { StepKind } from '#engine/story/step';
 import type { Hurry, Transition } from '#engine/playback/transition';
 import type { ProduceWindow } from '#engine/window';

@@ -12,7 +12,7 @@ import { roundedDuration, capitalized } from '#i18n/words';
 import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
 import { commandName } from '#models/index';
 import { startMsOf } from '../frames/frame-answer';
-import { ownLessons as t } from '../messages/own-lessons';
+import t from '#messages/own-lessons';
 
 interface Part {
   /** The commands up to this one have their steps already. */

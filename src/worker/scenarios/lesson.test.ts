@@ -42,7 +42,7 @@ test('Chinese has the same order, and each reason stays with its choice', async 
   for (const run of played) {
     for (const { commandNumber, choices } of questionsOf([run])) {
       const { beat, question } = run.scenario.steps[commandNumber - 1] ?? {};
-      const said = chinese.lessons?.scenarios[run.scenario.id]?.steps[beat?.label ?? '']?.question;
+      const said = chinese.scenarios[run.scenario.id]?.steps[beat?.label ?? '']?.question;
       if (said === undefined) continue;
       const asListed = question?.choices.map(
         (listed) => choices.find(({ answer }) => answer === listed.answer)?.ifOnly,

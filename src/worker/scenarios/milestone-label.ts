@@ -2,8 +2,8 @@ import type { SimulationEvent } from '#core/event';
 import { capitalized, listed, series } from '#i18n/words';
 import { partitionNamedBy } from '#lessons/partitions';
 import { PARTITION_COUNTS, type Expectation, type Milestone } from '#lessons/scenario';
-import { challengeVerdict } from '../messages/challenge-verdict';
-import { milestoneLabels as t } from '../messages/milestone-labels';
+import challengeVerdict from '#messages/challenge-verdict';
+import t from '#messages/milestone-labels';
 
 /** A milestone's line in the checklist, for a lesson that has no words for it. */
 export function labelOf(milestone: Milestone): string {

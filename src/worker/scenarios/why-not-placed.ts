@@ -3,7 +3,7 @@ import type { EndPoint } from '#core/ids';
 import type { ClusterView } from '#core/view';
 import type { WhyNot } from '#core/why-not';
 import type { Expectation } from '#lessons/scenario';
-import { challengeVerdict as t } from '../messages/challenge-verdict';
+import t from '#messages/challenge-verdict';
 
 /** `unmet` has the fields of the facts that are not so. Null if there is no advice on any of them. */
 export function whyNotPlaced(

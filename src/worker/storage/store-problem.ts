@@ -1,6 +1,6 @@
 import { InputError } from '#core/model';
 import { Superseded } from './key-value';
-import { rejections } from '../messages/rejections';
+import rejections from '#messages/rejections';
 import type { StorageTrouble } from '../protocol';
 
 /** What is stored cannot be used. Nothing of it is ever changed because of that. */

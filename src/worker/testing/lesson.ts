@@ -73,10 +73,6 @@ export const breaking: Scenario = {
 export const exercise: Exercise = {
   id: 'acknowledge-all',
   number: '1',
-  title: 'Acknowledged by all',
-  task: 'Get acks=all acknowledged.',
-  hint: 'Recover first.',
-  answer: 'Fetch, then produce.',
   modelId: 'minikafka',
   scenarioId: 'lesson',
   solvedBy: ({ event }) => event.type === 'ProduceAcknowledged' && event.acks === 'all',

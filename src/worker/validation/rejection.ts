@@ -1,6 +1,7 @@
 import { InputError, LimitError } from '#core/model';
 import { ModelNotLoaded } from '#models/load';
-import { rejections } from '../messages/rejections';
+import rejections from '#messages/rejections';
+import { translated } from '#i18n/messages';
 import type { Failure } from '../protocol';
 
 type Messages = ReturnType<typeof rejections>;
@@ -84,7 +85,7 @@ export function failureOf(error: unknown): Failure {
 /** A chunk of the worker. It may be out of reach, which is no bug. */
 export async function loaded<Part>(chunk: Promise<Part>): Promise<Part> {
   try {
-    return await chunk;
+    return await translated(chunk);
   } catch {
     throw chunkNotLoaded();
   }

@@ -11,7 +11,7 @@ import { firstSentence, paragraph } from '#i18n/words';
 import { questionOf, type WhatIfAbout } from '#lessons/what-if-question';
 import type { Script } from '../frames/subject/script';
 import { withStory } from '../frames/subject/story-script';
-import { whatIf as t } from '../messages/what-if';
+import t from '#messages/what-if';
 import type { Staging, StepInfo } from '../protocol';
 import { wordsFor } from '../runs/chosen-steps';
 import type { Narration } from '../runs/open-run';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FaultBar, FaultSpan } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
-  import { faultBars as t } from './messages/fault-bars';
+  import t from '#messages/fault-bars';
 
   /** Edits a fault without dragging. */
   interface Props {

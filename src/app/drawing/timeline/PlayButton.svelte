@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Player } from '../../run/player.svelte';
-  import { timeline as t } from './messages/timeline';
+  import t from '#messages/timeline';
 
   const { player }: { player: Player } = $props();
   const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);

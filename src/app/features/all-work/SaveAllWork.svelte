@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import { allWork as t } from './messages/all-work';
+  import t from '#messages/all-work';
   import { saveAllWork } from './actions';
 
   const context = getRunContext();

@@ -3,10 +3,11 @@ import type { Source } from '#files/read-file';
 import type { RunContext } from '../../run/context';
 import { saveFile } from '../../run/run-files';
 import { RejectedRequest } from '../../run/simulator';
-import { common } from '../../ui/messages/common';
+import common from '#messages/common';
 import { requestPersistentStorage } from '../../ui/persistent-storage';
 import { loadKinds } from './kinds';
-import { allWork as t } from './messages/all-work';
+import t from '#messages/all-work';
+import { translated } from '#i18n/messages';
 
 export async function saveAllWork(context: RunContext): Promise<void> {
   const { session, notify, report } = context;
@@ -43,7 +44,7 @@ async function atRest({ session, player }: RunContext, action: () => Promise<voi
 }
 
 function loaded<Code>(code: Promise<Code>): Promise<Code> {
-  return code.catch(() => {
+  return translated(code).catch(() => {
     const reason = common().chunkLoadFailed;
     const texts = { reason, sentence: reason, advice: '' };
     throw new RejectedRequest({ kind: 'not-found', field: null, needsReload: true, ...texts });

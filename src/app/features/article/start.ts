@@ -1,5 +1,6 @@
 import { mount, unmount } from 'svelte';
 import { TRY_LABEL } from '#input/try-position';
+import { languageOfTag } from '#i18n/languages';
 import { createRunContext, type RunContext } from '../../run/context';
 import { startSimulator } from '../../run/worker-client';
 import { createUiContext } from '../../ui/context';
@@ -11,7 +12,7 @@ import LiveTry from './LiveTry.svelte';
 
 /** Brings an article's figures to life as they are wanted. They share one worker, which stores nothing. */
 export async function start(scenarioId: string): Promise<void> {
-  await pageLanguage.show(document.documentElement.lang.startsWith('zh') ? 'zh' : 'en');
+  await pageLanguage.show(languageOfTag(document.documentElement.lang) ?? 'en');
   const reduced = matchMedia('(prefers-reduced-motion: reduce)');
   const options = {
     simulator: startSimulator(false),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { client as t } from './messages/client';
+  import t from '#messages/client';
   import type { PanelProps } from '../../run/panel-props';
   import { consumerLines } from './layout/consumer';
   import { describeLines, describeTopic, partitionOfTopic } from './layout/describe';

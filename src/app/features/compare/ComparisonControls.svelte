@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { ComparisonInfo } from '#worker/protocol/index';
-  import { timelineMessages as timeline } from '../../drawing/layout';
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
   import { instantScale } from './layout/track';
-  import { compare as t } from './messages/compare';
+  import t from '#messages/compare';
+  import timeline from '#messages/timeline';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';

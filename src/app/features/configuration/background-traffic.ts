@@ -1,5 +1,5 @@
 import type { Session } from '../../run/session.svelte';
-import { configuration as t } from './messages/configuration';
+import t from '#messages/configuration';
 import { modelOf } from '#models/index';
 import type { ClusterConfig } from '#core/config';
 

@@ -1,4 +1,4 @@
-import { fieldNames as t } from './messages/field-names';
+import t from '#messages/field-names';
 
 /** What the fields of a run file and of a request are called, without the places in lists. */
 const wordsByPath = (): Readonly<Record<string, string>> => ({

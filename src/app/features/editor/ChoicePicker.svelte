@@ -4,9 +4,9 @@
   import { sameValue } from '#lessons/probe';
   import type { ProbeValue, Question } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
-  import { common } from '../../ui/messages/common';
+  import common from '#messages/common';
   import type { LessonEditor } from './editor.svelte';
-  import { editor as t } from './messages/editor';
+  import t from '#messages/editor';
 
   /** Lets the author choose one more answer that a question could have. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MEASURE_NAMES, type MeasureName } from '#lessons/try-it/measure-names';
-  import { measureNames } from '#lessons/try-it/messages/measure-names';
+  import measureNames from '#messages/measure-names';
 
   interface Props {
     label: string;

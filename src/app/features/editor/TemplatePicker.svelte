@@ -3,9 +3,9 @@
   import type { AwaitedRecord } from '#lessons/awaited-record';
   import { withQuestion } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
-  import { common } from '../../ui/messages/common';
+  import common from '#messages/common';
   import type { LessonEditor } from './editor.svelte';
-  import { editor as t } from './messages/editor';
+  import t from '#messages/editor';
   import { templatesOf } from './question-templates';
 
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */

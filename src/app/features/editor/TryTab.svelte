@@ -3,7 +3,7 @@
   import { without } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
-  import { tryForm as t } from './messages/try-form';
+  import t from '#messages/try-form';
   import { newTryIt, offersOf } from './try-offers';
   import TryForm from './TryForm.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { embedDialog as t } from './messages/embed-dialog';
+  import t from '#messages/embed-dialog';
   import { tryLabelAt } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
   import { phoneStageHeight } from '../../drawing/layout';
   import Dialog from '../../ui/Dialog.svelte';
-  import { formatEmbedUrl, LANGUAGES, originOf, PARTS, THEMES, VIEWS } from './url';
+  import { formatEmbedUrl, originOf, PARTS, THEMES, VIEWS } from './url';
   import type { Part } from './url';
   import EmbedHtml from './EmbedHtml.svelte';
   import { frameHtml, SIZES, sizeOf, defaultHeight } from './snippet';
@@ -12,13 +12,14 @@
   import type { Diagram } from '../../ui/routes/route';
   import type { Theme } from '../../ui/theme.svelte';
   import { tabTitle } from '#i18n/user-text';
+  import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
 
   /** Makes the text with which a page of one’s own shows the open scenario or run, from a few choices. */
   const { run, onclose }: { run: RunInfo; onclose: () => void } = $props();
   const { session, narrative, detail, diagram } = getRunContext();
 
   const STARTS = ['frame', 'step', 'opening'] as const;
-  const TONGUES = ['', ...LANGUAGES] as const;
+  const TONGUES = ['', ...LANGUAGE_CODES] as const;
   let parts = $state<readonly Part[]>(['stage', 'sentence']);
   let start = $state<(typeof STARTS)[number]>('frame');
   let theme = $state<Theme>('system');
@@ -196,8 +197,9 @@
         }}
       >
         <option value="">{t().browserLanguage}</option>
-        <option value="en">{t().english}</option>
-        <option value="zh">{t().chinese}</option>
+        {#each LANGUAGE_CODES as code (code)}<option value={code}>
+            {t().languageOption(LANGUAGES[code].name, code)}
+          </option>{/each}
       </select>
     </label>
     <label class="field">

@@ -1,3 +1,4 @@
+import { LANGUAGE_CODES } from '#i18n/languages';
 import { EMBED_VERSION, LABEL_MAX } from './limits';
 
 /*
@@ -18,7 +19,7 @@ const OF_ADDRESS: ReadonlyMap<string, string> = new Map([
   ],
   ['parts', 'The parts must be given once, as a list of stage, sentence, timeline and panel.'],
   ['theme', 'The theme must be given once, as system, light or dark.'],
-  ['lang', 'The language must be given once, as en or zh.'],
+  ['lang', `The language must be given once, as ${LANGUAGE_CODES.join(' or ')}.`],
   ['view', 'The view must be given once, as stage or space-time.'],
   ['autoplay', 'The autoplay parameter must appear once, as 0 or 1.'],
   ['questions', 'The questions parameter must appear once, as 0 or 1.'],

@@ -1,6 +1,6 @@
 import type { Problem } from './host-message';
-import { embed as t } from './messages/embed';
-import type { Language } from '#i18n/messages';
+import t from '#messages/embed';
+import { LANGUAGE_CODES, languageOfTag, type Language } from '#i18n/languages';
 import { plainQuery } from '#input/link';
 import {
   readRoute,
@@ -28,7 +28,6 @@ export type Part = (typeof PARTS)[number];
 export const DEFAULT_PARTS: readonly Part[] = ['stage', 'sentence', 'timeline'];
 
 export const THEMES = ['system', 'light', 'dark'] as const;
-export const LANGUAGES = ['en', 'zh'] as const;
 export const VIEWS = ['stage', 'space-time'] as const;
 const SWITCH = ['0', '1'] as const;
 const FRAME = /^\d{1,9}$/;
@@ -39,7 +38,7 @@ const KNOWN: readonly string[] = [
   'parts',
   /** `system` (the default), `light` or `dark`. */
   'theme',
-  /** `en` or `zh`. By default, it is the browser's language. */
+  /** The code of [a language](urls.md). By default, it is the browser's language. */
   'lang',
   /** The frame at which the first scenario starts. One that does not exist opens the start. */
   'frame',
@@ -221,13 +220,13 @@ class Reading {
     return found.length === 0 ? DEFAULT_PARTS : found;
   }
 
-  /** As the page reads it: `zh-CN` is `zh`. */
+  /** As the page reads it: `en-GB` is `en`. */
   language(): Language | null {
     const given = this.given.get('lang');
     if (given === null) return null;
-    const found = LANGUAGES.find((language) => language === given.toLowerCase().split('-')[0]);
-    if (found === undefined) this.say('lang', t().invalidChoice(given, LANGUAGES.join(', ')));
-    return found ?? null;
+    const found = languageOfTag(given);
+    if (found === null) this.say('lang', t().invalidChoice(given, LANGUAGE_CODES.join(', ')));
+    return found;
   }
 
   /** A place that cannot be read is the start. */

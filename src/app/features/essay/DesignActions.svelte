@@ -6,8 +6,8 @@
   import { sendRequest } from '../../run/simulator';
   import { copyToClipboard } from '../../ui/clipboard';
   import type { DesignTrial } from './design-trial.svelte';
-  import { designActions as t } from './messages/design-actions';
-  import { essay } from './messages/essay';
+  import t from '#messages/design-actions';
+  import essay from '#messages/essay';
 
   interface Notice {
     readonly about: LinkedDesign;

@@ -1,4 +1,5 @@
 import { flushSync, mount } from 'svelte';
+import { languageOfTag } from '#i18n/languages';
 import { sendRequest, type Simulator } from '../../run/simulator';
 import { startSimulator } from '../../run/worker-client';
 import { pageLanguage } from '../../ui/language.svelte';
@@ -11,7 +12,7 @@ import Workbench from './Workbench.svelte';
 
 /** Brings the essay's figures to life as they come into view. They share one worker, which stores nothing. */
 export async function start(): Promise<void> {
-  await pageLanguage.show(document.documentElement.lang.startsWith('zh') ? 'zh' : 'en');
+  await pageLanguage.show(languageOfTag(document.documentElement.lang) ?? 'en');
   const simulator = startSimulator(false);
   await sendRequest(simulator, { type: 'language', language: pageLanguage.current });
   const started = new Set<HTMLElement>();

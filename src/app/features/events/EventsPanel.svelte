@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { events as t } from './messages/events';
-  import { common } from '../../ui/messages/common';
+  import t from '#messages/events';
+  import common from '#messages/common';
   import { untrack } from 'svelte';
   import { milliseconds } from '#i18n/words';
   import type { FrameSentence } from '#worker/protocol/index';

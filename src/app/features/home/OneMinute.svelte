@@ -3,7 +3,7 @@
   import { ONE_MINUTE } from '#content/one-minute';
   import { chosen } from '#i18n/messages';
   import { articlePath } from '#input/article-path';
-  import { home as t } from './messages/home';
+  import t from '#messages/home';
 
   /** The place of the home page's player. It has its size from the start, so that nothing moves when that arrives. */
   const { children }: { children?: Snippet } = $props();

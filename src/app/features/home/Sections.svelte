@@ -2,8 +2,8 @@
   import { siteSections } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import SketchCard from '../../ui/SketchCard.svelte';
-  import { learn } from '../learn/messages/learn';
-  import { home as t } from './messages/home';
+  import learn from '#messages/learn';
+  import t from '#messages/home';
 
   const SKETCH_OF = {
     library: 'replicas',

@@ -7,10 +7,10 @@
   import { contentTitle } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from './entries.svelte';
-  import { courseParts } from './messages/course-parts';
+  import courseParts from '#messages/course-parts';
   import type { LessonProgress } from './progress.svelte';
   import ProgressMark from './ProgressMark.svelte';
-  import { learn as t } from './messages/learn';
+  import t from '#messages/learn';
 
   interface Props {
     readonly lessons: readonly LearnEntry[];

@@ -16,7 +16,8 @@
   import { learnEntries, requestLocalized, startHash } from './entries.svelte';
   import EssayLink from './EssayLink.svelte';
   import LearnGroups from './LearnGroups.svelte';
-  import { learn as t } from './messages/learn';
+  import t from '#messages/learn';
+  import documents from 'virtual:translated-documents';
   import { OwnLessonList } from './own-lessons.svelte';
   import type { LessonProgress } from './progress.svelte';
   import RunList from './RunList.svelte';
@@ -60,14 +61,11 @@
 
   const wanted = $derived(query.slice(0, RANKED_LENGTH_MAX).trim());
   // The essay and the tools' entries are loaded with the first query.
-  const essays = {
-    en: new Chunk(() => import('virtual:essay')),
-    zh: new Chunk(() => import('virtual:essay.zh')),
-  };
+  const essayChunk = $derived(new Chunk(documents.essay[pageLanguage.current]));
   const chunks = pageTools().flatMap((tool) => tool.search ?? []);
   const hasQuery = $derived(wanted !== '');
   const tools = $derived(hasQuery ? chunks.flatMap((chunk) => chunk.load().module ?? []) : []);
-  const essay = $derived(hasQuery ? essays[pageLanguage.current].load() : null);
+  const essay = $derived(hasQuery ? essayChunk.load() : null);
   const answering = $derived(tools.filter(({ hasAnswer }) => hasAnswer(query)));
   const search = $derived(
     new Search({

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { learn as t } from './messages/learn';
+  import t from '#messages/learn';
   import type { RunSummary } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';

@@ -6,13 +6,13 @@
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import AnswerRow from './AnswerRow.svelte';
-  import { learn as t } from './messages/learn';
+  import t from '#messages/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
   import { MarkList } from '../../drawing/legend';
-  import { common } from '../../ui/messages/common';
+  import common from '#messages/common';
 
   interface Props {
     readonly query: string;

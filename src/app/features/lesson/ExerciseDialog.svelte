@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { lesson as t } from './messages/lesson';
-  import { common } from '../../ui/messages/common';
+  import t from '#messages/lesson';
+  import common from '#messages/common';
   import type { ExerciseSummary } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GoalPart } from '#worker/protocol/index';
-  import { lessonEnding as t } from '../../ui/messages/lesson-ending';
+  import t from '#messages/lesson-ending';
 
   /** The parts of a goal, of which the first `done` are ticked. */
   const { parts, done }: { parts: readonly GoalPart[]; done: number } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { notes as t } from './messages/notes';
-  import { common } from '../../ui/messages/common';
+  import t from '#messages/notes';
+  import common from '#messages/common';
   import { foreign } from '#i18n/format';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../../ui/glossary/Terms.svelte';

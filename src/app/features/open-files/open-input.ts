@@ -3,7 +3,7 @@ import { FileError } from '#files/file-error';
 import { isOwnKind, type Kind } from '#files/kinds';
 import { linkRouteOf, type LinkRoute } from '#files/link-route';
 import { isMarkdown } from '#files/markdown/is-markdown';
-import { files as t } from '#files/messages/files';
+import t from '#messages/files';
 import { checkSize, identify, looksLikeOurs, readAs, type Source } from '#files/read-file';
 import { chosen } from '#i18n/messages';
 import { ESSAY_NAME } from '#input/article-link';

@@ -1,7 +1,8 @@
 import type { RunContext } from '../../run/context';
 import { pageTools } from '../../run/page-tool';
 import type { Input } from '../../ui/file-opener';
-import { openFiles as t } from './messages/open-files';
+import t from '#messages/open-files';
+import { translated } from '#i18n/messages';
 
 /** Opens files or pasted text of any kind. Every entry point calls this; it loads the reader on first use. */
 export async function openFiles(
@@ -10,7 +11,7 @@ export async function openFiles(
   beforeOpen: () => void = () => undefined,
 ): Promise<void> {
   const [reader, ...tools] = await Promise.all([
-    import('./open-input'),
+    translated(import('./open-input')),
     ...pageTools().flatMap(({ loadOpener }) => loadOpener?.() ?? []),
   ]).catch(() => [null] as const);
   if (reader !== null) return reader.openInputs(inputs, context, tools, beforeOpen);

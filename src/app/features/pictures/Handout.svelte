@@ -3,11 +3,11 @@
   import { foreign } from '#i18n/format';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
-  import { lessonEnding } from '../../ui/messages/lesson-ending';
+  import lessonEnding from '#messages/lesson-ending';
   import Figure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
-  import { pictures as t } from './messages/pictures';
+  import t from '#messages/pictures';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
 
   /** The steps of a run as figures with their captions, for printing. */

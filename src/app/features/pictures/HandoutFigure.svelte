@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Internal } from '#core/internals';
   import { foreign } from '#i18n/format';
-  import type { Language } from '#i18n/messages';
+  import type { Language } from '#i18n/languages';
   import { paragraph } from '#i18n/words';
   import { answerLine } from '#present/stops';
   import HandoutChoices from './HandoutChoices.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { pictures as t } from './messages/pictures';
+  import t from '#messages/pictures';
 
   interface Props {
     readonly title: string;

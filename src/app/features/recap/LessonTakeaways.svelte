@@ -2,7 +2,7 @@
   import type { LearnEntry } from '#worker/protocol/learn';
   import { startHash } from '../learn/entries.svelte';
   import type { LessonProgress } from '../learn/progress.svelte';
-  import { recap as t } from './messages/recap';
+  import t from '#messages/recap';
 
   const { lessons, progress }: { lessons: readonly LearnEntry[]; progress: LessonProgress } =
     $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { sandbox as t } from './messages/sandbox';
-  import { common } from '../../ui/messages/common';
+  import t from '#messages/sandbox';
+  import common from '#messages/common';
   import type { Command, CommandType } from '#core/command';
   import { commandFrom, fieldsOf } from './command-form';
   import { groupsOf } from './command-groups';

@@ -1,8 +1,9 @@
 import type { TopologyView } from '#core/view';
 import type { ZoneView } from '#core/zone-view';
 import { KAFKA_FAULTS as faults } from '#models/index';
+import { zoneName } from '#i18n/zone-name';
 import { faultItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
-import { actionMenu as t } from './messages/action-menu';
+import t from '#messages/action-menu';
 
 /** A submenu for each zone that matches. */
 export function zoneMenus(
@@ -11,7 +12,7 @@ export function zoneMenus(
 ): readonly MenuItem[] {
   return zones.filter(matches).map((zone) => {
     const [failure, partition] = [faults.zoneFailure(zone), faults.zonePartition(zone)];
-    return submenu(t().zone(zone.name), [
+    return submenu(t().zone(zoneName(zone.name)), [
       faultItem(t().failZone, failure),
       repairItem(t().restoreZone, failure, unless(zone.down !== 'none', t().zoneIsUp)),
       faultItem(t().partitionZone, partition),
@@ -28,8 +29,8 @@ export function voterMenus({ quorum }: TopologyView): readonly MenuItem[] {
     .map(({ id: voter, zone, state }) => {
       const crash = faults.voterCrash(voter);
       return state === 'down'
-        ? repairItem(t().startVoter(voter, zone ?? ''), crash)
-        : faultItem(t().crashVoter(voter, zone ?? ''), crash);
+        ? repairItem(t().startVoter(voter, zoneName(zone ?? '')), crash)
+        : faultItem(t().crashVoter(voter, zoneName(zone ?? '')), crash);
     });
   return items.length === 0 ? [] : [submenu(t().voters, items)];
 }

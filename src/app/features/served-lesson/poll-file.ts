@@ -1,6 +1,6 @@
 import { decodeText } from '#files/decode';
 import { FileError } from '#files/file-error';
-import { files } from '#files/messages/files';
+import files from '#messages/files';
 import { number } from '#i18n/format';
 import { chosen } from '#i18n/messages';
 import {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { spaceTime as t } from './messages/space-time';
+  import t from '#messages/space-time';
   import { getRunContext } from '../../run/context';
   import PartitionSelect from '../partition/PartitionSelect.svelte';
 

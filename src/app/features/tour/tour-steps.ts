@@ -1,4 +1,4 @@
-import { tour as t } from './messages/tour';
+import t from '#messages/tour';
 
 export interface TourStep {
   /** The selector of the part of the page that the step describes. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { transcript as t } from './messages/transcript';
+  import t from '#messages/transcript';
   import { foreign } from '#i18n/format';
   import { untrack } from 'svelte';
   import { milliseconds } from '#i18n/words';

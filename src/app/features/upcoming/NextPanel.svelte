@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { nextPanel as t } from './messages/next-panel';
-  import { common } from '../../ui/messages/common';
+  import t from '#messages/next-panel';
+  import common from '#messages/common';
   import { milliseconds } from '#i18n/words';
   import { upcoming, type Upcoming } from './layout/next';
   import { durationText } from '../../ui/layout/duration';

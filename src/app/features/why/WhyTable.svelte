@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { why as t } from './messages/why';
+  import t from '#messages/why';
   import { whyTable, type WhyCell } from './layout/why-table';
   import type { Comparison } from '#core/why';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { embed as t } from '../../features/embed/messages/embed';
+  import t from '#messages/embed';
   import WhyTab from '../../features/why/WhyTab.svelte';
-  import { shell as shellTexts } from '../messages/shell';
+  import shellTexts from '#messages/shell';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';

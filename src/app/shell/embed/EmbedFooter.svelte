@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { embed as t } from '../../features/embed/messages/embed';
+  import t from '#messages/embed';
   import type { EmbedUrl } from '../../features/embed/url';
   import EmbedScrubber from './EmbedScrubber.svelte';
   import { ownUrl, type Embedding } from './embedding.svelte';

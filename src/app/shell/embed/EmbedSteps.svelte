@@ -1,9 +1,9 @@
 <script lang="ts">
   import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
-  import { embed as t } from '../../features/embed/messages/embed';
+  import t from '#messages/embed';
   import { getRunContext } from '../../run/context';
-  import { lessonEnding } from '../../ui/messages/lesson-ending';
+  import lessonEnding from '#messages/lesson-ending';
   import type { Embedding } from './embedding.svelte';
   import { stopNumber, stopsOf } from './stops';
 

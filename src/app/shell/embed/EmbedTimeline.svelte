@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { shell as t } from '../messages/shell';
+  import t from '#messages/shell';
   import type { Overview, RunInfo } from '#worker/protocol/index';
   import { RunTimeline } from '../../drawing';
 

@@ -1,7 +1,7 @@
 import { readHostMessage, type Problem } from '../../features/embed/host-message';
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
-import { embed as t } from '../../features/embed/messages/embed';
-import type { Language } from '#i18n/messages';
+import t from '#messages/embed';
+import type { Language } from '#i18n/languages';
 import { readTryPosition, tryLabelAt } from '#input/try-position';
 import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
 import type { Guess } from '../../run/predictions.svelte';

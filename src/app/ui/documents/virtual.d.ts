@@ -1,29 +1,17 @@
-/** docs/fidelity.md, read when the page is built (vite/documents.ts). */
-declare module 'virtual:fidelity' {
-  const document: import('./document').Document;
-  export default document;
+/** The essay and the glossary in every language, or in English where a language has none (vite/documents.ts). */
+declare module 'virtual:translated-documents' {
+  const loaders: Record<
+    'essay' | 'glossary',
+    Record<
+      import('#i18n/languages').Language,
+      () => Promise<{ default: import('./document').Document }>
+    >
+  >;
+  export default loaders;
 }
 
-/** Its Chinese, docs/glossary.zh.md. */
-declare module 'virtual:glossary.zh' {
-  const document: import('./document').Document;
-  export default document;
-}
-
-/** docs/glossary.md, read when the page is built (vite/documents.ts). */
-declare module 'virtual:glossary' {
-  const document: import('./document').Document;
-  export default document;
-}
-
-/** src/content/essay/essay.md. */
-declare module 'virtual:essay' {
-  const document: import('./document').Document;
-  export default document;
-}
-
-/** src/content/essay/essay.zh.md. */
-declare module 'virtual:essay.zh' {
+/** A Markdown file that vite/documents.ts reads when the page is built, such as `virtual:fidelity`. */
+declare module 'virtual:*' {
   const document: import('./document').Document;
   export default document;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { glossary as t } from './messages/glossary';
+  import t from '#messages/glossary';
   import type { Term } from './glossary';
   import InlineText from '../documents/InlineText.svelte';
 

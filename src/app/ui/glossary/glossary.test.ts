@@ -65,7 +65,7 @@ describe('docs/glossary.md as the page shows it', () => {
   });
 });
 
-describe('docs/glossary.zh.md', () => {
+describe('the Chinese glossary', () => {
   const localized = glossaryParts(chinese);
 
   test('has the same entries in the same order, so that an address leads to the same term', () => {

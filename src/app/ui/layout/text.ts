@@ -103,10 +103,10 @@ export function secondsText(ms: number): string {
   return `${rounded} s`;
 }
 
-/** A line may break after a space or after a Chinese character, but not before closing or after opening punctuation. */
+/** A line may break after a space or after a Han character, but not before closing or after opening punctuation. */
 const BREAK = /(?<= )|(?<=[\p{Script=Han}，。；：！？、）])(?![，。；：！？、）” ])/u;
 
-/** Running text in English or Chinese as lines. A word that is wider than `room` is broken, unless `keepsWords`. */
+/** Running text as lines. A word that is wider than `room` is broken, unless `keepsWords`. */
 export function wrapText(
   text: string,
   { room, font, keepsWords = false }: { room: number; font: Font; keepsWords?: boolean },

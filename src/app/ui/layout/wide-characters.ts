@@ -1,4 +1,4 @@
-/** Whether a character stands on a whole square, as those of Chinese and their punctuation do. */
+/** Whether a character stands on a whole square, as Han characters and their punctuation do. */
 export function isWide(character: string): boolean {
   const code = character.charCodeAt(0);
   return code >= 0x2e80 && code < 0xffa0;

@@ -8,7 +8,7 @@ import { brokersNamed, quoted } from '#i18n/words';
 import type { Frame } from '../../frame';
 import type { TrackHandle } from '../../track-handle';
 import { isBlocked } from '../key-events';
-import { stepWords as t } from '../messages/step-words';
+import t from '#messages/step-words';
 import { batchIn, framesOfRecord, holdersOf } from '../record-frames';
 import { stepsIn, type KeyEvent } from '../step';
 import { modelTelling, type Teller } from './telling';
@@ -39,7 +39,7 @@ export const tellLoss: Teller = (track, keyEvent) => {
   if (harm === undefined) return modelTelling(track, keyEvent);
   const record = quoted(harm.values.slice(0, 1));
   return {
-    headline: (harm.isAcknowledged ? t().lost : t().sentAndLost)(record, count - 1),
+    headline: (harm.isAcknowledged ? t().lost : t().sentAndLost)(record, count),
     reasons: [mechanismOfLoss(track, harm, frame)],
   };
 };

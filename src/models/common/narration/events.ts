@@ -2,12 +2,13 @@ import type { ClusterOpened, CommandRejected, EventOf, LogTruncated } from '#cor
 import { quoted, roundedDuration } from '#i18n/words';
 import { textOf } from '#i18n/phrases';
 import { commandName } from '../..';
-import { commonEvents as t } from '../messages/common-events';
-import { produceSentence } from '../messages/produce-sentence';
+import t from '#messages/common-events';
+import produceSentence from '#messages/produce-sentence';
 
 /** How much time passed. Sentences give durations only, because model time is not the timeline's clock. */
 export function elapsedSentence({ fromMs, toMs }: { fromMs: number; toMs: number }): string {
-  return toMs === fromMs ? t().noTimePasses : t().timePasses(roundedDuration(toMs - fromMs));
+  const duration = roundedDuration(toMs - fromMs);
+  return toMs === fromMs ? t().noTimePasses : t().timePasses(duration, duration.startsWith('1 '));
 }
 
 /** What a truncation removed, as the end of a sentence: “a” is removed; “a”, “b” are removed. */

@@ -1,5 +1,5 @@
-import { produceSentence as t } from '../messages/produce-sentence';
-import { words } from '#i18n/messages/words';
+import t from '#messages/produce-sentence';
+import words from '#messages/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,

@@ -1,6 +1,6 @@
 import type { ClientConfig } from '#core/clients-view';
 import type { Acks } from '#core/event';
-import { clientSettings as t } from '../messages/client-settings';
+import t from '#messages/client-settings';
 
 const INT_MAX = 2_147_483_647;
 const IDEMPOTENT_IN_FLIGHT_MAX = 5;
@@ -151,5 +151,5 @@ export function exceptionOf({ reason }: SettingsProblem): { exception: string; c
 
 /** Says what is wrong and what to do, in the chosen language. */
 export function problemText(problem: SettingsProblem): string {
-  return t()[problem.reason](problem);
+  return t()[problem.reason](problem.setting, problem.value, problem.allowed);
 }

@@ -1,8 +1,9 @@
 import * as v from 'valibot';
 import { signed } from '#input/schemas';
+import { zoneName as shownZone } from '#i18n/zone-name';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { zoneName } from '../config-schema';
-import { zoneCommands as t } from '../messages/zone-commands';
+import t from '#messages/zone-commands';
 import { holdsInput } from './outage';
 
 /** Commands for a whole zone, and for one dedicated voter of the controller quorum. */
@@ -20,7 +21,7 @@ export const ZONE_COMMANDS = [
       holds: v.exactOptional(v.boolean()),
     }),
     name: () => t().partitionZoneName,
-    describe: ({ zone }) => t().partitionZone(zone),
+    describe: ({ zone }) => t().partitionZone(shownZone(zone)),
     form: (context) => ({ ...zoneInput(context), holds: holdsInput() }),
   }),
   // Reconnects a zone to the other zones.
@@ -39,7 +40,7 @@ function zoneCommand<Type extends ZoneCommandType>(type: Type) {
   return defineCommand({
     schema: v.strictObject({ type: v.literal(type), zone: zoneName }),
     name: () => t()[`${type}Name`],
-    describe: ({ zone }) => t()[key](zone),
+    describe: ({ zone }) => t()[key](shownZone(zone)),
     form: zoneInput,
   });
 }

@@ -1,4 +1,4 @@
-import { kafkaFacts as t } from '../messages/kafka-facts';
+import t from '#messages/kafka-facts';
 import { braces, milliseconds } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';
@@ -96,9 +96,14 @@ function bookOf({ nowMs }: KafkaState, remote: Leading['remotes'][number]): stri
   const level =
     lastCaughtUpMs <= 0 ? t().neverCaughtUp : t().caughtUp(left(nowMs - lastCaughtUpMs));
   const { unknown } = t();
-  const epochs = { broker: brokerEpoch ?? unknown, leader: leaderEpoch ?? unknown };
   const fetched = lastFetchMs <= 0 ? t().noFetch : t().fetched(left(nowMs - lastFetchMs));
-  return t().followerState(logEndOffset, level, fetched, epochs);
+  return t().followerState(
+    logEndOffset,
+    level,
+    fetched,
+    brokerEpoch ?? unknown,
+    leaderEpoch ?? unknown,
+  );
 }
 
 function left(ms: number): string {

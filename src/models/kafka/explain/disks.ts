@@ -7,7 +7,7 @@ import { because } from '#core/why';
 import { milliseconds } from '#i18n/words';
 import { replicaDir, storageOf } from '../disks/log-dirs';
 import type { SlowIo } from '../disks/state';
-import { diskWhy as t } from '../messages/disk-why';
+import t from '#messages/disk-why';
 import { isInOfflineLogDir } from '../metadata-image';
 import { highWatermarkFinding } from '../rules/high-watermark';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../state';

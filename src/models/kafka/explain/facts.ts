@@ -1,16 +1,17 @@
-import { kafkaFacts as t } from '../messages/kafka-facts';
+import t from '#messages/kafka-facts';
 import { nameIn } from '#i18n/messages';
 import { braces, milliseconds } from '#i18n/words';
 import type { BrokerId, Ms } from '#core/ids';
 import type { Fact } from '#core/model';
 import type { Registration } from '#core/controller-view';
+import factNames from '#messages/fact-names';
 import { SETTLE_MS } from '../create';
 import type { KafkaState } from '../state';
 import { untilMs } from './words';
 
-/** A name of a field, or a word that stands as a value, in the language chosen (texts/zh/fact-names). */
+/** A name of a field, or a word that stands as a value, in the chosen language. */
 export function word(words: string): string {
-  return nameIn('fact-names', words);
+  return nameIn(factNames(), words);
 }
 
 /** A field with its value; null is a number that is not known, or not there. */

@@ -10,7 +10,8 @@ import { because } from '#core/why';
 import type { EndedJourney, MessageExplainer, SentMessage } from '#engine/timeline-model';
 import { nameIn } from '#i18n/messages';
 import { messageNamed, milliseconds, nodeNamed } from '#i18n/words';
-import { kafkaFacts as t } from '../messages/kafka-facts';
+import t from '#messages/kafka-facts';
+import factNames from '#messages/fact-names';
 import { labelText } from '../narration/message-label';
 
 /** The events at which a kind of message is sent, and the end of the message that they are about. */
@@ -49,11 +50,12 @@ function explainEnded(
   const ends = { from: nodeNamed(from), to: nodeNamed(to) };
   const ended = end.how === 'arrived' ? t().hasArrived : t().wasLost;
   // These two facts are relative to the earlier frame.
-  const times = ['sent', 'due'].map((name) => nameIn('fact-names', name));
+  const times = ['sent', 'due'].map((name) => nameIn(factNames(), name));
   return {
     sentence: t().message(
       messageNamed(kind),
-      ends,
+      ends.from,
+      ends.to,
       labelText(summary),
       ended(milliseconds(sent.ms - startMs), milliseconds(end.ms - startMs)),
     ),

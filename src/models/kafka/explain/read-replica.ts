@@ -8,7 +8,7 @@ import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import { isPolling, phaseOf } from '../clients/consumer/position';
 import type { Consumer } from '../clients/state';
-import { readReplicaWhy as t } from '../messages/read-replica-why';
+import t from '#messages/read-replica-why';
 import { linkOf } from '../rules/links';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf } from '../topics/scope';

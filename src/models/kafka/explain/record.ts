@@ -2,7 +2,7 @@
 // - FF-9 Consumers read to the high watermark (Partition.fetchOffsetForTimestamp)
 // - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
 
-import { kafkaFacts as t } from '../messages/kafka-facts';
+import t from '#messages/kafka-facts';
 import { recordValue } from '../../common/comparison-text';
 import type { BrokerId, Offset } from '#core/ids';
 import { recordsBetween, type LogRecord } from '#core/log';
@@ -20,38 +20,38 @@ function recordAt({ disk }: ReplicaState, offset: Offset): LogRecord | undefined
 export function explainRecord(
   state: KafkaState,
   registration: Registration,
-  place: { broker: BrokerId; offset: Offset },
+  { broker, offset }: { broker: BrokerId; offset: Offset },
 ): Explanation | null {
-  const replica = replicasOf(state).find(({ brokerId }) => brokerId === place.broker);
-  const record = replica === undefined ? undefined : recordAt(replica, place.offset);
+  const replica = replicasOf(state).find(({ brokerId }) => brokerId === broker);
+  const record = replica === undefined ? undefined : recordAt(replica, offset);
   if (replica === undefined || record === undefined) return null;
   const { leader } = registration;
   const judge = leader === null ? replica : replicaState(state, leader);
   const { highWatermark } = judge;
-  const whose = leader === null ? t().broker(place.broker) : t().leader(leader);
-  const onLeader = recordAt(judge, place.offset);
+  const whose = leader === null ? t().broker(broker) : t().leader(leader);
+  const onLeader = recordAt(judge, offset);
   const same = onLeader?.leaderEpoch === record.leaderEpoch && onLeader.value === record.value;
-  const judged = leader === null ? `broker ${place.broker}` : `leader ${leader}`;
-  const committed = compare('offset', place.offset, '<', `HW of ${judged}`, highWatermark);
+  const judged = leader === null ? `broker ${broker}` : `leader ${leader}`;
+  const committed = compare('offset', offset, '<', `HW of ${judged}`, highWatermark);
   const value = recordValue(record.value);
   const notes = [t().appendedIn(record.leaderEpoch)];
   if (leader === null) notes.push(t().leaderDecides);
   const own = replica.highWatermark;
-  if (replica !== judge) notes.push(t().ownHighWatermark(place.broker, own));
+  if (replica !== judge) notes.push(t().ownHighWatermark(broker, own));
   if (!same) {
     return {
       sentence:
         onLeader === undefined
-          ? t().noRecordThere(value, place, whose)
-          : t().otherRecordThere(value, place, whose, onLeader.leaderEpoch),
+          ? t().noRecordThere(value, offset, broker, whose)
+          : t().otherRecordThere(value, offset, broker, whose, onLeader.leaderEpoch),
       why: because('TR-4', lackingComparison(record, judge.brokerId, judge.disk.log)),
       notes,
     };
   }
   return {
     sentence: committed.holds
-      ? t().committed(value, place, whose, highWatermark)
-      : t().notCommitted(value, place, whose, highWatermark),
+      ? t().committed(value, offset, broker, whose, highWatermark)
+      : t().notCommitted(value, offset, broker, whose, highWatermark),
     why: because('FF-9', committed),
     notes,
   };

@@ -1,6 +1,6 @@
 import { milliseconds } from '#i18n/words';
 import type { Ms } from '#core/ids';
-import { kafkaWhy as t } from '../messages/kafka-why';
+import t from '#messages/kafka-why';
 import type { BrokerState } from '../state';
 
 /** `in 300 ms`, or `now`. */

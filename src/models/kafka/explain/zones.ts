@@ -4,7 +4,8 @@
 import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';
 import { because, type Why } from '#core/why';
-import { zoneWhy as t } from '../messages/zone-why';
+import { zoneName } from '#i18n/zone-name';
+import t from '#messages/zone-why';
 import type { KafkaState } from '../state';
 import { isAmong, partitionedLinks } from '../zones/network';
 import { majorityChecks } from '../zones/quorum';
@@ -27,7 +28,7 @@ export function explainQuorum(
       name: t().voter(id),
       value:
         broker === null
-          ? t().dedicatedVoter(zone ?? '', t()[voterState])
+          ? t().dedicatedVoter(zoneName(zone ?? ''), t()[voterState])
           : t().combinedVoter(broker, t()[voterState]),
     })),
   };
@@ -43,7 +44,7 @@ export function zoneNotes(state: KafkaState, broker: BrokerId): readonly string[
   const side = sideOf(state, zoneOf(state, broker));
   const isCutOff = isAmong(partitionedLinks(state), { from: broker, to: 'controller' });
   return [
-    ...(side === null ? [] : [t().zoneIsPartitioned(side)]),
+    ...(side === null ? [] : [t().zoneIsPartitioned(zoneName(side))]),
     ...(isCutOff ? [t().cannotReachController(broker)] : []),
     ...(explainQuorum(state)?.isLost === true ? [t().isrIsFrozen] : []),
     ...(votersOf(state).some((voter) => voter.broker === broker) ? [t().isVoter(broker)] : []),

@@ -1,5 +1,5 @@
-import { invariantMessages } from '../../common/messages/invariants';
-import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import invariantMessages from '#messages/invariants';
+import t from '#messages/kafka-invariants';
 import type { KafkaInvariant } from '../history';
 import { establishedLeader, brokerOf, type ClusterView } from '#core/view';
 import type { PartitionChanged } from '../controller-events';

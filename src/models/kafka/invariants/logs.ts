@@ -1,4 +1,4 @@
-import { kafkaInvariantMessages as t } from '../messages/kafka-invariants';
+import t from '#messages/kafka-invariants';
 import { logMatching as sharedLogMatching } from '../../common/log-matching';
 import type { KafkaInvariant } from '../history';
 import type { SimulationEvent } from '#core/event';
@@ -153,7 +153,7 @@ export const idempotence: KafkaInvariant = {
       const epoch = former.producer.producerEpoch;
       const next = epoch === producerEpoch ? former.producer.sequence + former.values.length : 0;
       if (epoch <= producerEpoch && sequence === next) return null;
-      return findings.brokenSequence(producerId, { epoch: producerEpoch, sequence }, epoch, next);
+      return findings.brokenSequence(producerId, producerEpoch, sequence, epoch, next);
     }
     return null;
   },

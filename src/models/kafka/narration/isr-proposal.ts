@@ -1,4 +1,4 @@
-import { isrProposal as t } from '../messages/isr-proposal';
+import t from '#messages/isr-proposal';
 import type {
   AlterPartitionAnswered,
   AlterPartitionFailed,

@@ -1,4 +1,4 @@
-import { messageLabels as t } from '../messages/message-label';
+import t from '#messages/message-label';
 import type { MessageSummary } from '#core/message-summary';
 import { braces, series } from '#i18n/words';
 

@@ -1,5 +1,5 @@
-import { clusterProduce as t } from '../messages/cluster-produce';
-import { words } from '#i18n/messages/words';
+import t from '#messages/cluster-produce';
+import words from '#messages/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,

@@ -1,4 +1,4 @@
-import { replication as t } from '../messages/replication';
+import t from '#messages/replication';
 import type {
   FetchAnswered,
   FetchFailed,

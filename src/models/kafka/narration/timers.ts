@@ -1,4 +1,4 @@
-import { upcoming as t } from '../messages/upcoming';
+import t from '#messages/upcoming';
 import type { BrokerId, Ms, NodeId, Offset } from '#core/ids';
 import { losesMessages } from '#core/link';
 import {

@@ -1,8 +1,9 @@
 import type { ClusterView } from '#core/view';
 import { braces, paragraph } from '#i18n/words';
+import { zoneName } from '#i18n/zone-name';
 import type { ConnectionChanged, LinkChanged } from '../events';
-import { clusterSentence } from '../messages/cluster-sentence';
-import { zoneEvents as t } from '../messages/zone-events';
+import clusterSentence from '#messages/cluster-sentence';
+import t from '#messages/zone-events';
 import type { QuorumChanged, ZoneChanged } from '../zones/events';
 
 export function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): string {
@@ -11,7 +12,7 @@ export function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChange
     brokers.length === 1 ? brokers.join() : braces(brokers),
     voters,
   );
-  const sentence = t()[change](zone, members);
+  const sentence = t()[change](zoneName(zone), members);
   return lost === 0
     ? sentence
     : paragraph([sentence, clusterSentence().messagesInFlightLost(lost)]);

@@ -7,9 +7,10 @@ import type { CommandHandlers, CommandOf } from '#core/command';
 import type { BrokerId } from '#core/ids';
 import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
+import { zoneName } from '#i18n/zone-name';
 import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
 import type { CommandsOf } from '../../common/command-definition';
-import { zoneChecks } from '../messages/zone-checks';
+import zoneChecks from '#messages/zone-checks';
 import { notApplicable } from '../rules/command-guards';
 import { crash, start } from '../rules/process';
 import type { Sim } from '../sim';
@@ -52,7 +53,11 @@ function switchZone(sim: Sim, command: CommandOf<'failZone' | 'restoreZone'>): v
     (voter) => voter.zone === zone && (processOf(sim.state, voter) !== 'down') === fails,
   );
   if (brokers.length + voters.length === 0) {
-    notApplicable(sim, type, fails ? reasons.zoneIsDown(zone) : reasons.zoneIsUp(zone));
+    notApplicable(
+      sim,
+      type,
+      fails ? reasons.zoneIsDown(zoneName(zone)) : reasons.zoneIsUp(zoneName(zone)),
+    );
     return;
   }
   setVotersDown(
@@ -88,7 +93,7 @@ function setPartition(sim: Sim, command: CommandOf<'partitionZone' | 'healZone'>
     notApplicable(
       sim,
       type,
-      heals ? reasons.notPartitioned(zone) : reasons.alreadyPartitioned(zone),
+      heals ? reasons.notPartitioned(zoneName(zone)) : reasons.alreadyPartitioned(zoneName(zone)),
     );
     return;
   }

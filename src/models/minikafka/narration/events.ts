@@ -1,4 +1,4 @@
-import { sentence as t } from '../messages/sentence';
+import t from '#messages/sentence';
 import type { ClusterOpened, EventOf, LogTruncated } from '#core/event';
 import type { ClusterView } from '#core/view';
 import { removedValues } from '../../common/narration/events';
@@ -6,10 +6,9 @@ import { braces } from '#i18n/words';
 
 export function reopening(event: ClusterOpened, before: ClusterView): string {
   const { leader, leaderEpoch } = before.partition;
-  const mark = t().highWatermarkChange(
-    event.highWatermarkBefore ?? event.highWatermark,
-    event.highWatermark,
-  );
+  const [from, to] = [event.highWatermarkBefore ?? event.highWatermark, event.highWatermark];
+  const moves = to < from ? t().highWatermarkFalls : t().highWatermarkRises;
+  const mark = to === from ? t().highWatermarkStays(to) : moves(from, to);
   return event.leader !== leader || event.leaderEpoch !== leaderEpoch
     ? t().reopensUnderSaved(event.leader, event.leaderEpoch, braces(event.isr), mark)
     : t().reopens(braces(event.isr), mark);
@@ -44,5 +43,5 @@ export function highWatermarkSentence(to: number, after: ClusterView): string {
 
 export function electedSentence(event: EventOf<'LeaderElected'>): string {
   const { leader, leaderEpoch, before, saved } = event;
-  return t().elected(leader, leaderEpoch, { stays: leader === before.leader, saved });
+  return t().elected(leader, leaderEpoch, leader === before.leader, saved);
 }

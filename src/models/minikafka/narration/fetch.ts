@@ -1,5 +1,5 @@
-import { fetchRound as t } from '../messages/fetch-round';
-import { words } from '#i18n/messages/words';
+import t from '#messages/fetch-round';
+import words from '#messages/words';
 import type { FollowerFetched, SimulationEvent } from '#core/event';
 import type { FetchRejected } from '../events';
 import { brokerOf, type ClusterView } from '#core/view';

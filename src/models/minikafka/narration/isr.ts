@@ -1,5 +1,5 @@
-import { isrSentence as t } from '../messages/isr-sentence';
-import { words } from '#i18n/messages/words';
+import t from '#messages/isr-sentence';
+import words from '#messages/words';
 import type { SimulationEvent } from '#core/event';
 import type { IsrCause, IsrChanged } from '../events';
 import type { BrokerId } from '#core/ids';

@@ -3,11 +3,12 @@ import {
   effective,
   hasTwoVoters,
   needsEveryReplica,
+  withSpareReplica,
   rejectsEveryWrite,
   type CheckSettings,
   type SettingName,
 } from '../settings';
-import { settingsText } from '../settings-text/messages/settings-text';
+import settingsText from '#messages/settings-text';
 import { placeText, type Origin, type SettingsReading } from '../settings-text/read-settings';
 import { SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
 import { oneLine } from '#i18n/user-text';
@@ -53,7 +54,9 @@ export function caveatsOf(settings: CheckSettings): readonly string[] {
   const noWrite = `No write can succeed: min.insync.replicas is ${minIsr} and the replication factor is ${replicas}, so Kafka ${kafka} rejects every write with acks=all. Add replicas or lower the minimum.`;
   return [
     ...(rejectsEveryWrite(settings) ? [noWrite] : []),
-    ...(needsEveryReplica(settings) ? [settingsText().needsEveryReplica(replicas)] : []),
+    ...(needsEveryReplica(settings)
+      ? [settingsText().needsEveryReplica(...withSpareReplica(settings))]
+      : []),
     ...(hasTwoVoters(settings) ? [settingsText().twoVoters] : []),
   ];
 }

@@ -4,18 +4,19 @@
   import {
     hasTwoVoters,
     needsEveryReplica,
+    withSpareReplica,
     rejectsEveryWrite,
     withChange,
     type Alternatives,
     type CheckSettings,
   } from '../settings';
   import type { Finding } from '../settings-text/findings';
-  import { settingsText } from '../settings-text/messages/settings-text';
+  import settingsText from '#messages/settings-text';
   import { resolveSettings, type Choices } from '../settings-text/read-settings';
   import { uncertainNames } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import BoundsNote from './BoundsNote.svelte';
-  import { checkPage as t } from './messages/check-page';
+  import t from '#messages/check-page';
   import Notices from './Notices.svelte';
   import {
     pastedTexts,
@@ -56,7 +57,9 @@
     alternatives.replicas === undefined
       ? [t().minIsrAboveReplicas]
       : []),
-    ...(needsEveryReplica(settings) ? [settingsText().needsEveryReplica(settings.replicas)] : []),
+    ...(needsEveryReplica(settings)
+      ? [settingsText().needsEveryReplica(...withSpareReplica(settings))]
+      : []),
     ...(hasTwoVoters(settings) && reading?.origins.controllers.kind !== 'uncertain'
       ? [settingsText().twoVoters]
       : []),

@@ -3,7 +3,7 @@ import { makesWritesNeedAll, type CheckSettings } from '../settings';
 import { sidesOf } from '../uncertainty';
 import { number } from '#i18n/format';
 import { listed, paragraph, roundedDuration } from '#i18n/words';
-import { checkRows as t } from './messages/check-rows';
+import t from '#messages/check-rows';
 import { labelsOf } from './setting-choices';
 
 const KEYS = {
@@ -69,6 +69,8 @@ export function dependenceText(
   change: Partial<CheckSettings>,
 ): string {
   const { losing, other } = sidesOf(settings, change, verdict === 'loss');
-  const sentence = verdict === 'not-applicable' ? t().appliesOnlyWith : t().lostOnlyWith;
-  return sentence(listed(labelsOf(other)), listed(labelsOf(losing)));
+  const safe = listed(labelsOf(other));
+  const lostOnly = safe.includes(' ') ? t().lostOnlyWith : t().lostOnlyIf;
+  const sentence = verdict === 'not-applicable' ? t().appliesOnlyWith : lostOnly;
+  return sentence(safe, listed(labelsOf(losing)));
 }

@@ -2,7 +2,7 @@ import { SETTING_NAMES } from '../link-settings';
 import type { CheckSettings, SettingName } from '../settings';
 import type { Origin } from '../settings-text/read-settings';
 import { capitalized } from '#i18n/words';
-import { checkSettings as t } from './messages/check-settings';
+import t from '#messages/check-settings';
 
 const LABELS: { readonly [Name in SettingName]: (value: CheckSettings[Name]) => string } = {
   kafka: (version) => `Kafka ${version}`,

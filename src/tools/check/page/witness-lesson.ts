@@ -2,7 +2,8 @@ import type { Moment, SearchedRow } from '../result';
 import { effective, type CheckSettings } from '../settings';
 import { brokersNamed, paragraph, quoted, roundedDuration, series } from '#i18n/words';
 import type { Scenario } from '#lessons/scenario';
-import { checkCaptions as t } from './messages/check-captions';
+import { zoneName } from '#i18n/zone-name';
+import t from '#messages/check-captions';
 import { labelsOf } from './setting-choices';
 import { failureName } from './row-texts';
 
@@ -102,8 +103,8 @@ function captionOf(moment: Moment, settings: CheckSettings): Caption {
       return caption(t().lagStep(series(moment.brokers)), t().lag(brokers), t().lagDetail);
     case 'zoneDown':
       return caption(
-        t().zoneDownStep(moment.zone),
-        t().zoneDown(moment.zone),
+        t().zoneDownStep(zoneName(moment.zone)),
+        t().zoneDown(zoneName(moment.zone)),
         moment.brokers.length === 0 ? t().zoneWithoutBrokers : t().zoneDownDetail(brokers),
       );
     case 'powerLoss':
@@ -113,7 +114,7 @@ function captionOf(moment: Moment, settings: CheckSettings): Caption {
     case 'reconnect':
       return caption(t().reconnectStep, t().reconnect(brokers));
     case 'zoneUp':
-      return caption(t().zoneUpStep(moment.zone), t().zoneUp(moment.zone));
+      return caption(t().zoneUpStep(zoneName(moment.zone)), t().zoneUp(zoneName(moment.zone)));
     case 'acknowledged':
       return caption(
         t().acknowledgedStep(value),

@@ -7,7 +7,7 @@
 import { firstIndex } from '#core/first-index';
 import { decodeText } from '#files/decode';
 import { FileError } from '#files/file-error';
-import { classReport as t } from './messages/class-report';
+import t from '#messages/class-report';
 
 export type Problem =
   | 'cutShort'

@@ -6,7 +6,7 @@
   import { BROKERS, zoneOf, type Variant } from '../variant';
   import type { DrillRecord } from './drill-record';
   import Hints from './Hints.svelte';
-  import { drills as t } from './messages/drills';
+  import t from '#messages/drills';
 
   interface Props {
     readonly record: DrillRecord;

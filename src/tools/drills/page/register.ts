@@ -1,6 +1,7 @@
 import type { PageTool } from '#app/run/page-tool';
 import { Chunk } from '#app/ui/chunk.svelte.ts';
-import { drillsTool as t } from '../messages/drills-tool';
+import t from '#messages/drills-tool';
+import { translated } from '#i18n/messages';
 import { tool } from '../tool';
 import AssignedChallenge from './homework/AssignedChallenge.svelte';
 
@@ -25,8 +26,8 @@ export const drills: PageTool = {
     },
   ],
   Banner: AssignedChallenge,
-  loadTalkEnding: async () => (await import('../content/drill-slide')).drillSlides,
-  loadWorkKinds: async () => (await import('./homework/work-kinds')).WORK_KINDS,
+  loadTalkEnding: async () => (await translated(import('../content/drill-slide'))).drillSlides,
+  loadWorkKinds: async () => (await translated(import('./homework/work-kinds'))).WORK_KINDS,
   loadEmbed: ({ page, id }) =>
-    page === 'drills' && id !== null ? import('./EmbeddedDrill.svelte') : null,
+    page === 'drills' && id !== null ? translated(import('./EmbeddedDrill.svelte')) : null,
 };

@@ -7,7 +7,7 @@ import { Incident } from '../simulation/incident';
 import { verdictOf } from '../simulation/verdict';
 import { chosen } from '#i18n/messages';
 import { validate } from '#input/validate';
-import { drillWork as t } from './messages/drill-work';
+import t from '#messages/drill-work';
 import { isPauseDue, pause } from '#worker/tasks/long-task';
 import { wrongInput } from '#worker/validation/rejection';
 

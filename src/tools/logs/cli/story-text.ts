@@ -2,8 +2,8 @@
 import type { Zones } from '../cluster/cluster';
 import { brokerTable } from '../cluster/story/broker-table';
 import { sentencesWithExample, spansDays, whenOf } from '../cluster/story/item';
-import { clusterReport as t } from '../cluster/story/messages/cluster-report';
-import { nextSteps } from '../cluster/story/messages/next-steps';
+import t from '#messages/cluster-report';
+import nextSteps from '#messages/next-steps';
 import { methodUrl } from '../cluster/story/next-step';
 import type { Step } from '../cluster/story/steps';
 import type { Story } from '../cluster/story/story';

@@ -11,8 +11,8 @@ import type { Brokers, OutputSource } from '../evidence';
 import { dismissalText } from './doubts';
 import type { Tone } from './explanation';
 import { groupBy } from '#core/group-by';
-import { logDoubts } from './messages/log-doubts';
-import { logOverview as t } from './messages/log-overview';
+import logDoubts from '#messages/log-doubts';
+import t from '#messages/log-overview';
 import { partitionName } from './partition';
 import { restartDoubts } from './restart-doubts';
 import { inShort } from './summary';
@@ -143,7 +143,11 @@ export function adviceOn(cluster: Cluster): RestartAdvice | null {
     ]),
     rivals: rivalRows.map((row) => ({
       ...row.source,
-      difference: t().rivalRow(partitionName(row), inShort(row), row.replicas?.join(', ') ?? ''),
+      difference: t().rivalRow(
+        partitionName(row),
+        inShort(row),
+        row.replicas?.length ? row.replicas.join(', ') : null,
+      ),
     })),
     minIsrAdvice: unsettled.length === 0 && lacksMinIsr ? [requestForMinIsr(cluster)] : unsettled,
     caveats,

@@ -3,10 +3,10 @@
   import type { ExplainedEvent } from '../explain/explanation';
   import { timeParts } from '../explain/time';
   import { Timeline, Tracks, Transport } from '#app/drawing/index';
-  import { timelineMessages as timeline } from '#app/drawing/layout';
   import type { Player } from '#app/run/player.svelte.ts';
   import { tracksOf } from './layout/tracks';
-  import { incidentStage as t } from './messages/incident-stage';
+  import t from '#messages/incident-stage';
+  import timeline from '#messages/timeline';
 
   interface Props {
     readonly events: readonly ExplainedEvent[];

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { reloadButton } from '#app/ui/ChunkOutlet.svelte';
-  import { common } from '#app/ui/messages/common';
+  import common from '#messages/common';
   import { loadFailed, logs } from './logs.svelte';
-  import { logInput as t } from './messages/log-input';
+  import t from '#messages/log-input';
   import ReadCounts from './ReadCounts.svelte';
 
   /** The progress of reading, or why the last input led nowhere. */

@@ -5,7 +5,7 @@
   import type { Incident } from './incident.svelte';
   import InputDoubts from './InputDoubts.svelte';
   import LessonLink from './LessonLink.svelte';
-  import { incidentPage as t } from './messages/incident-page';
+  import t from '#messages/incident-page';
   import NewestOutput from './NewestOutput.svelte';
   import ToneLine from './ToneLine.svelte';
 

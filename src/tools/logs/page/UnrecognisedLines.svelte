@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ShownLine } from '../evidence';
   import { number } from '#i18n/format';
-  import { incidentPage } from './messages/incident-page';
-  import { logInput as t } from './messages/log-input';
+  import incidentPage from '#messages/incident-page';
+  import t from '#messages/log-input';
 
   const { lines, total }: { lines: readonly ShownLine[]; total: number } = $props();
   let open = $state(false);

@@ -1,11 +1,12 @@
-import { common } from '#app/ui/messages/common';
+import common from '#messages/common';
 import { InputError } from '#core/model';
 import type { ClusterEvidence, Evidence, OutputSource } from '../evidence';
 import { isLinkCode } from '#files/link-code';
 import { WorkerFailure } from '#rpc/ports';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
-import { logInput as t } from './messages/log-input';
+import t from '#messages/log-input';
+import { translated } from '#i18n/messages';
 import { withoutKnownFiles } from './reading/known-files';
 import { withAdded } from './reading/order';
 import type { ReadInput, ReadProgress } from './reading/protocol';
@@ -13,8 +14,8 @@ import { read, resultOf, type ReadResult } from './reading/read';
 
 const OWN = 'partition';
 const EXAMPLES = new Map([
-  ['example', () => import('./example/example')],
-  ['cluster-example', () => import('./example/cluster-example')],
+  ['example', () => translated(import('./example/example'))],
+  ['cluster-example', () => translated(import('./example/cluster-example'))],
 ]);
 const FILE = 'file';
 

@@ -1,7 +1,8 @@
 import type { PageTool } from '#app/run/page-tool';
 import { Chunk } from '#app/ui/chunk.svelte.ts';
 import { messagePath } from '../known-messages/path';
-import { logsTool as t } from '../messages/logs-tool';
+import t from '#messages/logs-tool';
+import { translated } from '#i18n/messages';
 import { tool } from '../tool';
 import ReproductionNotice from './reproduce/ReproductionNotice.svelte';
 
@@ -19,5 +20,5 @@ export const logs: PageTool = {
     },
   ],
   search: new Chunk(async () => (await import('./message-search')).messageSearch),
-  loadOpener: async () => (await import('./opener')).opener,
+  loadOpener: async () => (await translated(import('./opener'))).opener,
 };

@@ -7,22 +7,23 @@
   import type { Excerpt } from '#site/excerpt';
   import AnswerLayout from '#site/pages/AnswerLayout.svelte';
   import ArticleExcerpt from '#site/pages/ArticleExcerpt.svelte';
-  import { messagePages as t } from './messages/message-pages';
+  import t from '#messages/message-pages';
+  import type { Translations } from '#site/links';
 
   /** One known message with its answer. */
   interface Props {
     readonly root: string;
-    readonly translation: string | null;
+    readonly translations: Translations;
     readonly answer: MessageAnswer;
     readonly excerpt: Excerpt | null;
   }
-  const { root, translation, answer, excerpt }: Props = $props();
+  const { root, translations, answer, excerpt }: Props = $props();
 </script>
 
 <AnswerLayout
   section="your-cluster"
   {root}
-  {translation}
+  {translations}
   parent={{ path: messagePath(null), title: t().messagesTitle }}
 >
   <h1 lang={foreign('en')}><BreakableName text={answer.title} /></h1>

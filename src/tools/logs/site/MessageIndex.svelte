@@ -6,10 +6,11 @@
   import { MESSAGE_GROUPS } from '../known-messages/table';
   import { foreign } from '#i18n/format';
   import AnswerLayout from '#site/pages/AnswerLayout.svelte';
-  import { messagePages as t } from './messages/message-pages';
+  import t from '#messages/message-pages';
+  import type { Translations } from '#site/links';
 
   /** Every known message, by where people meet it. */
-  const { root, translation }: { root: string; translation: string | null } = $props();
+  const { root, translations }: { root: string; translations: Translations } = $props();
   const answers = allAnswers();
   const headings = {
     client: t().clientGroup,
@@ -24,7 +25,7 @@
 <AnswerLayout
   section="your-cluster"
   {root}
-  {translation}
+  {translations}
   parent={{ path: '#/your-cluster', title: contentTitle('your-cluster') }}
 >
   <h1>{t().messagesTitle}</h1>

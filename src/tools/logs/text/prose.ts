@@ -10,7 +10,7 @@ const NEUTRAL_WORDS: ReadonlySet<string> = new Set(
   prod production just right current full complete whole fresh state topics below following s get see shows result command
   bash shell text yaml json code noformat pre exit logout`.split(/\s+/),
 );
-const CHINESE_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
+const HAN_NEUTRAL = /请问|现在|可以|能否|安全|重启|哪一?[个台]|谢谢|你好|[我们能吗]/g;
 const ASKS_OR_PLANS = /[?？]|\b(?:can|could|should|want|need|plan|like)\b/i;
 const SENTENCE = /\p{L}[\d':,]* [\p{L}\d'-]+,? \p{L}|\p{Script=Han}/u;
 const REPORT =
@@ -22,7 +22,7 @@ export function isNeutral(text: string): boolean {
   const words =
     text
       .toLowerCase()
-      .replace(CHINESE_NEUTRAL, '')
+      .replace(HAN_NEUTRAL, '')
       .match(/\p{L}+/gu) ?? [];
   const mayReport =
     /\d|restart|reboot|bounce|roll|stop|重启/i.test(text) && !ASKS_OR_PLANS.test(text);

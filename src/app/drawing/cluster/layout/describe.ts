@@ -2,14 +2,15 @@
 import { zoneOfBroker } from '#core/zone-view';
 import type { FrameView } from '#core/view';
 import { ended, paragraph, series } from '#i18n/words';
-import { processStates } from '#models/common/messages/process-state';
+import processStates from '#messages/process-state';
 import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
+import { zoneName } from '#i18n/zone-name';
 import { describeApplications } from '../../stage/layout/applications';
 import type { Broker } from '../../stage/layout/replicas';
-import { descriptions } from '../../stage/messages/descriptions';
-import { logDirs } from '../../stage/messages/log-dirs';
-import { stage } from '../../stage/messages/stage';
-import { cluster as t } from '../messages/cluster';
+import descriptions from '#messages/descriptions';
+import logDirs from '#messages/log-dirs';
+import stage from '#messages/stage';
+import t from '#messages/cluster';
 import { withAllClients } from './clients';
 
 /** A replica's role, in ever shorter words. The preferred leader is named while it only follows. */
@@ -58,7 +59,7 @@ export function describeBroker(
     series(partitions.filter(test).map(({ name }) => name)) || stage().none;
   const facts = [
     stage().broker(brokerId),
-    ...(zone === undefined ? [] : [stage().zone(zone.name)]),
+    ...(zone === undefined ? [] : [stage().zone(zoneName(zone.name))]),
     processStates()[state],
   ];
   return paragraph([

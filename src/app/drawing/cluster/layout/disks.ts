@@ -7,7 +7,7 @@ import { middleOf, type Box } from '../../../ui/layout/geometry';
 import { fitted, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { troubleIn } from '../../stage/layout/log-dirs';
 import type { Broker } from '../../stage/layout/replicas';
-import { cluster as t } from '../messages/cluster';
+import t from '#messages/cluster';
 
 export interface DiskMark {
   readonly box: Box;

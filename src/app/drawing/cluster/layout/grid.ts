@@ -12,6 +12,7 @@
  */
 import { sum } from 'd3';
 import type { BrokerId } from '#core/ids';
+import { zoneName } from '#i18n/zone-name';
 import { bottomOf, clamp, rightOf, type Box, type Size } from '../../../ui/layout/geometry';
 import {
   linesHeight,
@@ -22,7 +23,7 @@ import {
 import { LEAST_WITHOUT_CONTROLS } from '../../stage/layout/cards';
 import { widthOf } from '../../stage/layout/labels';
 import { READABLE_SCALE, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
-import { stage } from '../../stage/messages/stage';
+import stage from '#messages/stage';
 import { headingStyle, type HeadingStyle } from './headings';
 
 export interface GridSize extends Pick<
@@ -186,7 +187,7 @@ function stripsOf(
   const namesZones =
     zones.length > 0 &&
     width - HEAD.narrow - STRIP.zone >= names.length * PITCH.least &&
-    zones.every((zone) => widthOf({ text: stage().zone(zone), bold: true }) <= rowHeight);
+    zones.every((zone) => widthOf({ text: stage().zone(zoneName(zone)), bold: true }) <= rowHeight);
   const holdsDisks =
     hasDisks &&
     rowHeight >= DISKS_HEIGHT &&

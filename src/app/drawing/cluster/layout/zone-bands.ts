@@ -1,9 +1,10 @@
 /** Zones as bands behind the rows. Brokers keep their order, so a zone whose brokers are not neighbours has several bands. */
 import { zoneOfBroker } from '#core/zone-view';
 import type { FrameView } from '#core/view';
+import { zoneName } from '#i18n/zone-name';
 import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
 import { SMALLEST_TYPE, widthOf, type Line } from '../../stage/layout/labels';
-import { stage } from '../../stage/messages/stage';
+import stage from '#messages/stage';
 import type { Grid } from './grid';
 
 export interface ZoneBand {
@@ -25,7 +26,7 @@ export function zoneBands(
     const last = rows.find((_, at) => at >= index && zones[at + 1] !== zone)?.box ?? box;
     const hasFailed = zone.partitioned || zone.down === 'all';
     const line: Line = {
-      text: stage().zone(zone.name),
+      text: stage().zone(zoneName(zone.name)),
       tone: hasFailed ? 'bad' : 'ink',
       bold: true,
     };

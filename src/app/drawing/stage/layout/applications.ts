@@ -8,9 +8,10 @@ import type { SimulationEvent } from '#core/event';
 import type { PartitionIndex } from '#core/ids';
 import type { FrameView } from '#core/view';
 import { ended, paragraph, series } from '#i18n/words';
-import { applications as t } from '../messages/applications';
-import { cards } from '../messages/cards';
-import { stage } from '../messages/stage';
+import { zoneName } from '#i18n/zone-name';
+import t from '#messages/applications';
+import cards from '#messages/cards';
+import stage from '#messages/stage';
 import type { CardContent, Row } from './cards';
 import { plainRow, valuesText } from './clients';
 import type { Line, Tone } from './labels';
@@ -238,7 +239,9 @@ export function withConsumers(handMade: CardContent, frame: Partitions): CardCon
   const rack = consumers.length === 1 ? consumers[0]?.settings['client.rack'] : undefined;
   return {
     ...handMade,
-    ...(rack !== undefined && { subtitle: { text: stage().zone(String(rack)), tone: 'ink2' } }),
+    ...(rack !== undefined && {
+      subtitle: { text: stage().zone(zoneName(String(rack))), tone: 'ink2' },
+    }),
     description: paragraph(consumers.map((consumer) => describeConsumer(frame, consumer))),
     rows: [...handMade.rows.filter(({ key }) => key === 'read'), ...rows],
   };

@@ -3,13 +3,14 @@ import { hasHalted } from '#core/log-dir-view';
 import { effectiveMinIsrOf, type FrameView } from '#core/view';
 import { lacksQuorum, zoneOfBroker } from '#core/zone-view';
 import { ended, paragraph, series } from '#i18n/words';
-import { processStates } from '#models/common/messages/process-state';
+import processStates from '#messages/process-state';
 import type { FrameData } from '#worker/protocol/index';
+import { zoneName } from '#i18n/zone-name';
 import { describeCluster } from '../../cluster/layout/describe';
-import { cluster as clusterWords } from '../../cluster/messages/cluster';
-import { descriptions as t } from '../messages/descriptions';
-import { logDirs } from '../messages/log-dirs';
-import { stage } from '../messages/stage';
+import clusterWords from '#messages/cluster';
+import t from '#messages/descriptions';
+import logDirs from '#messages/log-dirs';
+import stage from '#messages/stage';
 import { describeApplications } from './applications';
 import type { Line } from './labels';
 import { troublesOf } from './log-dirs';
@@ -52,7 +53,7 @@ export function describeBroker(view: FrameView, broker: Broker, details: readonl
   const zone = zoneOfBroker(view, brokerId);
   const facts = [
     stage().broker(brokerId),
-    ...(zone === undefined ? [] : [stage().zone(zone.name)]),
+    ...(zone === undefined ? [] : [stage().zone(zoneName(zone.name))]),
     hasHalted(broker) ? logDirs().halted.toLowerCase() : processStates()[state],
     ...(isDown(broker) ? [] : [stage()[roleOf(view, broker)].toLowerCase()]),
     view.partition.isr.includes(brokerId) ? t().inIsr : t().notInIsr,

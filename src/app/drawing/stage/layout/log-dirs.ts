@@ -1,7 +1,7 @@
 /** What a broker's row says about its disks. A broker with one healthy log directory gets nothing from this file. */
 import { hasHalted, logDirOf, type LogDirView, type SlowIoView } from '#core/log-dir-view';
 import type { FrameView } from '#core/view';
-import { logDirs as t } from '../messages/log-dirs';
+import t from '#messages/log-dirs';
 import type { Tone } from './labels';
 import { note, type Note } from './note';
 import { isDown, seconds, type Broker } from './replicas';

@@ -10,7 +10,7 @@ import {
   type Box,
   type Size,
 } from '../../../ui/layout/geometry';
-import { traffic as t } from '../messages/traffic';
+import t from '#messages/traffic';
 import type { Backdrop } from './backdrop';
 import { errorLines, type Placed } from './checks';
 import { isStoryStep } from './emphasis';

@@ -1,6 +1,6 @@
 /** The name of the open partition, after the button that leads back to the cluster view. */
 import { middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
-import { cluster as t } from '../../cluster/messages/cluster';
+import t from '#messages/cluster';
 import { fitted, widthOf, type Line, type Text } from './labels';
 
 export interface PartitionBar {

@@ -1,9 +1,9 @@
 /** Under the controller, a ring for each broker whose session is expiring. Too many for that place share the fullest ring. */
 import { greatest } from 'd3';
 import { silencesOf } from '#core/timeouts';
-import { annotations } from '../messages/annotations';
-import { cards as t } from '../messages/cards';
-import { stage } from '../messages/stage';
+import annotations from '#messages/annotations';
+import t from '#messages/cards';
+import stage from '#messages/stage';
 import type { Backdrop } from './backdrop';
 import type { Label } from './labels';
 import { seconds } from './replicas';

@@ -5,8 +5,8 @@ import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { zoneName } from '#i18n/zone-name';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
-import { cards as t } from '../messages/cards';
-import { stage } from '../messages/stage';
+import t from '#messages/cards';
+import stage from '#messages/stage';
 import type { Row } from './cards';
 import { fontOf, widthOf, type Line } from './labels';
 import type { StageLayout } from './regions';
@@ -31,7 +31,7 @@ export function withZone(
   const room = given.room - indent;
   if (zone === undefined) return plain;
   const look = { tone: zone.partitioned ? 'bad' : 'ink2', bold: zone.partitioned } as const;
-  const full = stage().zone(zone.name);
+  const full = stage().zone(zoneName(zone.name));
   const others = () => zones.map(({ name }) => name);
   const text =
     widthOf({ ...look, text: full }) <= room

@@ -1,5 +1,5 @@
 import { tokensOf } from './tokens';
-import { isChinese } from './words';
+import { isHan } from './words';
 
 /** The texts of something that can be found, by how much they say about its subject. */
 export type Fields = Readonly<Record<keyof typeof FIELDS, readonly string[]>>;
@@ -76,8 +76,8 @@ export class Ranking<Item> {
   /** BM25's inverse document frequency, lowered for incidental words. */
   rarityOf(key: string): number {
     const having = this.counts.get(key)?.size ?? 0;
-    // A pair of Chinese characters that no text has is usually not a word at all.
-    if (having === 0) return isChinese(key) ? UNKNOWN_RARITY / 8 : UNKNOWN_RARITY;
+    // A pair of Han characters that no text has is usually not a word at all.
+    if (having === 0) return isHan(key) ? UNKNOWN_RARITY / 8 : UNKNOWN_RARITY;
     const weight = this.subjects.has(key) && !/^\d+$/.test(key) ? 1 : INCIDENTAL_WEIGHT;
     return weight * Math.log(1 + (this.items.length - having + 0.5) / (having + 0.5));
   }

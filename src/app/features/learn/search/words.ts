@@ -1,36 +1,27 @@
-import { CHINESE_STOP_WORDS, CHINESE_TERMS, READ_FROM_FOLLOWER } from './chinese-terms';
+import { withEnglishTerms } from './other-languages';
 
-/** Longest first, so that a term wins over its parts. */
-const CHINESE_TERM = new RegExp(
-  [...CHINESE_TERMS.keys()].toSorted((one, other) => other.length - one.length).join('|'),
-  'g',
-);
-/** A KIP or an issue, a number such as K2.2 or 3.7, a run of Chinese, or any other word. */
+/** A KIP or an issue, a number such as K2.2 or 3.7, a run of Han characters, or any other word. */
 const WORD =
   /\b(?:kip|kafka)[^a-z\d]?\d{2,}|k?\d+(?:\.\d+)*|\p{Script=Han}+|[^\P{L}\p{Script=Han}]+/gu;
 
 /** A text's words in lower case. `UnderMinIsr`, `under-min-isr` and `UNDER_MIN_ISR` give the same. */
 export function wordsOf(text: string): readonly string[] {
-  const spaced = text
-    .normalize('NFKC')
-    .replace(READ_FROM_FOLLOWER, ' read from follower ')
-    .replace(CHINESE_TERM, (term) => ` ${CHINESE_TERMS.get(term) ?? term} `)
-    .replace(CHINESE_STOP_WORDS, ' ')
+  const spaced = withEnglishTerms(text.normalize('NFKC'))
     .replace(/(?<=[a-z])(?=[A-Z][a-z])/g, ' ')
     .toLowerCase()
     // These are Kafka's own spellings of acks=all and of a partition without a leader.
     .replace(/\b(acks?)[ =:]+-1\b/g, '$1 all')
     .replace(/\bleader(?: is)?[ =:]+-1\b/g, 'no leader');
   return (spaced.match(WORD) ?? []).flatMap((word) =>
-    isChinese(word) ? pairsOf(word) : word.replace(/(?<=^[a-z]+)[^a-z\d]/, ''),
+    isHan(word) ? pairsOf(word) : word.replace(/(?<=^[a-z]+)[^a-z\d]/, ''),
   );
 }
 
-export function isChinese(word: string): boolean {
+export function isHan(word: string): boolean {
   return /\p{Script=Han}/u.test(word);
 }
 
-/** Chinese has no spaces, so every two neighbouring characters stand for a word. */
+/** Han text has no spaces, so every two neighbouring characters stand for a word. */
 function pairsOf(run: string): readonly string[] {
   const characters = Array.from(run);
   return characters.length === 1

@@ -16,9 +16,10 @@ import { brokerOf } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 import { meaningOf } from './meanings';
-import { metrics as t } from '../messages/metrics';
+import t from '#messages/metrics';
 import { nameIn } from '#i18n/messages';
 import { modelOf } from '#models/index';
+import metricNames from '#messages/metric-names';
 
 /** A value before and after the frame. Brokers whose numbers are the same in every column share a line. */
 export interface MetricLine {
@@ -149,9 +150,9 @@ function byPlace(measured: readonly Measured[]): (one: MetricEntry, other: Metri
   return (one, other) => rank(one) - rank(other);
 }
 
-/** The name of a number that no MBean has, or of their group, in the language chosen (texts/zh/metric-names). */
+/** The name of a number that no MBean has, or of their group, in the chosen language. */
 function localizedName(name: string): string {
-  return nameIn('metric-names', name);
+  return nameIn(metricNames(), name);
 }
 
 function numberOf(item: Measured): MetricEntry {

@@ -4,7 +4,8 @@ import type { BrokerId } from '#core/ids';
 import type { ClusterConfig } from '#core/model';
 import type { ClusterView } from '#core/view';
 import { listed } from '#i18n/words';
-import { liveSandbox as t } from '../messages/live-sandbox';
+import { zoneName } from '#i18n/zone-name';
+import t from '#messages/live-sandbox';
 import type { Cluster } from './current-config';
 import { ZONE_NAMES, type Restart, type Setting } from './setting';
 
@@ -47,7 +48,7 @@ export function readSettings(
   const isReady = hasSelector(run.config);
   const current = zones.find((zone) => isReady && zone === consumer.settings[RACK]) ?? null;
   const labelOf = (zone: string | null) =>
-    zone === null ? t().readsFromLeader : t().readsIn(zone);
+    zone === null ? t().readsFromLeader : t().readsIn(zoneName(zone));
   const prepared = (zone: string) => (): Cluster => {
     const { modelId, config } = restart({
       'kafka.rackAwareReplicaSelector': 'true',

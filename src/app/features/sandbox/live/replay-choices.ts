@@ -1,4 +1,4 @@
-import { liveSandbox as t } from '../messages/live-sandbox';
+import t from '#messages/live-sandbox';
 import { shownTopic, type ShownFrame } from './current-config';
 import { ACKS } from './settings';
 

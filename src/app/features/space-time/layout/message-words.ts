@@ -1,7 +1,7 @@
 import type { MessageView } from '#core/view';
 import { shortLabelText } from '#models/kafka/narration/message-label';
-import { messageLabels } from '#models/kafka/messages/message-label';
-import { arrowWords as t } from '../messages/arrow-words';
+import messageLabels from '#messages/message-label';
+import t from '#messages/arrow-words';
 
 type Summarized = Pick<MessageView, 'summary'>;
 

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import { spaceTime as t } from '../messages/space-time';
+  import t from '#messages/space-time';
   import type { Selection } from '#core/model';
   import type { ProduceMark } from '../layout/produce-requests';
   import Pick from './Pick.svelte';

@@ -157,7 +157,7 @@ function namesOf(bands: ChartLayout['bands'], width: number): ChartLayout['names
   const widthOf = (lines: readonly string[]): number =>
     NAME_GAP + Math.max(...lines.map((text) => textWidth(text, BOLD)));
   const halves = (name: string): readonly string[] => {
-    // Chinese can break between any two characters.
+    // Han text can break between any two characters.
     const breaks = Array.from(name.matchAll(/ |(?=\p{Script=Han})/gu), ({ index }) => index).filter(
       (at) => at > 0,
     );

@@ -2,9 +2,10 @@
 import type { BrokerId, EndPoint } from '#core/ids';
 import type { WhyNot } from '#core/why-not';
 import { nodeNamed, roundedDuration } from '#i18n/words';
+import { zoneName } from '#i18n/zone-name';
 import { missingBefore } from '../../clients/network/order';
 import { messagesIn } from '../../in-flight';
-import { kafkaWhyNot as t } from '../../messages/kafka-why-not';
+import t from '#messages/kafka-why-not';
 import type { Message } from '../../protocol';
 import { linkOf } from '../../rules/links';
 import {
@@ -15,7 +16,7 @@ import {
   type KafkaState,
   type ReplicaState,
 } from '../../state';
-import { diskWhyNot } from '../../messages/disk-why-not';
+import diskWhyNot from '#messages/disk-why-not';
 import { sideOf, zoneOf } from '../../zones/topology';
 import { hasOfflineReplica } from '../disks';
 import { explainQuorum } from '../zones';
@@ -88,7 +89,7 @@ export function linkObstacle(state: KafkaState, one: EndPoint, other: EndPoint):
     .find((name) => sideOf(state, name) !== null);
   // No command for a link undoes a zone partition.
   if (linkOf(state, one, other)?.byZone === true && typeof zone === 'string')
-    return act(t().zoneDisconnected(zone), t().reconnectZone(zone));
+    return act(t().zoneDisconnected(zoneName(zone)), t().reconnectZone(zoneName(zone)));
   // Restoring the end with more faults also repairs an isolation.
   const faultsOf = (end: EndPoint): number =>
     end === 'client' ? 0 : state.links.filter(({ from, to }) => from === end || to === end).length;

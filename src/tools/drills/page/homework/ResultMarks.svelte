@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PARTS, partsOf, type Result } from '../../homework/grades';
-  import { gradePage as t } from './messages/grade-page';
-  import { homework } from './messages/homework';
+  import t from '#messages/grade-page';
+  import homework from '#messages/homework';
 
   /** A task's result. A drill shows its diagnosis apart from its repair. */
   const { result }: { result: Result } = $props();

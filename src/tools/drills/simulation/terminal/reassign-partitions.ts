@@ -1,7 +1,7 @@
 /** kafka-reassign-partitions.sh, after Kafka's ReassignPartitionsCommand. */
 import * as v from 'valibot';
 import type { BrokerId } from '#core/ids';
-import { drillTerminal as t } from '../../messages/drill-terminal';
+import t from '#messages/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { Snapshot } from '../snapshot';
 import { jsonFile } from './json-file';

@@ -1,6 +1,6 @@
 import { provenAt, type Point } from '../history/series';
 import { peakText } from './chart';
-import { clusterReport as t } from './messages/cluster-report';
+import t from '#messages/cluster-report';
 
 const COLUMNS = 48;
 /** From none to the peak. */

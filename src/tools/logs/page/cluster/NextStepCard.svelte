@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { clusterReport as t } from '../../cluster/story/messages/cluster-report';
+  import t from '#messages/cluster-report';
   import { methodUrl, type NextStep } from '../../cluster/story/next-step';
   import NextSteps from './NextSteps.svelte';
 

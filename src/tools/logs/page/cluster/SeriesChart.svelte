@@ -1,8 +1,8 @@
 <script lang="ts">
   import { chartOf, MARK_RADIUS, peakText } from '../../cluster/story/chart';
-  import { clusterReport as t } from '../../cluster/story/messages/cluster-report';
+  import t from '#messages/cluster-report';
   import type { Story } from '../../cluster/story/story';
-  import { clusterPage } from './messages/cluster-page';
+  import clusterPage from '#messages/cluster-page';
 
   const { story }: { story: Story } = $props();
 

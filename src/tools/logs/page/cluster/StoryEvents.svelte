@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { clusterReport as t } from '../../cluster/story/messages/cluster-report';
+  import t from '#messages/cluster-report';
   import type { StoryEvent } from '../../cluster/story/story';
   import { spansDays } from '../../cluster/story/item';
   import type { Incident } from '../incident.svelte';

@@ -3,15 +3,10 @@ import { scalePoint } from 'd3';
 import type { ExplainedEvent } from '../../explain/explanation';
 import { clamp, type Box } from '#app/ui/layout/geometry';
 import { laneOf, type StageLayout } from '#app/drawing/layout';
-import {
-  labelSize,
-  widthOf,
-  descriptionMessages as descriptions,
-  stageMessages as stage,
-  type Text,
-  type Watermark,
-} from '#app/drawing/parts';
-import { incidentStage as t } from '../messages/incident-stage';
+import { labelSize, widthOf, type Text, type Watermark } from '#app/drawing/parts';
+import t from '#messages/incident-stage';
+import descriptions from '#messages/descriptions';
+import stage from '#messages/stage';
 
 export interface OffsetBar {
   readonly broker: number;

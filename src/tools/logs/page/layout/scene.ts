@@ -17,9 +17,6 @@ import {
   Room,
   rulerRoom,
   widthOf,
-  annotationMessages as annotations,
-  cardMessages as cards,
-  stageMessages as stage,
   type Card,
   type Row,
   type Label,
@@ -29,7 +26,10 @@ import {
   type Lane,
   type Picture,
 } from '#app/drawing/parts';
-import { incidentStage as t } from '../messages/incident-stage';
+import t from '#messages/incident-stage';
+import annotations from '#messages/annotations';
+import cards from '#messages/cards';
+import stage from '#messages/stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 
 export interface Scene extends OffsetMarks {

@@ -7,7 +7,6 @@ import {
   type Situation,
 } from '../../explain/explanation';
 import { lengthText, msBetween } from '../../explain/time';
-import { timelineMessages as timeline } from '#app/drawing/layout';
 import {
   PADDING,
   thinned,
@@ -20,8 +19,9 @@ import {
   type Marker,
   type Drawn,
 } from '#app/drawing/parts';
-import { eventLabels } from '../messages/event-labels';
-import { incidentStage as t } from '../messages/incident-stage';
+import eventLabels from '#messages/event-labels';
+import t from '#messages/incident-stage';
+import timeline from '#messages/timeline';
 
 /** The events that get a label first. */
 const KEY_EVENTS: readonly EventKind[] = [

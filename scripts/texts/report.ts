@@ -1,0 +1,67 @@
+/** `npm run texts [-- LANGUAGE [CATALOGUE]]` says what the translations lack. Running any script compiles them first. */
+import { LANGUAGE_CODES, type Language } from '#i18n/languages';
+import { LOCALES, type Message } from './catalogues.ts';
+import { gapsOf, type Gaps } from './gaps.ts';
+
+const TRANSLATED = LANGUAGE_CODES.filter((code) => code !== 'en');
+
+function summary(language: Language, { english, missing, obsolete, documents }: Gaps): string {
+  const lacks = `${language} lacks ${missing.length} of ${english.length} messages and ${documents.length} documents`;
+  return obsolete.length === 0
+    ? `${lacks}.`
+    : `${lacks}, and has ${obsolete.length} that English does not.`;
+}
+
+function overview(language: Language, gaps: Gaps): readonly string[] {
+  const rows = [...new Set(gaps.english.map(({ catalogue }) => catalogue))].map((name) => {
+    const counts = [gaps.english, gaps.missing, gaps.unchanged].map(
+      (messages) => messages.filter(({ catalogue }) => catalogue === name).length,
+    );
+    return [`${name}.json`, ...counts.map(String)];
+  });
+  return [
+    summary(language, gaps),
+    '',
+    ...[['Catalogue', 'Messages', 'Missing', 'As in English'], ...rows].map(
+      ([name = '', ...cells]) =>
+        [name.padEnd(20), ...cells.map((cell) => cell.padStart(14))].join(''),
+    ),
+    '',
+    ...gaps.documents.map((path) => `Missing: ${LOCALES}/${language}/${path}`),
+    ...gaps.obsolete.map(
+      ({ place, area, key, catalogue }) =>
+        `${place}: en/${catalogue}.json has no “${key}” in the area “${area}”. Correct the key, or move or delete the message.`,
+    ),
+    `To list the missing messages of a catalogue, run: npm run -s texts -- ${language} page.json`,
+  ];
+}
+
+/** In a catalogue's own format, so that they can be pasted into one. */
+function asCatalogue(messages: readonly Message[]): string {
+  const areas: Record<string, Record<string, string>> = {};
+  for (const { area, key, text } of messages) (areas[area] ??= {})[key] = text;
+  return JSON.stringify(areas, null, 2);
+}
+
+function report(code: string | undefined, file: string | undefined): readonly string[] {
+  if (code === undefined) return TRANSLATED.map((each) => summary(each, gapsOf('.', each)));
+  const language = TRANSLATED.find((each) => each === code);
+  if (language === undefined)
+    return refuse(
+      `There is no translation “${code}”. Use one of ${TRANSLATED.join(', ')}, or add a line to src/i18n/languages.ts.`,
+    );
+  const gaps = gapsOf('.', language);
+  if (file === undefined) return overview(language, gaps);
+  const isInFile = ({ catalogue }: Message) => catalogue === file.replace(/\.json$/, '');
+  if (!gaps.english.some(isInFile))
+    return refuse(`There is no catalogue “${file}” in ${LOCALES}/en.`);
+  return [asCatalogue(gaps.missing.filter(isInFile))];
+}
+
+function refuse(problem: string): readonly string[] {
+  console.error(problem);
+  process.exitCode = 2;
+  return [];
+}
+
+for (const line of report(process.argv[3], process.argv[4])) console.log(line);

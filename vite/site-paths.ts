@@ -1,0 +1,7 @@
+import { folderOf, LANGUAGE_CODES } from '#i18n/languages';
+
+/** The folders of the languages on the site, among them the empty one of English. */
+export const LANGUAGE_FOLDERS = LANGUAGE_CODES.map(folderOf);
+
+/** The source of a regular expression for the folders that hold the rendered pages. */
+export const RENDERED_FOLDERS = `(?:${LANGUAGE_FOLDERS.join('|')})(?:learn|messages)`;
