@@ -1,5 +1,5 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { SCENARIO_ORDER } from '#content/scenarios/order';
 import { buildStamp } from './vite/build-stamp.ts';
 import { documents } from './vite/documents.ts';
@@ -88,8 +88,7 @@ export default defineConfig({
       checks: { bundlerTimings: false },
       output: {
         codeSplitting: { groups: [scenariosByChapter] },
-        chunkFileNames: ({ facadeModuleId, moduleIds }) =>
-          chunkName(facadeModuleId ?? moduleIds.at(-1)),
+        chunkFileNames,
       },
     },
   },
@@ -103,7 +102,7 @@ export default defineConfig({
     rolldownOptions: {
       // Most of the build is a plugin that waits for the articles, which needs no warning.
       checks: { bundlerTimings: false },
-      output: { codeSplitting: oneChunkPerEntry },
+      output: { codeSplitting: oneChunkPerEntry, chunkFileNames },
     },
   },
 });
@@ -123,8 +122,12 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Names the chunks that open a model after that model, so that scripts/first-frame.mjs finds them. A shared chunk goes by its last module. */
-function chunkName(module: string | null | undefined): string {
-  const [, model] = /\/models\/(\w+)\/(?:model|causes)\.ts$/.exec(module ?? '') ?? [];
-  return model === undefined ? 'assets/[name]-[hash].js' : `assets/${model}-model-[hash].js`;
+/** Names chunks after their model or language, so that scripts/first-frame.mjs finds them. A shared chunk goes by its last module. */
+function chunkFileNames({ facadeModuleId, moduleIds }: Rolldown.PreRenderedChunk): string {
+  const module = facadeModuleId ?? moduleIds.at(-1) ?? '';
+  const [, model] = /\/models\/(\w+)\/(?:model|causes)\.ts$/.exec(module) ?? [];
+  if (model !== undefined) return `assets/${model}-model-[hash].js`;
+  const [, language, lessons] =
+    /\/(?:translations|locales)\/([\w-]+)\/(lessons)?/.exec(module) ?? [];
+  return `assets/${language ? `${language}.${lessons ? 'lesson.' : ''}` : ''}[name]-[hash].js`;
 }

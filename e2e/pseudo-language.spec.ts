@@ -52,7 +52,6 @@ function projectWithPseudoLanguage() {
 }
 
 test('a language is its folder and one line @rest', async ({ page }) => {
-  test.slow();
   const root = projectWithPseudoLanguage();
   const node = async (...args: string[]) =>
     (await promisify(execFile)(process.execPath, args, { cwd: root })).stdout;

@@ -55,7 +55,7 @@ test('every relative link leads to a file and a heading that exist', () => {
         token.type === 'link' || token.type === 'image' ? [String(token.href)] : [],
       )
       // The essay's routes become links between pages, which e2e/articles.spec.ts follows.
-      .filter((href) => !(page.startsWith('src/content/essay/') && href.startsWith('#/')))
+      .filter((href) => !(page.endsWith('/essay.md') && href.startsWith('#/')))
       .filter((href) => !/^https?:/.test(href) && isBroken(page, href))
       .map((href) => `${page}: ${href}`),
   );

@@ -19,26 +19,42 @@ export async function loadLanguage(
   });
   const areas: Record<string, CompiledArea> = {};
   const scenarios: Record<string, ScenarioTexts> = {};
-  const loaded = { catalogues: new Set<string>(), scenarios: new Set<string>() };
-  const loaders = {
-    async catalogues(name: string) {
-      const path = `../../generated/translations/${language}/${name}.ts`;
-      Object.assign(areas, await catalogues[path]?.());
-    },
-    async scenarios(id: string) {
-      const texts = await loadScenario?.(id);
-      if (texts !== undefined) scenarios[id] = texts;
-    },
-  };
-  const loadMissing = async (): Promise<void> => {
-    const pending = (['catalogues', 'scenarios'] as const).flatMap((kind) =>
-      [...inUse[kind]]
-        .filter((name) => !loaded[kind].has(name))
-        .map((name) => loaders[kind](name).then(() => loaded[kind].add(name))),
+  const loadCatalogue = async (name: string): Promise<void> => {
+    Object.assign(
+      areas,
+      await catalogues[`../../generated/translations/${language}/${name}.ts`]?.(),
     );
-    // More code may arrive meanwhile.
-    if (pending.length > 0) await Promise.all(pending).then(loadMissing);
+  };
+  const addScenario = async (id: string): Promise<void> => {
+    const texts = await loadScenario?.(id);
+    if (texts !== undefined) scenarios[id] = texts;
+  };
+  const [catalogueOnce, scenarioOnce] = [once(loadCatalogue), once(addScenario)];
+  const loadMissing = async (): Promise<void> => {
+    const countInUse = () => inUse.catalogues.size + inUse.scenarios.size;
+    const count = countInUse();
+    await Promise.all([
+      ...Array.from(inUse.catalogues, catalogueOnce),
+      ...Array.from(inUse.scenarios, scenarioOnce),
+    ]);
+    // More code may have arrived meanwhile.
+    if (countInUse() > count) await loadMissing();
   };
   await loadMissing();
   return { language, areas, scenarios, loadMissing };
+}
+
+/** Loads each name only once, unless that fails. */
+function once(load: (name: string) => Promise<void>): (name: string) => Promise<void> {
+  const loads = new Map<string, Promise<void>>();
+  return (name) => {
+    const loading =
+      loads.get(name) ??
+      load(name).catch((error: unknown) => {
+        loads.delete(name);
+        throw error;
+      });
+    loads.set(name, loading);
+    return loading;
+  };
 }

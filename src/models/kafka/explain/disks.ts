@@ -1,18 +1,16 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 
-import type { BrokerId, Ms } from '#core/ids';
+import type { BrokerId } from '#core/ids';
 import type { Explanation, Fact } from '#core/model';
 import { because } from '#core/why';
 import { milliseconds } from '#i18n/words';
-import { replicaDir, storageOf } from '../disks/log-dirs';
-import type { SlowIo } from '../disks/state';
+import { storageOf } from '../disks/log-dirs';
+import { hasOfflineReplica, slowIoBetween, stallEndMs } from '../disks/effects';
 import t from '#messages/disk-why';
 import { isInOfflineLogDir } from '../metadata-image';
-import { highWatermarkFinding } from '../rules/high-watermark';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../state';
 import { followerQuotaCheck, isThrottled, leaderQuotaCheck } from '../throttle/quota';
-import { partitionOf } from '../topics/scope';
 import { fact } from './facts';
 import { untilMs, untilTimer } from './words';
 
@@ -21,11 +19,6 @@ export function haltNote({ brokerId, process, storage }: BrokerState): string | 
   return process === 'crashed' && storage?.dirs[0]?.isOffline === true
     ? t().halted(brokerId)
     : null;
-}
-
-/** SF-5: whether a broker whose process exists has taken its replica offline. */
-export function hasOfflineReplica(state: KafkaState, broker: BrokerId): boolean {
-  return isAlive(brokerState(state, broker)) && replicaDir(state, broker).isOffline;
 }
 
 /** That as a sentence; null if its replica is not offline. */
@@ -50,19 +43,6 @@ export function explainOfflineReplica(state: KafkaState, broker: BrokerId): Expl
   };
 }
 
-/** SF-6: until when the high watermark waits for an offline follower that has left the ISR; null if it does not. */
-export function stallEndMs(state: KafkaState, broker: BrokerId): Ms | null {
-  const leaderId = partitionOf(state)?.leader ?? null;
-  if (leaderId === null || !hasOfflineReplica(state, broker)) return null;
-  const leader = replicaState(state, leaderId);
-  const { leading } = leader;
-  const remote = leading?.remotes.find(({ brokerId }) => brokerId === broker);
-  if (leading === null || remote === undefined || leading.isr.includes(broker)) return null;
-  const { counted } = highWatermarkFinding(state, leader, leading);
-  const endMs = remote.lastCaughtUpMs + state.config.replicaLagTimeMaxMs + 1;
-  return endMs > state.nowMs && counted.some(({ brokerId }) => brokerId === broker) ? endMs : null;
-}
-
 export function stallNote(state: KafkaState, broker: BrokerId): string | null {
   const endMs = stallEndMs(state, broker);
   return endMs === null ? null : t().stillAwaited(broker, untilMs(endMs, state.nowMs));
@@ -84,21 +64,6 @@ export function diskNotes(state: KafkaState, brokerId: BrokerId): readonly strin
 export function diskFacts(state: KafkaState, broker: BrokerId): readonly Fact[] {
   const { logDir } = replicaState(state, broker).disk;
   return logDir === undefined ? [] : [fact('log directory', logDir)];
-}
-
-/** SF-8 and SF-9: the append or read that a follower's fetcher waits for, whichever partition it concerns. */
-export function slowIoBetween(
-  state: KafkaState,
-  follower: BrokerId,
-  leader: BrokerId,
-): SlowIo | undefined {
-  const slowIoOf = (broker: BrokerId) => storageOf(brokerState(state, broker)).slowIo;
-  return (
-    slowIoOf(follower).find((io) => io.operation === 'append' && io.leader === leader) ??
-    slowIoOf(leader).findLast(
-      (io) => io.operation === 'read' && io.reads[0]?.request.follower === follower,
-    )
-  );
 }
 
 export function slowIoNote(state: KafkaState, follower: BrokerId, leader: BrokerId): string | null {

@@ -25,7 +25,8 @@ import {
   type Leading,
   type ReplicaState,
 } from '../state';
-import { offlineNote, stallEndMs, stallNote } from './disks';
+import { stallEndMs } from '../disks/effects';
+import { offlineNote, stallNote } from './disks';
 import { explainLeaderless } from './election';
 import { followerStateNotes, fetchNote, idleNote, sessionNote } from './fetching';
 import { partitionOf } from '../topics/scope';

@@ -3,32 +3,16 @@
 // - FF-23 A follower serves up to its own high watermark (UnifiedLog.read)
 // - FF-25 A read replica leaves the ISR (Partition.fetchRecords)
 
-import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
-import { isPolling, phaseOf } from '../clients/consumer/position';
 import type { Consumer } from '../clients/state';
 import t from '#messages/read-replica-why';
-import { linkOf } from '../rules/links';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf } from '../topics/scope';
 import { zoneOf } from '../zones/topology';
 import { fetchNote, idleNote } from './fetching';
+import { followerOf, isCutOffFromClients } from './why-not/reads';
 import { untilMs } from './words';
-
-export function isCutOffFromClients(state: KafkaState, broker: BrokerId): boolean {
-  const links = [linkOf(state, 'client', broker), linkOf(state, broker, 'client')];
-  return links.some((link) => link !== undefined && link.state !== 'open');
-}
-
-/** The follower that a polling consumer fetches from, or that the leader keeps sending it to. Otherwise null. */
-export function followerOf(state: KafkaState, consumer: Consumer): BrokerId | null {
-  if (!isPolling(consumer) || phaseOf(consumer) !== 'fetching') return null;
-  const { readReplica, unusableReplica } = consumer;
-  if (readReplica !== undefined) return readReplica.broker;
-  const { leader = null, isr = [] } = partitionOf(state) ?? {};
-  return isr.find((id) => id === unusableReplica && id !== leader) ?? null;
-}
 
 /** FF-22 to FF-25: what a consumer gets from a follower. Null while it reads from the leader. */
 export function explainFollowerRead(state: KafkaState, consumer: Consumer): Explanation | null {

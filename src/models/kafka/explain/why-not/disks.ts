@@ -12,7 +12,7 @@ import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState }
 import { isThrottled } from '../../throttle/quota';
 import { throttleView } from '../../throttle/view';
 import { partitionOf } from '../../topics/scope';
-import { slowIoBetween, stallEndMs } from '../disks';
+import { slowIoBetween, stallEndMs } from '../../disks/effects';
 
 function diskNamed(broker: BrokerState, dir: number): string {
   const { brokerId } = broker;

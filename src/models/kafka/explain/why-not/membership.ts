@@ -13,7 +13,7 @@ import { inSyncComparisons } from '../../rules/isr-expand';
 import { outOfSyncComparisons } from '../../rules/isr-shrink';
 import { brokerState, isAlive, replicaState, type KafkaState } from '../../state';
 import { partitionLayout } from '../../topics/scope';
-import { slowIoBetween } from '../disks';
+import { slowIoBetween } from '../../disks/effects';
 import { logDirObstacle } from './disks';
 import { leadershipObstacle, sendsHeartbeats, whyLeaderStays, whyNoLeader } from './leadership';
 import {

@@ -17,9 +17,10 @@ import {
   type ReplicaState,
 } from '../../state';
 import diskWhyNot from '#messages/disk-why-not';
+import { lacksQuorum } from '#core/zone-view';
 import { sideOf, zoneOf } from '../../zones/topology';
-import { hasOfflineReplica } from '../disks';
-import { explainQuorum } from '../zones';
+import { hasOfflineReplica } from '../../disks/effects';
+import { topologyView } from '../../zones/view';
 import {
   failedPartition,
   logDirObstacle,
@@ -106,7 +107,7 @@ function endNamed(end: EndPoint): string {
 
 export function controllerObstacle(state: KafkaState): Obstacle | null {
   const { process } = state.controller;
-  if (explainQuorum(state)?.isLost === true) return act(t().noQuorum, t().restoreQuorum);
+  if (lacksQuorum(topologyView(state))) return act(t().noQuorum, t().restoreQuorum);
   if (process === 'crashed') return act(t().controllerCrashed, t().restartController);
   return process === 'paused' ? act(t().controllerPaused, t().resumeController) : null;
 }

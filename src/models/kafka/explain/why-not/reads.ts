@@ -3,13 +3,14 @@ import type { Registration } from '#core/controller-view';
 import type { WhyNot } from '#core/why-not';
 import { nodeNamed } from '#i18n/words';
 import type { BrokerId, Offset } from '#core/ids';
-import { isPolling } from '../../clients/consumer/position';
+import { isPolling, phaseOf } from '../../clients/consumer/position';
 import type { Consumer } from '../../clients/state';
 import { knownLeader } from '../../clients/store';
 import kafkaWhyNot from '#messages/kafka-why-not';
 import t from '#messages/read-replica-why';
+import { linkOf } from '../../rules/links';
 import { brokerState, replicaState, type KafkaState } from '../../state';
-import { followerOf, isCutOffFromClients } from '../read-replica';
+import { partitionOf } from '../../topics/scope';
 import { leadershipObstacle } from './leadership';
 import {
   act,
@@ -84,4 +85,18 @@ function uncommitted(state: KafkaState, partition: Registration, offset: Offset)
 function unreachable(state: KafkaState, broker: BrokerId): WhyNot | null {
   if (!isCutOffFromClients(state, broker)) return null;
   return act(t().unreachable(broker), kafkaWhyNot().restoreLinks(nodeNamed(broker)));
+}
+
+export function isCutOffFromClients(state: KafkaState, broker: BrokerId): boolean {
+  const links = [linkOf(state, 'client', broker), linkOf(state, broker, 'client')];
+  return links.some((link) => link !== undefined && link.state !== 'open');
+}
+
+/** The follower that a polling consumer fetches from, or that the leader keeps sending it to. Otherwise null. */
+export function followerOf(state: KafkaState, consumer: Consumer): BrokerId | null {
+  if (!isPolling(consumer) || phaseOf(consumer) !== 'fetching') return null;
+  const { readReplica, unusableReplica } = consumer;
+  if (readReplica !== undefined) return readReplica.broker;
+  const { leader = null, isr = [] } = partitionOf(state) ?? {};
+  return isr.find((id) => id === unusableReplica && id !== leader) ?? null;
 }

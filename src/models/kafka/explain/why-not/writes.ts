@@ -14,7 +14,7 @@ import {
   type KafkaState,
   type ReplicaState,
 } from '../../state';
-import { hasOfflineReplica } from '../disks';
+import { hasOfflineReplica } from '../../disks/effects';
 import { offlineFollowerStall, slowMember } from './disks';
 import { leadershipObstacle } from './leadership';
 import { whyNotLeader, withLargerIsr } from './membership';
