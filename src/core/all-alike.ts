@@ -1,4 +1,4 @@
-/** Whether two versions of a list are alike at every index. `isAlike` is asked only about the items that were replaced. */
+/** Whether two versions of a list are alike at every index. `isAlike` is called only for the items that were replaced. */
 export function allAlike<Item>(
   before: readonly Item[],
   after: readonly Item[],

@@ -1,6 +1,6 @@
 /**
- * What a producer with acks=all would meet in a partition. It follows from the brokers, their disks and the network,
- * whereas `healthOf` tells what the controller has registered, which can be a whole session out of date.
+ * What a producer with acks=all would experience in a partition. That follows from the brokers, their disks and the network,
+ * whereas `healthOf` reports what the controller has registered, which can be a whole session timeout out of date.
  */
 import type { BrokerId, EndPoint } from './ids';
 import { logDirOf } from './log-dir-view';
@@ -8,8 +8,8 @@ import { isUnderReplicated } from './partition-health';
 import { brokerOf, type BrokerInternals, type BrokerView, type ClusterView } from './view';
 
 /**
- * Writes succeed in a partition that is `healthy` or `underReplicated`. A lesson says `followerDown` in place of
- * `writesWait` until it has asked for a prediction.
+ * A partition's state as a producer with acks=all experiences it. Writes succeed if it is `healthy` or `underReplicated`. A lesson
+ * shows `followerDown` in place of `writesWait` until it has asked for a prediction.
  */
 export type ClientExperience =
   | 'offline'
@@ -25,7 +25,7 @@ type Broker = BrokerView<unknown>;
 
 /** A link or a disk that is slower than this makes writes wait. */
 const NOTICEABLE_MS = 100;
-/** By default, a follower that works fetches twice in this time. */
+/** A follower that has not fetched for this long counts as silent. By default, a healthy one fetches twice in this time. */
 const SILENCE_MS = 1_000;
 
 function linksBetween(
@@ -49,7 +49,7 @@ function hasBrokenDisk(broker: Broker): boolean {
   return dir !== undefined && (dir.fault !== null || dir.isOffline);
 }
 
-/** Whether it runs, knows the current leader, and has no slow disk in its way. */
+/** Whether a broker is running, knows the current leader and leader epoch, and has no slow disk. */
 function isReady({ partition }: ClusterView<unknown>, broker: Broker): boolean {
   return (
     broker.state === 'running' &&
@@ -61,7 +61,7 @@ function isReady({ partition }: ClusterView<unknown>, broker: Broker): boolean {
 }
 
 function canCopy(view: ClusterView<unknown>, follower: Broker, leader: Broker): boolean {
-  // TH-4: even an ISR member throttles itself until a response has told it that it does not lag.
+  // TH-4: even an ISR member throttles itself until a fetch response shows that it does not lag.
   const isThrottled =
     view.throttle !== undefined &&
     (!view.partition.isr.includes(follower.brokerId) || follower.internals?.fetchLag !== 0);
@@ -118,7 +118,7 @@ function isKnownInactive(
   return latest?.kind === 'broker' && latest.change === 'shuttingDown';
 }
 
-/** The high watermark waits for the maximal ISR, and for any active replica that was caught up lately. */
+/** Whether the high watermark waits for a replica: one in the maximal ISR, or an active one that was caught up recently. */
 function isAwaited(
   view: ClusterView<unknown>,
   leader: BrokerInternals,
@@ -149,13 +149,13 @@ function waitsForFollower(
   );
 }
 
-/** A producer can still be waiting in a partition that would accept its write, as it does for a deposed leader. */
+/** Whether a producer is in an outage with records pending. It can wait for a deposed leader although the partition is healthy. */
 function hasWaitingProducer({ clients }: ClusterView<unknown>): boolean {
   if (clients === undefined || clients.scoreboard.outageSinceMs === null) return false;
   return clients.producers.some(({ pending }) => pending > 0);
 }
 
-/** `views` has every partition at the same moment. */
+/** What a producer with acks=all would experience in the partition of `view`. `views` has all partitions at the same moment. */
 export function experienceOf(
   view: ClusterView<unknown>,
   views: readonly ClusterView<unknown>[],
@@ -171,7 +171,7 @@ export function experienceOf(
   if (internals?.role !== 'leader') return 'writesWait';
   const cap = internals.uncappedMinIsr === true ? Infinity : view.partition.replicas.length;
   if (internals.isr.length < Math.min(cap, internals.minInsyncReplicas)) return 'rejectsWrites';
-  // A broker handles a connection's requests in order, so another partition's wait can be this one's too.
+  // A broker handles a connection's requests in order, so a write that waits in another partition also delays this partition.
   const ahead = views[view.clients?.blocked?.partition ?? -1];
   const waits =
     hasWaitingProducer(view) ||

@@ -8,24 +8,27 @@ import type { Vector } from './vector';
 export interface ClientsView {
   readonly producers: readonly ProducerClientView[];
   readonly consumers: readonly ConsumerClientView[];
-  /** Where one of several partitions is shown: the consumers that `consumers` leaves out, if any. */
+  /** In a run with several partitions: the consumers of the other partitions, which `consumers` leaves out. */
   readonly otherConsumers?: readonly ConsumerClientView[];
   /** The consumers' fetches that wait at a broker for records of this partition. */
   readonly parkedFetches?: readonly { client: string; broker: BrokerId; offset: Offset }[];
   readonly scoreboard: Scoreboard;
   /** Whether the scoreboard counts records that no broker acknowledged, even if acks has changed since. */
   readonly includesAcksZero: boolean;
-  /** The ids of the records that the newest loss took. Like `tallied`, it is not sent to the page. */
+  /** The ids of the records that the most recent loss removed. Like `tallied`, this field is not sent to the page. */
   readonly newestLoss?: readonly number[] | undefined;
-  /** Every record of the partition, by its id. */
+  /** Every record that the simulated producers have sent to the partition, indexed by record id. */
   readonly tallied?: Vector<TalliedRecord> | undefined;
-  /** The lowest position of the consumers that poll this partition: 0 without one, and -1 after an exception. Null if none polls. */
+  /**
+   * The lowest position among the consumers that poll this partition; null if none polls. A consumer without a position counts as
+   * 0, and one that got an exception as -1.
+   */
   readonly slowestPosition: Offset | null;
-  /** Only while this partition's records wait behind another partition's request. */
+  /** Present only while this partition's records wait behind a produce request for another partition. */
   readonly blocked?: BlockedConnection;
 }
 
-/** A broker handles a connection's requests one at a time, and the one in hand waits for this partition's ISR. */
+/** A producer's connection that is blocked, because the broker handles its requests in order and one waits for `partition`'s ISR. */
 export interface BlockedConnection {
   readonly broker: BrokerId;
   readonly partition: PartitionIndex;
@@ -37,24 +40,24 @@ export type ClientConfig = Readonly<Record<string, string | number | boolean>>;
 
 interface ClientView {
   readonly name: string;
-  /** The settings that the application gave. */
+  /** The settings that the application set explicitly. */
   readonly config: ClientConfig;
   /** Every simulated setting with the value in effect, defaults included. */
   readonly settings: ClientConfig;
-  /** The leader that the client last heard of, which can be out of date. Null if it knows none. */
+  /** The partition's leader in the client's metadata, which can be out of date. Null if the client knows no leader. */
   readonly leader: BrokerId | null;
-  /** Null before the first metadata response. */
+  /** The leader epoch in the client's metadata; null before the first metadata response. */
   readonly leaderEpoch: LeaderEpoch | null;
 }
 
 export interface ProducerClientView extends ClientView {
   /** The application sends a record this often; 0 if it only sends on command. */
   readonly intervalMs: Ms;
-  /** The topic that it writes to; only in a run with several. */
+  /** The topic that the producer writes to; present only in a run with several topics. */
   readonly topic?: string;
-  /** The keys that its automatic records take in turn; absent without any. */
+  /** The keys that the producer cycles through when it sends by itself; absent if its records have no keys. */
   readonly keys?: readonly string[];
-  /** How many records it has sent to all partitions; only in a run with several. */
+  /** How many records the producer has sent to all partitions together; present only in a run with several partitions. */
   readonly sent?: number;
   /** The newest records, oldest first; at most `CLIENT_RECORDS_SHOWN`. */
   readonly records: readonly ProducedRecordView[];
@@ -82,12 +85,12 @@ export type ProducedRecordState =
   | 'failed'
   | 'lost';
 
-/** One call of send(). */
+/** One record that the application passed to send(), with its state and outcome. */
 export interface ProducedRecordView {
-  /** Counts the records that all producers have sent to its partition, from 0. */
+  /** The record's number among all that the producers have sent to its partition, from 0. */
   readonly id: number;
   readonly value: RecordValue;
-  /** Where it was sent; 0 in a run with one. */
+  /** The partition that the record was sent to; 0 in a run with one partition. */
   readonly partition: PartitionIndex;
   readonly state: ProducedRecordState;
   /** How many attempts failed and were retried. */
@@ -96,7 +99,10 @@ export interface ProducedRecordView {
   readonly offset: Offset | null;
   /** The Java exception in the callback, such as `TimeoutException`. */
   readonly exception: string | null;
-  /** The error of the last failed attempt, such as `NOT_ENOUGH_REPLICAS`. A retry or a timeout hides it. */
+  /**
+   * The broker's error for the last failed attempt, such as `NOT_ENOUGH_REPLICAS`. After a retry or a timeout, the application
+   * does not see this error.
+   */
   readonly brokerError: string | null;
 }
 
@@ -109,9 +115,9 @@ export interface ProducedRecordView {
 export type ConsumerClientState = 'idle' | 'resetting' | 'validating' | 'fetching' | 'failed';
 
 export interface ConsumerClientView extends ClientView {
-  /** The one that it reads; absent in a run with one. */
+  /** The partition that the consumer reads; absent in a run with one partition. */
   readonly partition?: PartitionIndex;
-  /** The same partition as a command names it. */
+  /** The consumer's partition as a command names it, by topic and partition number. */
   readonly target?: { readonly topic: string; readonly partition: number };
   /** Whether the application polls continuously, instead of on command. */
   readonly polling: boolean;
@@ -124,11 +130,11 @@ export interface ConsumerClientView extends ClientView {
   readonly read: number;
   /** The Java exception that poll() threw, such as `LogTruncationException`. */
   readonly exception: string | null;
-  /** Its newest request that a broker rejected, with the leader epoch in it and the time at which the response arrived. */
+  /** The consumer's newest request that a broker rejected: the error, the request's leader epoch, and when the response arrived. */
   readonly lastRejection?: ConsumerRejection;
-  /** The follower that it fetches from (FF-20); absent while it fetches from the leader. */
+  /** The follower that the consumer fetches from (FF-20); absent while it fetches from the leader. */
   readonly readReplica?: BrokerId;
-  /** The follower that the leader names, but that the consumer cannot use. It gets no records meanwhile. */
+  /** The preferred read replica that the leader names, if the consumer cannot use it. The consumer gets no records meanwhile. */
   readonly unusableReplica?: BrokerId;
 }
 

@@ -1,11 +1,10 @@
 import type { AnyModel } from './registry';
 
-/** What a person, a scenario or a file asks of a model. A type that several models have means the same in each. */
+/** One input to a model, from a user, a scenario or a file. A command type that several models share means the same in each. */
 export type Command = AnyModel<'command'>;
 
 export type CommandType = Command['type'];
 
-/** The command of one type. */
 export type CommandOf<Type extends CommandType> = Extract<Command, { type: Type }>;
 
 /** One function for each of a model's commands. */
@@ -25,7 +24,7 @@ export function dispatch<Context>(
   return handler !== undefined;
 }
 
-/** A stretch of live play. Consecutive ticks of the clock are merged into one such command. */
+/** The command that records a period of live play. Consecutive ticks of the clock are merged into one such command. */
 export interface LiveCommand {
   readonly type: 'advanceClock';
   readonly ms: number;

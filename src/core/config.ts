@@ -1,4 +1,4 @@
 import type { AnyModel } from './registry';
 
-/** The configuration of a run of any model; fixed for that run. */
+/** The configuration of a run of any model. It never changes during the run. */
 export type ClusterConfig = AnyModel<'config'>;

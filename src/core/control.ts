@@ -1,7 +1,7 @@
 /** The names of the controls on the stage. */
 import type { BrokerId, EndPoint, NodeId } from './ids';
 
-/** `controller` stands for the controller's own power and pause buttons, and `calls` for those of MiniKafka. */
+/** The kinds of control on the stage. `controller` means the controller's power and pause buttons, and `calls` MiniKafka's buttons. */
 export const CONTROL_KINDS = [
   'crash',
   'restart',
@@ -17,7 +17,7 @@ export const CONTROL_KINDS = [
 
 export type ControlKind = (typeof CONTROL_KINDS)[number];
 
-/** What a group of controls sits on. `calls` is the place under MiniKafka's brokers. */
+/** The thing on the stage that a group of controls belongs to. `calls` is the area under MiniKafka's brokers. */
 export type ControlledThing = `broker ${BrokerId}` | 'controller' | 'producer' | 'isr' | 'calls';
 
 export function linkControlId(one: EndPoint, other: EndPoint): string {

@@ -1,13 +1,13 @@
 import type { BrokerId, LeaderEpoch, Ms, PartitionIndex } from './ids';
 
-/** What the controller has registered for the partition. Sets ascending. */
+/** The partition's state as the controller has registered it. Sets of brokers are in ascending order. */
 export interface Registration {
-  /** Assignment order. */
+  /** The brokers with a replica, in assignment order. */
   readonly replicas: readonly BrokerId[];
   readonly isr: readonly BrokerId[];
   readonly elr: readonly BrokerId[];
   readonly lastKnownLeader: BrokerId | null;
-  /** Null: nobody leads. */
+  /** Null if the partition has no leader. */
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number;
@@ -23,31 +23,31 @@ export interface ControllerView {
   readonly meters: ControllerMeters;
   /** unclean.leader.election.enable, as the controller reads it. */
   readonly uncleanLeaderElection: boolean;
-  /** Whether the rules keep a fenced or stopping broker from leading and from joining the ISR, which older ones do not. */
+  /** Whether a fenced or stopping broker is barred from leading and from joining the ISR. Older Kafka versions allow both. */
   readonly excludesFenced: boolean;
-  /** End of the metadata log, in records. */
+  /** The end offset of the metadata log, exclusive. */
   readonly metadataOffset: number;
-  /** How long a broker's session lasts when nothing is heard from it. */
+  /** How long a broker's session lasts without a heartbeat. */
   readonly sessionTimeoutMs: Ms;
   readonly heartbeatIntervalMs: Ms;
   readonly brokers: readonly RegisteredBroker[];
   /** The newest records of the metadata log, oldest first; the last one ends at `metadataOffset`. */
   readonly records: readonly MetadataRecord[];
-  /** The record that holds the partition's current registration, also when it is older; null before there is one. */
+  /** The metadata record with the partition's current registration, even if it is older than `records`; null before there is one. */
   readonly registration: MetadataRecord | null;
 }
 
 /** One record of the metadata log. */
 export interface MetadataRecord {
-  /** Its number in the metadata log, from 0. */
+  /** The record's offset in the metadata log, from 0. */
   readonly offset: number;
   readonly writtenMs: Ms;
   readonly change: MetadataChange;
-  /** Only in a run with several partitions: the partition or topic that it changes. */
+  /** The partition or topic that the record changes; present only in a run with several partitions. */
   readonly about?: { readonly name: string; readonly partitions: readonly PartitionIndex[] };
 }
 
-/** What a metadata record says. */
+/** The content of a metadata record: a change to a partition, a broker or a setting. */
 export type MetadataChange =
   | { readonly kind: 'partition'; readonly registration: Registration }
   | {
@@ -68,20 +68,20 @@ export type MetadataChange =
 export interface RegisteredBroker {
   readonly brokerId: BrokerId;
   readonly brokerEpoch: number;
-  /** How often it has registered: 1 for the first start. */
+  /** How many times the broker has registered: 1 after its first start. */
   readonly registration: number;
   readonly fenced: boolean;
   readonly shuttingDown: boolean;
-  /** When its session ends unless it is heard from; null when none is tracked. */
+  /** When the broker's session expires unless a heartbeat arrives; null if the controller tracks no session for it. */
   readonly sessionEndsMs: Ms | null;
-  /** When the controller last heard from it; null: not since the controller became active. */
+  /** When the controller last heard from the broker; null if it has not since the controller became active. */
   readonly lastContactMs: Ms | null;
 }
 
-/** What the controller's process has counted since it started. */
+/** The counters behind the controller's metrics. They start at 0 whenever its process starts. */
 export interface ControllerMeters {
-  /** Records that set the recovery state to RECOVERING: unclean elections and those of a last known leader. */
+  /** How many elections set the leader recovery state to RECOVERING: unclean ones, and those of a last known leader. */
   readonly uncleanElections: number;
-  /** Elections of a broker that was in the ELR before. */
+  /** How many elections chose a broker from the eligible leader replicas (ELR). */
   readonly elrElections: number;
 }

@@ -1,2 +1,2 @@
-/** An object that is being made, and that nobody else has seen yet. */
+/** A writable version of a readonly type, for an object that is still being built and is not shared yet. */
 export type Draft<Type> = { -readonly [Field in keyof Type]: Type[Field] };

@@ -37,5 +37,4 @@ export const ERROR_CODES = [
   'KEY_ERROR',
 ] as const;
 
-/** One of {@link ERROR_CODES}. */
 export type ErrorCode = (typeof ERROR_CODES)[number];

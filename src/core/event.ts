@@ -6,20 +6,17 @@ import type { AnyModel } from './registry';
 import type { Phrase } from './phrase';
 import type { Why } from './why';
 
-/**
- * What happened, one fact each, in order. One event is one frame. Each carries the rule that decided it and the
- * numbers that were compared.
- */
+/** One thing that happened in a run, which becomes one frame. `why` has the rule that decided it and the numbers that were compared. */
 export type SimulationEvent = EventData & {
   readonly why: Why;
-  /** Only in a run with several partitions, and only if the event concerns one of them. */
+  /** The partition that the event concerns. Absent in a run with one partition, and if the event concerns no single partition. */
   readonly partition?: PartitionIndex;
 };
 
-/** A {@link SimulationEvent} without its reason. */
+/** A {@link SimulationEvent} without its `why` and its partition. */
 export type EventData = SharedEvent | AnyModel<'event'>;
 
-/** The event of one type, without its reason. */
+/** The event of one type, without its `why`. */
 export type EventOf<Type extends EventType> = Extract<EventData, { type: Type }>;
 
 /** The events that every model has. */
@@ -38,7 +35,7 @@ export type SharedEvent =
   | CommandRejected
   | CommandNotApplicable;
 
-/** The cluster is open; everything that is not stored was computed anew. `first` marks a fresh topic. */
+/** The cluster has started or restarted, and has recomputed all state that is not stored. `first` is true for a new topic. */
 export interface ClusterOpened {
   readonly type: 'ClusterOpened';
   readonly first: boolean;
@@ -46,7 +43,7 @@ export interface ClusterOpened {
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
   readonly highWatermark: Offset;
-  /** The high watermark before, null for a fresh topic. */
+  /** The high watermark before the restart; null for a new topic. */
   readonly highWatermarkBefore: Offset | null;
 }
 
@@ -57,7 +54,7 @@ export interface RecordsAppended {
   readonly broker: BrokerId;
   readonly acks: Acks;
   readonly batch: Batch;
-  /** Leader epoch the request carried, null for none. */
+  /** The leader epoch in the produce request; null if it had none. */
   readonly requestLeaderEpoch: LeaderEpoch | null;
 }
 
@@ -65,8 +62,8 @@ export interface RecordsAppended {
 export type Acks = 'all' | '1' | '0';
 
 /**
- * An acks=all request waits: until every broker in `captured` has reached `target` (exclusive end) or,
- * where `captured` is null, until the high watermark has.
+ * An acks=all request starts to wait until every broker in `captured` has reached the end offset `target`. If `captured` is null,
+ * it waits until the high watermark has reached `target`.
  */
 export interface ProduceWaiting {
   readonly type: 'ProduceWaiting';
@@ -77,7 +74,7 @@ export interface ProduceWaiting {
   readonly captured: readonly BrokerId[] | null;
 }
 
-/** The producer gets a successful response. With acks=0 nobody listens and `baseOffset` is null. */
+/** A produce request succeeds. With acks=0 the producer gets no response, and `baseOffset` is null. */
 export interface ProduceAcknowledged {
   readonly type: 'ProduceAcknowledged';
   readonly request: CommandNumber;
@@ -86,13 +83,13 @@ export interface ProduceAcknowledged {
   readonly values: readonly RecordValue[];
   readonly baseOffset: Offset | null;
   readonly nextOffset: Offset;
-  /** True when a stored result of an earlier, identical batch was returned and nothing was appended. */
+  /** True if the leader recognised a retry, returned the result of the original batch and appended nothing. */
   readonly duplicate: boolean;
-  /** Of a duplicate: the batch that it repeats, as the leader had it when it recognised it. */
+  /** For a duplicate: the original batch, as the leader had it when it recognised the retry. */
   readonly original?: Batch | undefined;
 }
 
-/** The request was rejected before anything was written. */
+/** A produce request was rejected before anything was appended. */
 export interface ProduceRejected {
   readonly type: 'ProduceRejected';
   readonly request: CommandNumber;
@@ -101,7 +98,7 @@ export interface ProduceRejected {
   readonly values: readonly RecordValue[];
   readonly requestLeaderEpoch: LeaderEpoch | null;
   readonly error: ErrorCode;
-  /** Only with OUT_OF_ORDER_SEQUENCE. */
+  /** The sequence number that the leader expected, and the one that it got; null unless the error is OUT_OF_ORDER_SEQUENCE. */
   readonly sequence: { readonly expected: number; readonly actual: number } | null;
 }
 
@@ -116,7 +113,7 @@ export interface ProduceFailed {
     | 'NOT_LEADER_OR_FOLLOWER'
     | 'KAFKA_STORAGE_ERROR'
     | 'REQUEST_TIMED_OUT';
-  /** First offset the batch has in the log, where the response names it. */
+  /** The batch's first offset in the log, if the response includes it. */
   readonly baseOffset?: Offset;
 }
 
@@ -128,18 +125,18 @@ export interface FollowerFetched {
   readonly fetchOffset: Offset;
   readonly batches: readonly Batch[];
   readonly highWatermark: Offset;
-  /** New time of the last fetch, or null when the visit failed and the time was not renewed. */
+  /** The follower's new last fetch time; null if the fetch failed and did not update that time. */
   readonly fetchTimeMs: Ms | null;
 }
 
-/** With OFFSET_OUT_OF_RANGE: what was asked for and the bounds, `end` inclusive as a position to fetch from. */
+/** The details of OFFSET_OUT_OF_RANGE: the requested offset, and the range of valid fetch offsets, both ends inclusive. */
 export interface OffsetRange {
   readonly requested: Offset;
   readonly start: Offset;
   readonly end: Offset;
 }
 
-/** Records from `to` up to `from` were truncated from a log (both exclusive ends: from is the old LEO, to the new). */
+/** A replica truncated its log. `from` is the old log end offset, and `to` the new one. */
 export interface LogTruncated {
   readonly type: 'LogTruncated';
   /** The replica's high watermark, if it truncated below it. A Kafka broker logs a warning then. */
@@ -154,18 +151,18 @@ export interface LogTruncated {
     | 'byHand'
     /** The leader's response named the offset at which the logs diverge (TR-4). */
     | 'divergence'
-    /** To the own high watermark, where no epochs are known (BF-4) or none are asked for (before KIP-101). */
+    /** The replica truncated to its own high watermark, because it knows no epochs (BF-4) or asks for none (before KIP-101). */
     | 'highWatermark'
     /** The leader's log ends before the fetch offset (FF-13). */
     | 'leaderEnd'
-    /** Records that were never written to disk, or whose folder was deleted (RG-8). */
+    /** The replica lost records that were never flushed to disk, or whose directory was deleted (RG-8). */
     | 'lostLog';
-  /** Whose fetch response caused the truncation. Without the guard against stale responses, maybe a former leader. */
+  /** The broker whose fetch response caused the truncation. Without the guard against stale responses, it can be a former leader. */
   readonly leader?: BrokerId;
   readonly removed: readonly LogRecord[];
 }
 
-/** A high watermark moved up. `broker` is the leader, where each replica has a high watermark of its own. */
+/** A high watermark advanced. `broker` names the leader in a model in which each replica has its own high watermark. */
 export interface HighWatermarkAdvanced {
   readonly type: 'HighWatermarkAdvanced';
   readonly broker?: BrokerId;
@@ -182,12 +179,11 @@ export interface CommandRejected {
   readonly range: OffsetRange | null;
 }
 
-/** The model has no such thing; `reason` says what it has instead. */
+/** The model does not support this command. `reason` says what the model offers instead. */
 interface CommandNotApplicable {
   readonly type: 'CommandNotApplicable';
   readonly command: CommandType;
   readonly reason: Phrase;
 }
 
-/** Name of a kind of event. */
 export type EventType = SimulationEvent['type'];

@@ -4,20 +4,20 @@ import type { CommandNumber } from './ids';
 import type { Model, CommandContext, CommandPart } from './model';
 import type { MessageTransition } from './message-transition';
 
-/** What one event did: the event and the state after it. */
+/** An event of a command, with the model's state after that event. */
 export interface CommandFrame<State> {
   readonly event: SimulationEvent;
   readonly state: State;
-  /** How many messages and timers its part of the command had handled. Frames with the same number have one cause. */
+  /** How many messages and timers this part of the command had handled so far. Frames with the same number have the same cause. */
   readonly handled: number;
 }
 
 type Part<State> = CommandPart<State> & { readonly isSuspended: boolean; readonly handled: number };
 
 /**
- * Runs one command (or the opening, `null`) through a model and returns a frame for each event, in order, at
- * least one. Pure: the given state is not changed. `tell` hears of every message, with the number of frames that were
- * there before. Throws when the model emits nothing, which is our bug.
+ * Runs one command through a model, or opens the cluster if `command` is null, and returns a frame for each event. `before` is not
+ * changed. `tell` is called for each message transition, with the number of frames emitted so far. Throws if the model emits no
+ * event, which is a bug.
  */
 export function executeCommand<State>(
   model: Model<State>,
@@ -30,7 +30,10 @@ export function executeCommand<State>(
     .frames;
 }
 
-/** Like {@link executeCommand} for one part of a command. A part that was suspended can have no frames, and its state is later. */
+/**
+ * Like {@link executeCommand}, for one part of a long command. A suspended part can have no frames, and the returned state can be
+ * newer than that of its last frame.
+ */
 export function executePart<State>(
   model: Model<State>,
   before: State,
@@ -52,7 +55,7 @@ function decideCommand<State>(
   if (command === null) model.open(turn);
   else model.decide(turn, command);
   if (turn.part?.isSuspended === true) return turn;
-  // What was written after the last event is seen with it.
+  // The last frame also shows any state that was written after the last event.
   const last = turn.frames.pop();
   if (last === undefined)
     throw new Error(`${model.id} answered command ${turn.commandNumber} without an event`);
@@ -60,7 +63,7 @@ function decideCommand<State>(
   return turn;
 }
 
-/** A class: every turn has one shape, and reading its state costs nothing. An object with a getter is several times slower. */
+/** The context of one command. It is a class for speed: an object literal with a getter for `state` is several times slower. */
 class CommandTurn<State> implements CommandContext<State> {
   readonly frames: CommandFrame<State>[] = [];
   readonly tell: CommandContext<State>['tell'];

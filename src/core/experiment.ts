@@ -13,7 +13,7 @@ export const EXPERIMENTS = [
 
 export type Experiment = (typeof EXPERIMENTS)[number];
 
-/** What each happens to. A follower must be in the ISR. */
+/** The target of each experiment. A `follower` must be in the ISR. */
 export const SUBJECTS: Readonly<Record<Experiment, 'leader' | 'follower' | 'cluster'>> = {
   worstMomentCrash: 'leader',
   lostDisk: 'leader',
@@ -23,7 +23,7 @@ export const SUBJECTS: Readonly<Record<Experiment, 'leader' | 'follower' | 'clus
   rollingRestart: 'cluster',
 };
 
-/** The brokers that an experiment can happen to. */
+/** The brokers that an experiment can be applied to. */
 export function subjectsOf(
   experiment: Experiment,
   { partition: { leader, isr } }: ClusterView<unknown>,
@@ -33,7 +33,7 @@ export function subjectsOf(
 
 type Obstacle = 'hasNoLeader' | 'needsLeader' | 'needsFollower' | 'needsWrites' | 'needsFullIsr';
 
-/** What keeps an experiment from starting in this cluster, or with this broker; null if nothing does. */
+/** Why an experiment cannot start in this cluster, or on this broker; null if it can. */
 export function obstacleTo(
   experiment: Experiment,
   view: ClusterView<unknown>,

@@ -2,24 +2,24 @@ import type { Command } from './command';
 
 /** What a model knows about the commands that disturb a cluster: its faults, and an operator's commands. */
 export interface FaultRules<Config> {
-  /** Null for any other command. */
+  /** Describes a command that is a fault or an operator's command; null for any other command. */
   faultOf(command: Command, config: Config): FaultKind | null;
-  /** Whether a command does at least what one command of a repair does, as restoring a zone starts a broker. */
+  /** Whether `command` does at least what the `repair` command does. For example, restoring a zone also starts its brokers. */
   covers(command: Command, repair: Command, config: Config): boolean;
-  /** The smallest commands that together do what one command of a repair does, such as one for each link. */
+  /** Splits a `repair` command into the smallest commands that together have its effect, such as one for each link. */
   partsOf(repair: Command, config: Config): readonly Command[];
 }
 
 export interface FaultKind {
-  /** What undoes it, in order, with the time that must pass in between. Empty if nothing does. */
+  /** The commands that undo the fault, in order, including any waits between them. Empty if the fault cannot be undone. */
   readonly repair: readonly Command[];
-  /** An operator's request, whose first event does not say what it asks for. */
+  /** Set for an operator's request. The first event of such a command does not say what was requested. */
   readonly isRequest?: true;
 }
 
-/** An entry of a model's list of faults, at one place of one cluster. */
+/** A fault from a model's list, applied to one target in one cluster, such as a broker or a link. */
 export interface PossibleFault<Obstacle extends string = string> extends FaultKind {
   readonly command: Command;
-  /** Why it would change nothing now; null if it applies. */
+  /** Why the command would change nothing now; null if it would take effect. */
   readonly obstacle: Obstacle | null;
 }

@@ -1,6 +1,6 @@
 /**
- * The first index with `from` <= index < `to` for which `holds`, or `to` when there is none. `holds` must be false for
- * the indices before it and true for the rest; it is asked about as few as halving takes.
+ * Binary search for the first index with `from` <= index < `to` at which `holds` is true; `to` if there is none. `holds` must be
+ * false before that index and true from there on.
  */
 export function firstIndex(from: number, to: number, holds: (index: number) => boolean): number {
   let low = from;

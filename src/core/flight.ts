@@ -4,54 +4,54 @@ import type { Comparison, Why } from './why';
 
 /** A request and then its response, which the stage draws as one object. */
 export interface Flight {
-  /** The same for a request and its response, and for all fetches of a follower from one leader. */
+  /** Identifies the drawn object. A request and its response share a key, and so do all fetches of a follower from one leader. */
   readonly key: string;
-  /** The request or the response. */
+  /** The message that the flight shows now: first the request, and then its response. */
   readonly message: MessageView;
   readonly state: FlightState;
-  /** While it moves: from 0, when it has just been sent, to 1 in front of its receiver. */
+  /** How far a moving message has travelled: from 0 when it is sent, to 1 in front of its receiver. */
   readonly progress: number;
-  /** Null unless the check of the request is shown. */
+  /** How the receiver decided on the request; null unless the stage shows that check. */
   readonly check: Check | null;
-  /** How many like requests it stands for; absent for one. */
+  /** How many similar requests this one flight represents; absent for one. */
   readonly count?: number;
 }
 
-/** The id of a fetch that is known only from the state of its broker or its follower. */
+/** The placeholder id of a fetch that has no message, and is known only from the state of the leader or the follower. */
 export const NO_MESSAGE = -1;
 
 type FlightState =
   | 'moving'
-  /** By the user, by its link, or by a paused receiver. */
+  /** The message is held by the user, by its link, or by a paused receiver. */
   | 'held'
   | 'lost'
   /** A fetch that is at its receiver, and has no response yet. */
   | 'waiting'
-  /** A request in front of its receiver, before and after the result of its check is shown. */
+  /** The request is in front of its receiver. The result of its check is hidden while `checking`, and shown once `checked`. */
   | 'checking'
   | 'checked'
-  /** The receiver takes it in. No whole frame shows this. */
+  /** The message disappears into its receiver. This state occurs only between two frames. */
   | 'delivered'
   /** An error response that has arrived, and stays for the rest of the command. */
   | 'failed';
 
-/** How a receiver decided on a request. */
+/** The receiver's decision to accept or reject a request, as the stage shows it. */
 export interface Check {
-  /** Null if the rule compared no numbers. */
+  /** The comparison that decided; null if the rule compared no numbers. */
   readonly comparison: Comparison | null;
   /** Kafka's name of the error; null if the request was accepted. */
   readonly error: string | null;
 }
 
 /**
- * A message that a model without a network implies by an event. It has one of Kafka's kinds and a negative id, and
- * cannot be selected.
+ * A message that is derived from an event, so that a model without a network can be drawn with requests and responses. It has one
+ * of Kafka's kinds and a negative id, and cannot be selected.
  */
 export interface ImpliedMessage {
   readonly message: MessageView;
-  /** It travels on the way to this frame, requests before responses. */
+  /** The message travels during the transition to this frame. Requests travel before responses. */
   readonly travelsAt: FrameIndex;
-  /** The frame that shows its effect. If that is a later one, it waits at the receiver until then. */
+  /** The frame that shows the message's effect. If that is after `travelsAt`, the message waits at its receiver until then. */
   readonly landsAt: FrameIndex;
 }
 
@@ -82,7 +82,7 @@ export function errorIn({ summary }: MessageView): string | null {
   return summary.says === 'error' ? summary.error : null;
 }
 
-/** A producer can have several requests in flight, which differ in their records. */
+/** The key of a message's flight. A produce request's key includes its first record, because several can be in flight at once. */
 export function flightKeyOf(message: MessageView): string {
   const { requester, receiver } = endsOf(message);
   const kind = isFetch(message) ? 'Fetch' : requestKindOf(message);
@@ -90,7 +90,7 @@ export function flightKeyOf(message: MessageView): string {
   return kind === 'Produce' ? `${key} ${message.records[0]?.value}` : key;
 }
 
-/** A rejection shows the comparison that failed. An accepting rule compares the leader epoch first. */
+/** Picks the comparison to show: for a rejection the one that failed, and otherwise the first, which is of the leader epoch. */
 export function checkBy({ compared }: Why, error: string | null): Check {
   const numbers = compared.filter(({ left, right }) =>
     [left, right].every(({ value }) => typeof value === 'number'),
@@ -98,10 +98,10 @@ export function checkBy({ compared }: Why, error: string | null): Check {
   return { comparison: numbers.find(({ holds }) => error === null || !holds) ?? null, error };
 }
 
-/** The check that a message tells of, or null. */
+/** The check that the request of this response went through; null if none was recorded. */
 export function checkIn(message: MessageView): Check | null {
   const why = message.handling?.why;
   const error = errorIn(message);
-  // The controller has accepted that proposal, and it has completed a reassignment.
+  // NEW_LEADER_ELECTED is no rejection: the controller accepted the proposed ISR, which completed a reassignment.
   return why === undefined ? null : checkBy(why, error === 'NEW_LEADER_ELECTED' ? null : error);
 }

@@ -1,4 +1,4 @@
-/** What the applications of one partition have suffered so far, kept event by event as a part of the history. */
+/** Tracks the harms that the applications of one partition have suffered, event by event, as a part of the run's history. */
 import type { ClientsView } from './clients-view';
 import type { SimulationEvent } from './event';
 import type { Ms, Offset, CommandNumber } from './ids';
@@ -8,29 +8,32 @@ import { OUTAGE_AFTER_MS } from './scoreboard';
 import { append, at, emptyVector, search, type Vector } from './vector';
 import type { ClusterView, TrackedProduce } from './view';
 
-/** A consumer is stuck once a committed or acknowledged record has waited longer than this for it. Finding a new leader takes less. */
+/**
+ * A consumer counts as stuck once it has left a committed or acknowledged record unread for longer than this. Finding a new leader
+ * takes less time.
+ */
 const STUCK_AFTER_MS = 5_000;
 
-/** A simulated producer's record has an id, and a hand-made request has its command. */
+/** Identifies a simulated producer's record by its id, or a hand-made request by its command number. */
 type RecordId = { readonly record: number } | { readonly request: CommandNumber };
 
-/** A wait of the producers for an acknowledgement, or of a consumer for a record. */
+/** A period in which the producers got no acknowledgement (`paused`), or in which a consumer made no progress (`stuck`). */
 export interface Wait {
   readonly kind: 'paused' | 'stuck';
   readonly fromMs: Ms;
   readonly toMs: Ms;
-  /** Whether it was not preceded by a write that was acknowledged without a wait, since the pause before. */
+  /** Whether no write was acknowledged promptly since the last pause, so that a debrief may join the two. Always true for `stuck`. */
   readonly isRelapse: boolean;
 }
 
-/** What befell a producer's record, or those of a hand-made request. It spans from the sending to the moment at which it showed. */
+/** A harm to a producer's record, or to the records of a hand-made request. It spans from the send until the harm became evident. */
 export interface RecordHarm {
   readonly kind: 'lost' | 'duplicated' | 'reordered' | 'failed';
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly record: RecordId;
   readonly values: readonly RecordValue[];
-  /** Whether a broker had acknowledged the write by then, which none does with acks=0. */
+  /** Whether a broker had acknowledged the write before the harm. That is never so with acks=0. */
   readonly isAcknowledged: boolean;
 }
 
@@ -41,25 +44,25 @@ export function isOfRecords(harm: Harm): harm is RecordHarm {
 }
 
 export interface Harms {
-  /** In the order of their ends. It includes harms that were undone, so read those of records with `recordHarmsOf`. */
+  /** The finished harms, ordered by `toMs`. Some may have been undone since, so read harms to records with `recordHarmsOf`. */
   readonly ended: Vector<Harm>;
   /** When each record of a simulated producer was sent, by its id. */
   readonly recordsSentMs: Vector<Ms>;
-  /** The same for hand-made requests, in their order. */
+  /** When each hand-made request was sent, in the order of sending. */
   readonly requestsSentMs: Vector<Ms>;
-  /** The part of the scoreboard's time without writes that is in `ended`. */
+  /** How much of the scoreboard's `withoutWritesMs` belongs to pauses that are already in `ended`. */
   readonly pausedMs: Ms;
-  /** The total of the consumers' waits in `ended`. */
+  /** The total length of the consumers' waits in `ended`. */
   readonly stuckMs: Ms;
-  /** Whether a write has been acknowledged without a wait since the last pause. */
+  /** Whether a write has been acknowledged promptly since the last pause in writes. */
   readonly hasRecovered: boolean;
-  /** Since when hand-made requests have waited without an acknowledgement. */
+  /** Since when hand-made requests have waited without an acknowledgement; null if none waits. */
   readonly requestsWaitMs: Ms | null;
   /** The offset after the newest record in the leader's log that a simulated producer counts as written. */
   readonly acknowledgedEnd: Offset;
   /** Whether the newest record was sent with acks=0, so that it counts as soon as it is appended. */
   readonly countsAppends: boolean;
-  /** Since when the slowest consumer has stayed at a committed or acknowledged record. */
+  /** The slowest consumer's position and when it got there, while committed or acknowledged records remain for it to read. */
   readonly behind: { readonly position: Offset; readonly sinceMs: Ms } | null;
 }
 
@@ -76,7 +79,7 @@ export const NO_HARMS: Harms = {
   behind: null,
 };
 
-/** The harms after an event, but for those of a simulated producer's records. The same object if nothing changed. */
+/** Updates the harms for one event, except those to a simulated producer's records. Returns the same object if nothing changed. */
 export function observeHarms(
   harms: Harms,
   event: SimulationEvent,
@@ -93,7 +96,7 @@ export function observeHarms(
   return observeConsumer(next, isBehind ? position : null, nowMs);
 }
 
-/** The waits that have lasted long enough to count, and go on in this view. */
+/** The waits that are still going on in this view, and have already lasted long enough to count as harms. */
 export function openWaits(harms: Harms, { nowMs, clients }: ClusterView<unknown>): readonly Wait[] {
   return [
     pauseSince(harms, clients?.scoreboard.outageSinceMs ?? null, nowMs),
@@ -118,7 +121,7 @@ export function withHarm(harms: Harms, harm: Harm | null): Harms {
   return { ...harms, ended: append(harms.ended, harm), hasRecovered };
 }
 
-/** The scoreboard's total includes a pause that goes on, so the rest of it grows when one ends. */
+/** Records a pause in writes once it ends, which shows as growth of the scoreboard's total without the current outage. */
 function observePause(harms: Harms, { scoreboard }: ClientsView, nowMs: Ms): Harms {
   const pausedMs = scoreboard.withoutWritesMs - (nowMs - (scoreboard.outageSinceMs ?? nowMs));
   if (pausedMs === harms.pausedMs) return harms;
@@ -135,12 +138,12 @@ function observeConsumer(harms: Harms, position: Offset | null, nowMs: Ms): Harm
   return { ...withHarm(harms, stallOf(harms, nowMs)), stuckMs: stuckMsAt(harms, nowMs), behind };
 }
 
-/** For how long in all a consumer has been stuck, including a wait that goes on. */
+/** The total time for which a consumer has been stuck, including a wait that is still going on. */
 export function stuckMsAt(harms: Harms, nowMs: Ms): Ms {
   return harms.stuckMs + nowMs - (stallOf(harms, nowMs)?.fromMs ?? nowMs);
 }
 
-/** Hand-made requests count as the scoreboard counts them, and wait as the records of a producer do. */
+/** Records the harms to hand-made requests: losses and failures as the scoreboard counts them, and long waits as pauses. */
 function observeRequests(
   harms: Harms,
   event: SimulationEvent,

@@ -6,15 +6,15 @@ import { noProduceRequests, observeRequest, type ProduceRequests } from './produ
 import { brokerOf, establishedLeader, type ClusterView } from './view';
 
 /**
- * What the run has shown so far, updated event by event so that no frame has to look back. A model may extend it with
- * what its invariants need.
+ * A summary of the run up to a frame, updated event by event so that no frame has to search earlier ones. A model may extend it
+ * with the data that its invariants need.
  */
 export interface History {
   readonly produceRequests: ProduceRequests;
   /** For each pair of brokers, the first offset at which both have a record and the records differ. */
   readonly divergences: readonly Divergence[];
   readonly committed: Committed;
-  /** Kept by models with a controller, where the registered leader may not know it yet; otherwise null. */
+  /** The newest leader that has taken over, which can lag behind the registered one. Always null in a model without a controller. */
   readonly lastLeader: EstablishedLeader | null;
   /** When each process was last paused. */
   readonly pausedAtMs: Readonly<Partial<Record<NodeId, Ms>>>;
@@ -26,8 +26,8 @@ export interface History {
 const READ_VALUES_KEPT = 12;
 
 /**
- * The broker that has led in the highest epoch. One that was elected and never took over does not count. `log` is its
- * log as it last was while it led, so what its disk loses afterwards is still in there.
+ * The broker that has led in the highest leader epoch. A broker that was elected but never took over does not count. `log` is its
+ * last log as leader, and so still has any records that its disk lost afterwards.
  */
 export interface EstablishedLeader {
   readonly broker: BrokerId;
@@ -41,15 +41,15 @@ export interface HistoryTracker<Past extends History> {
   observe(history: Past, before: ClusterView, event: SimulationEvent, after: ClusterView): Past;
 }
 
-/** Two logs that differ; `offset` is null when their common part is equal. */
+/** Where the logs of two brokers first differ; `offset` is null if they agree as far as both reach. */
 interface Divergence {
   readonly brokers: readonly [BrokerId, BrokerId];
   readonly offset: Offset | null;
 }
 
 /**
- * The longest prefix that the high watermark of a legitimate leader ever covered: the first `end` records of `log`,
- * which is that leader's log as it was then.
+ * The committed records: the longest prefix that an established leader's high watermark has ever covered. They are the first `end`
+ * records of `log`, which is that leader's log at the time.
  */
 interface Committed {
   readonly log: Log;
@@ -85,13 +85,13 @@ export function divergenceOf(
   return found?.offset ?? null;
 }
 
-/** End of what a consumer can read at this view: the high watermark, or the reader's shorter log. Exclusive. */
+/** The exclusive end of what a consumer can read: the high watermark, or the log end offset of `view.reader` if that is lower. */
 export function readableEnd(view: ClusterView<{ readonly endOffset: Offset }>): Offset {
   const end = brokerOf(view, view.reader)?.log.endOffset ?? 0;
   return Math.min(view.partition.highWatermark, end);
 }
 
-/** The history after an event, as far as the shared events tell it. */
+/** Updates the parts of the history that follow from the events which all models share. */
 export function observeShared<Past extends History>(
   history: Past,
   event: SimulationEvent,
@@ -107,7 +107,7 @@ export function observeShared<Past extends History>(
   return isSame ? history : { ...history, produceRequests, divergences, committed };
 }
 
-/** Adds the harms of an event to `next`, which is the history after it in all else. */
+/** Adds an event's harms to `next`, the otherwise complete history after the event. `known` is the history before it. */
 export function withHarms<Past extends History>(
   known: Past,
   next: Past,
@@ -127,7 +127,7 @@ export function withRead<Past extends History>(
   return { ...history, lastRead: values.slice(0, READ_VALUES_KEPT) };
 }
 
-/** The divergences once a broker's log ends at `to`. */
+/** Forgets the divergences that a broker has removed by truncating its log to `to`. */
 export function afterTruncation(
   divergences: readonly Divergence[],
   { broker, to }: { broker: BrokerId; to: Offset },
@@ -138,7 +138,7 @@ export function afterTruncation(
   return divergences.map((pair) => (isGone(pair) ? { ...pair, offset: null } : pair));
 }
 
-/** Costs a comparison while the high watermark stays, and never copies a log. */
+/** Extends the committed prefix when the established leader's high watermark passes it. The log is shared, never copied. */
 function observeCommitted(committed: Committed, after: ClusterView): Committed {
   if (after.partition.highWatermark <= committed.end) return committed;
   const leader = establishedLeader(after);
@@ -167,7 +167,7 @@ function observeDivergences(
   return next;
 }
 
-/** Whose log grew by this event, and from where. */
+/** The broker whose log grew in this event, and the first new offset; null if no log grew. */
 function grownLog(event: SimulationEvent): { broker: BrokerId; from: Offset } | null {
   if (event.type === 'RecordsAppended')
     return { broker: event.broker, from: event.batch.baseOffset };

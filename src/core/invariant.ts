@@ -10,8 +10,8 @@ export interface Situation<Past extends History = History> {
 }
 
 /**
- * A safety property that is checked on every frame. A model may violate one to teach something, and then says so where
- * it defines it. What can only be a bug belongs in the model's `assertWellFormed`.
+ * A safety property that is checked on every frame. A model may violate one to teach something, and its definition of the
+ * invariant then says so. A state that only a bug can cause belongs in the model's `assertWellFormed` instead.
  */
 export interface Invariant<Past extends History = History> {
   readonly id: string;
@@ -24,9 +24,9 @@ export interface Invariant<Past extends History = History> {
   check(before: Situation<Past>, event: SimulationEvent, after: Situation<Past>): Phrase | null;
 }
 
-/** What a run shows about how a violation became possible. */
+/** An explanation of how an invariant violation became possible in a run. */
 export interface ViolationReason {
   readonly sentence: Phrase;
-  /** Whether the rules of today's Kafka allow it, in one of the ways that docs/fidelity.md lists. */
+  /** Whether today's Kafka also allows this violation, in one of the ways that docs/fidelity.md lists. */
   readonly isKnownGap: boolean;
 }

@@ -4,7 +4,10 @@ import { compare, type Comparison } from './why';
 
 export const ISR_CONDITIONS = ['close', 'recent', 'committed'] as const;
 
-/** What a refresh of MiniKafka's ISR would compare for a follower now (MK-4.1). Null for the leader, and in a model that counts lag only in time. */
+/**
+ * The three comparisons that MiniKafka's ISR refresh would make for a follower now (MK-4.1). Null for the leader, and in a model
+ * that measures lag only in time.
+ */
 export function isrConditionsOf(
   { settings, brokers, partition, nowMs }: ClusterView<{ readonly endOffset: number }>,
   brokerId: BrokerId,

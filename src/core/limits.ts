@@ -62,7 +62,7 @@ export const SLIDE_LINK_MAX = 300;
 export const SLIDE_PICTURE_BYTES_MAX = 1024 * 1024;
 /** Bytes of a photo that the editor scales down for a slide. */
 export const PHOTO_BYTES_MAX = 50 * 1024 * 1024;
-/** Width and height of such a photo, in pixels. */
+/** Width and height of a photo that the editor scales down, in pixels. */
 export const PHOTO_SIDE_MAX = 16_384;
 /** Width and height of a slide's picture, in pixels. */
 export const SLIDE_PICTURE_SIDE_MAX = 8_192;
@@ -72,17 +72,17 @@ export const SLIDE_DESCRIPTION_MAX = 300;
 export const PLAYLIST_BYTES_MAX = 8 * 1024 * 1024;
 /** Bytes of a talk or an incident that is unpacked from a link. */
 export const LINK_BYTES_MAX = 1024 * 1024;
-/** Records of a message that the stage draws. */
+/** The stage draws at most this many of a message's records. */
 export const MESSAGE_RECORDS_SHOWN = 4;
-/** The waiting requests that a view lists. It only counts the others. */
+/** A view lists only this many of the oldest and newest waiting requests, and counts the others. */
 export const WAITERS_LISTED = { oldest: 8, newest: 40 } as const;
-/** The messages of one kind on one direction of a link that a view lists. It only counts the others. */
+/** For each kind of message and direction of a link, a view lists only this many of the oldest and newest, and counts the others. */
 export const MESSAGES_LISTED = { oldest: 24, newest: 24 } as const;
-/** Events after which a preview ends. */
+/** A preview stops after this many events. */
 export const PREVIEW_EVENTS_MAX = 25_000;
-/** Records of the metadata log that a cluster remembers one by one. */
+/** A cluster keeps only this many of the newest records of the metadata log. */
 export const METADATA_RECORDS_KEPT = 32;
-/** Records of one log that travel to the page for one frame. */
+/** The page gets at most this many records of each log with a frame. */
 export const WINDOW_RECORDS_MAX = 400;
 /** Cluster time of one `advanceClock` or `runUntil` in Kafka outside live play, in ms. */
 export const CLUSTER_COMMAND_MS_MAX = 600_000;
@@ -97,12 +97,12 @@ export const CLUSTER_INTERVAL_MIN_MS = 10;
 export const TIMER_NAME_MAX = 40;
 /** Producers and consumers of one run, together. A command that would add another has no effect, and its frame says so. */
 export const CLIENTS_MAX = 24;
-/** The newest records of a producer or consumer that the view holds. */
+/** The view lists only this many of a producer's or consumer's newest records. */
 export const CLIENT_RECORDS_SHOWN = 8;
 /** Characters of a client setting's name or value. */
 export const SETTING_LENGTH_MAX = 80;
 /** Shortest interval at which a producer sends by itself, in ms. A shorter one counts as this. */
 export const SEND_INTERVAL_MIN_MS = 50;
 
-/** How long the clock runs at most while it waits for a condition, unless the user says otherwise, in virtual ms. */
+/** The default for how long the clock may run while it waits for a condition, in virtual ms. */
 export const RUN_LIMIT_MS = 60_000;

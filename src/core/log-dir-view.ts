@@ -2,11 +2,11 @@ import type { BrokerId, Ms } from './ids';
 
 /** One of a broker's log directories. Directory 0 also holds its metadata log. */
 export interface LogDirView {
-  /** Why every write to it fails; null if it works. */
+  /** Why every write to the directory fails; null if the directory works. */
   readonly fault: 'failed' | 'full' | null;
-  /** How long a follower's append or a leader's read takes there; 0 unless it is slow. */
+  /** How long a follower's append or a leader's read takes in this directory; 0 unless the directory is slow. */
   readonly delayMs: Ms;
-  /** Whether the broker has given it up. That lasts until the broker starts again, even after a repair. */
+  /** Whether the broker has taken the directory offline. It stays offline until the broker restarts, even after a repair. */
   readonly isOffline: boolean;
 }
 
@@ -24,7 +24,7 @@ interface HasLogDirs {
   readonly logDir?: number | undefined;
 }
 
-/** The directory with a broker's replica; undefined if the broker has only one, and it never had a fault. */
+/** The log directory that holds a broker's replica; undefined if the broker has only one directory, which never had a fault. */
 export function logDirOf({ logDirs, logDir = 0 }: HasLogDirs): LogDirView | undefined {
   return logDirs?.[logDir];
 }

@@ -4,7 +4,7 @@ import { append, at, emptyVector, last, search, slice, take, type Vector } from 
 /** A record's value; null is a record without one (a tombstone in Kafka's terms). */
 export type RecordValue = string | null;
 
-/** Identity of an idempotent producer's batch: `sequence` is that of the first record. */
+/** The fields that identify an idempotent producer's batch. `sequence` is the sequence number of the first record. */
 export interface ProducerStamp {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -17,7 +17,7 @@ export interface RecordSequence {
   readonly sequence: number;
 }
 
-/** Sequence numbers wrap around to 0 here. */
+/** A producer's sequence numbers wrap around to 0 at this value. */
 export const SEQUENCE_LIMIT = 2 ** 31;
 
 /** The `producer` field of the record at `position` in a batch; no field without idempotence. */
@@ -30,15 +30,15 @@ export function sequenceFieldOf(
   return { producer: { producerId: stamp.producerId, sequence } };
 }
 
-/** A batch as stored: copied and cut whole, never split. `nextOffset` is exclusive. */
+/** A record batch in a log. It is replicated and truncated as a whole, never split. `nextOffset` is exclusive. */
 export interface Batch {
   readonly baseOffset: Offset;
   readonly nextOffset: Offset;
-  /** Epoch of the leader that first appended it; kept on every copy. */
+  /** The epoch of the leader that first appended the batch. Every replica's copy keeps it. */
   readonly leaderEpoch: LeaderEpoch;
   readonly values: readonly RecordValue[];
   readonly producer: ProducerStamp | null;
-  /** Stored size, what a fetch budget is counted in. */
+  /** The batch's stored size, which counts towards a fetch's byte limit. */
   readonly sizeInBytes: number;
   /** The id of the record, if a simulated producer sent it. Kafka stores no such thing; the scoreboard needs it. */
   readonly record?: number;
@@ -59,7 +59,6 @@ export interface LogRecord {
 
 const EMPTY: Log = { batches: emptyVector(), endOffset: 0 };
 
-/** The log without records. */
 export function emptyLog(): Log {
   return EMPTY;
 }
@@ -79,7 +78,7 @@ export function batchIndexAbove(log: Log, offset: Offset): number {
   return search(log.batches, (batch) => batch.nextOffset > offset);
 }
 
-/** Whether the log can be cut at `offset`: 0, its end, or the end of one of its batches. */
+/** Whether the log can be truncated to `offset` without splitting a batch. */
 export function isBatchBoundary(log: Log, offset: Offset): boolean {
   if (offset === 0 || offset === log.endOffset) return true;
   const above = batchAt(log, offset);
@@ -91,7 +90,7 @@ export function boundaryAt(log: Log, offset: Offset): Offset {
   return batchAt(log, offset)?.baseOffset ?? log.endOffset;
 }
 
-/** The log without its batches above `offset`, which must be a batch boundary (throws otherwise). */
+/** The log truncated to end at `offset`. Throws unless `offset` is a batch boundary. */
 export function truncateTo(log: Log, offset: Offset): Log {
   if (offset === log.endOffset) return log;
   if (offset > log.endOffset || !isBatchBoundary(log, offset)) {
@@ -100,7 +99,7 @@ export function truncateTo(log: Log, offset: Offset): Log {
   return { batches: take(log.batches, batchIndexAbove(log, offset)), endOffset: offset };
 }
 
-/** Batches that end above `offset`, oldest first, the log's own order. */
+/** The batches that end above `offset`, oldest first. */
 export function batchesAbove(log: Log, offset: Offset): readonly Batch[] {
   return slice(log.batches, batchIndexAbove(log, offset));
 }
@@ -130,7 +129,7 @@ export function newestEpoch(log: Log): LeaderEpoch | null {
   return last(log.batches)?.leaderEpoch ?? null;
 }
 
-/** Whether both batches are the same stored thing: position, epoch, producer and content. */
+/** Whether two batches have the same offsets, leader epoch, producer and values. */
 export function sameBatch(one: Batch, other: Batch): boolean {
   if (one === other) return true;
   return (
@@ -149,27 +148,27 @@ export function batchAt(log: Log, offset: Offset): Batch | undefined {
   return at(log.batches, batchIndexAbove(log, offset));
 }
 
-/** Whether this very batch stands in the log. */
+/** Whether the log has this same batch at the batch's offset. */
 export function holdsBatch(log: Log, batch: Batch): boolean {
   const there = batchAt(log, batch.baseOffset);
   return there !== undefined && sameBatch(there, batch);
 }
 
-/** Whether both logs have a batch at `offset` (inclusive), and it is the same stored thing. */
+/** Whether both logs have the same batch at `offset`. */
 export function sameBatchAt(one: Log, other: Log, offset: Offset): boolean {
   const batch = batchAt(one, offset);
   return batch !== undefined && holdsBatch(other, batch);
 }
 
 /**
- * First offset, at or above `from`, at which both logs have a record and the records differ; null when their
- * common part is equal. Two records differ when value or leader epoch do.
+ * The first offset at or above `from` at which both logs have a record, and the records differ in value or leader epoch. Null if
+ * the logs agree as far as both reach.
  */
 export function firstDifference(
   one: Log,
   other: Log,
   from: Offset = 0,
-  /** Exclusive. */
+  /** The offset at which the search stops, exclusive. */
   to: Offset = Infinity,
 ): Offset | null {
   const end = Math.min(one.endOffset, other.endOffset, to);

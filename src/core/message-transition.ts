@@ -2,11 +2,11 @@ import type { FrameIndex, Ms } from './ids';
 import type { MessageView } from './view';
 
 /**
- * What happens to one message while a command is decided. A frame shows what is on its way after it; this also tells of
- * what was sent and has arrived in between. `handled` follows `arrived` when the receiver has acted on it.
+ * One change to a message during a command. A frame shows only the messages that are in flight at its end, whereas transitions
+ * also cover those that were sent and arrived between two frames. `handled` follows `arrived` once the receiver has acted.
  */
 export interface MessageTransition {
-  /** As it is after the change; as it was, where it is gone. */
+  /** The message after the change, or its last state if it is no longer in flight. */
   readonly message: MessageView;
   readonly change: 'sent' | 'retimed' | 'arrived' | 'handled' | 'lost';
   readonly nowMs: Ms;

@@ -1,8 +1,8 @@
 import type { Metric, MetricSet } from './metric';
 
 /**
- * The name by which a lesson or a pin asks for an MBean: its `name` property, followed by the property that tells it from
- * others of that name, as in `PurgatorySize,delayedOperation=Produce`. Null for a number that has no MBean.
+ * The name by which a lesson or a pinned metric refers to an MBean: its `name` property, followed by any property that
+ * distinguishes it from others of that name, as in `PurgatorySize,delayedOperation=Produce`. Null for a metric without an MBean.
  */
 export function jmxNameOf({ name, kind }: Pick<Metric, 'name' | 'kind'>): string | null {
   if (kind === 'number') return null;

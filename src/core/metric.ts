@@ -6,76 +6,76 @@ import { brokerOf, type BrokerView, type ClusterView } from './view';
 
 const NO_REQUESTS = noProduceRequests();
 
-/** As much of a log as a metric reads: its exclusive end. Whole logs and windows have it. */
+/** The only part of a log that metrics read: its end offset. Both a whole log and a window of one have it. */
 export interface LogEnd {
   readonly endOffset: Offset;
 }
 
-/** What metrics are read from. */
+/** The data of one frame from which metrics are computed. */
 export interface Reading {
   readonly view: ClusterView<LogEnd>;
   /** The scoreboard's count of lost records. */
   readonly lost: number;
-  /** Log end of the registered leader; null: nobody leads. */
+  /** The registered leader's log end offset; null if there is no leader. */
   readonly leaderEnd: Offset | null;
-  /** Only in a run with several partitions, of which `view` has one. */
+  /** The totals over all partitions, since `view` shows only one. Absent in a run with one partition. */
   readonly totals?: MetricTotals | undefined;
 }
 
-/** The value of each metric that has a `total`, by its place in {@link listMetrics}. */
+/** The value over all partitions of each metric that has a `total`, keyed by its index in {@link listMetrics}. */
 export type MetricTotals = Readonly<Record<number, number>>;
 
-/** What metrics are read from at a frame with this view. */
+/** Collects the data from which metrics are computed at the frame with this view. */
 export function readingOf(
   view: ClusterView<LogEnd>,
   requests: Pick<ProduceRequests, 'score'> = NO_REQUESTS,
 ): Reading {
   const { leader } = view.partition;
   let leaderEnd: Offset | null = null;
-  // For every frame of a run, so no closure.
+  // This runs for every frame, so a plain loop avoids allocating a closure.
   for (const broker of view.brokers) {
     if (broker.brokerId === leader) leaderEnd = broker.log.endOffset;
   }
   return { view, lost: scoreboardOf(view, requests).lost, leaderEnd };
 }
 
-/** A value; null: whoever reports it does not, or there is no such thing. */
+/** A metric's value; null if its process is not reporting it, or if the measured thing does not exist. */
 export type MetricValue = number | null;
 
-/** What a metric is of: `meter` counts from the start of the process, `gauge` is read now, `number` is no MBean. */
+/** A `meter` counts since its process started, a `gauge` is a current value, and a `number` is a value that Kafka has no MBean for. */
 export type MetricKind = 'meter' | 'gauge' | 'number';
 
 interface Named {
-  /** MBean domain and type, or who knows the number. */
+  /** The MBean's domain and type. For a `number`, the part of the cluster that knows the value. */
   readonly group: string;
-  /** The other properties of the MBean’s name, or the number's name. */
+  /** The remaining properties of the MBean's name. For a `number`, its plain name. */
   readonly name: string;
   readonly kind: MetricKind;
-  /** Moves with the clock alone: changes of it are not kept. */
+  /** Set if the value changes whenever time passes. The changes of such a metric are not indexed. */
   readonly withClock?: true;
-  /** For a metric over all partitions: how its values for each of them combine. */
+  /** For a metric over all partitions: how the values of the single partitions are combined. */
   readonly total?: 'sum' | 'max';
 }
 
-/** A metric that there is for each broker. */
+/** A metric that each broker has its own value of. */
 export interface BrokerMetric extends Named {
   readonly read: (broker: BrokerView<LogEnd>, reading: Reading) => MetricValue;
 }
 
-/** A metric that there is once. */
+/** A metric with one value for the whole cluster. */
 export interface ClusterMetric extends Named {
   readonly read: (reading: Reading) => MetricValue;
 }
 
-/** Metrics by what they depend on: facet i is looked at where bit i of a set is on. */
+/** Metrics in groups, called facets, that depend on the same state. Bit i of a bit mask says that facet i may have changed. */
 export interface Facets<Metric> {
   readonly facets: readonly (readonly Metric[])[];
-  /** Place of each facet's first metric. */
+  /** The index of each facet's first metric, counted across all facets. */
   readonly starts: readonly number[];
   readonly size: number;
 }
 
-/** Facets of these metrics, at most 30. */
+/** Makes one facet of each list of metrics. At most 30 facets fit a bit mask. */
 export function facetsOf<Metric>(...facets: readonly (readonly Metric[])[]): Facets<Metric> {
   let size = 0;
   const starts = facets.map(({ length }) => {
@@ -86,28 +86,28 @@ export function facetsOf<Metric>(...facets: readonly (readonly Metric[])[]): Fac
 }
 
 /**
- * Everything that is measured in runs of a model. The two functions are asked at every frame of a run and must be
- * cheap; they answer sets of bits: the facets whose metrics may have another value after the frame.
+ * All metrics of a model. `brokerDiffers` and `clusterDiffers` return a bit mask of the facets whose values may have changed. They
+ * are called for every frame, and must be cheap.
  */
 export interface MetricSet {
-  /** What depends on the broker's own view alone. */
+  /** The broker metrics that depend only on that broker's own view. */
   readonly broker: Facets<BrokerMetric>;
-  /** What there is for each broker and depends on more. */
+  /** The broker metrics that also depend on the rest of the cluster. */
   readonly eachBroker: Facets<BrokerMetric>;
   readonly once: Facets<ClusterMetric>;
   readonly brokerDiffers: (before: BrokerView<LogEnd>, after: BrokerView<LogEnd>) => number;
-  /** `once` has its bits above those of `eachBroker`. */
+  /** A bit mask of the facets that may have changed: those of `eachBroker` in the low bits, and those of `once` above them. */
   readonly clusterDiffers: (before: Reading, after: Reading) => number;
 }
 
-/** A metric of one run, at its place in the order that {@link listMetrics} gives. */
+/** A metric of one run, bound to its broker if it has one. {@link listMetrics} lists them. */
 export interface Metric extends Named {
-  /** Whom it is about; null: the controller or the partition. */
+  /** The broker that the metric is about; null for a metric of the controller or the partition. */
   readonly broker: BrokerId | null;
   readonly read: (reading: Reading) => MetricValue;
 }
 
-/** Every metric of a run with these brokers. The order is the one that {@link MetricIndex} names places in. */
+/** Every metric of a run with these brokers. {@link MetricIndex} refers to a metric by its index in this list, called its place. */
 export function listMetrics(set: MetricSet, brokers: readonly BrokerId[]): readonly Metric[] {
   const each = [...set.broker.facets, ...set.eachBroker.facets].flat();
   const perBroker = brokers.flatMap((id) =>
@@ -132,7 +132,7 @@ export function listMetrics(set: MetricSet, brokers: readonly BrokerId[]): reado
   );
 }
 
-/** Combines the readings of all partitions of one moment. */
+/** Computes the metrics that span all partitions, from each partition's reading at the same moment. */
 export function totalsOf(set: MetricSet, readings: readonly Reading[]): MetricTotals {
   const brokers = readings[0]?.view.brokers.map(({ brokerId }) => brokerId) ?? [];
   const totals: Record<number, number> = {};
@@ -154,15 +154,14 @@ export function isOfOnePartition({ kind, name }: Pick<Metric, 'kind' | 'name'>):
 /** The topic and partition in the name of an MBean, as they are in a run with one partition. */
 export const MBEAN_PARTITION = 'topic=t,partition=0';
 
-/** Where metrics changed, for a model's runs; it comes with the model, and nothing of it before. */
+/** Finds the metrics that change in each frame. It is part of the model, so the engine needs no metric definitions of its own. */
 export interface MetricIndex {
-  /** How many metrics a run with so many brokers has. */
+  /** How many metrics a run with this number of brokers has. */
   readonly places: (brokers: number) => number;
-  /** Calls `changed` with the place of every metric that is another after a frame, in the order of `listMetrics`. */
+  /** Calls `changed` for each metric whose value differs between two frames, with the metric's index in `listMetrics`. */
   readonly compare: (before: Situation, after: Situation, changed: (place: number) => void) => void;
 }
 
-/** The index of a model's metrics. */
 export function metricIndex(set: MetricSet): MetricIndex {
   return {
     places: (brokers) => placesOf(set, brokers),
@@ -174,7 +173,7 @@ export function metricIndex(set: MetricSet): MetricIndex {
   };
 }
 
-/** How many places there are with so many brokers. */
+/** How many metrics a run with this number of brokers has. */
 function placesOf({ broker, eachBroker, once }: MetricSet, brokers: number): number {
   return brokers * (broker.size + eachBroker.size) + once.size;
 }
@@ -207,7 +206,7 @@ function changedMetrics(
   compare(once, bits >> eachBroker.facets.length, place, differs, changed);
 }
 
-/** Looks at the facets whose bits are on; the first metric has place `first`. */
+/** Reports the changed metrics of the facets that are set in `bits`. `first` is the index of the first facet's first metric. */
 function compare<Metric>(
   { facets, starts }: Facets<Metric>,
   bits: number,

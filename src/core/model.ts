@@ -11,34 +11,33 @@ import type { Why } from './why';
 
 export type { ClusterConfig } from './config';
 
-/** One command being decided. `state` is always the latest that was written. */
+/** What a model reads and writes while it decides one command. `state` is always the state that was written last. */
 export interface CommandContext<State> {
   readonly state: State;
   readonly commandNumber: CommandNumber;
-  /** Sets the state. It is seen with the next event: what changes without one has no frame of its own. */
+  /** Sets the state. The change becomes visible with the next event, because only an event makes a frame. */
   write(state: State): void;
   /** Makes a frame of this event and of the state as it was written last. */
   emit(event: SimulationEvent): void;
-  /** Only where somebody follows the messages: called for each thing that happens to one, in order. */
+  /** Called for each message transition, in order. Absent unless the caller tracks messages. */
   readonly tell?: ((travel: MessageTransition) => void) | undefined;
-  /** Only where a long command is run in parts. */
+  /** Present only if a long command is run in parts. */
   readonly part?: CommandPart<State> | undefined;
 }
 
 /**
- * One part of a command. A model whose clock can run for long asks `suspend` before it handles a message or a timer. If
- * the result is true, it returns at once, and is later given the same command again to continue. The frames must not
- * depend on where a command is split.
+ * One part of a long command. A model calls `suspend` before it handles a message or a timer. If the result is true, the model
+ * returns at once, and is later given the same command again to continue. The frames must not depend on where a command is split.
  */
 export interface CommandPart<State> {
-  /** The state before the command if this part continues it; null in the first part. */
+  /** The state before the whole command, if this part continues an earlier one; null in the first part. */
   readonly start: State | null;
   suspend(): boolean;
   /** Counts a message or timer that was handled; a `trial` one was handled on a copy, to look ahead. */
   count(kind: 'real' | 'trial'): void;
 }
 
-/** What a person points at. A record is named by its broker and offset. */
+/** The thing that the user has selected, to have it explained. A record is identified by its broker and offset. */
 export type Selection =
   | { readonly kind: 'frame' }
   | { readonly kind: 'broker'; readonly broker: BrokerId }
@@ -46,24 +45,24 @@ export type Selection =
   | { readonly kind: 'highWatermark' }
   | { readonly kind: 'isr'; readonly broker: BrokerId | null }
   | { readonly kind: 'request'; readonly request: CommandNumber }
-  /** Something on its way, by its id. */
+  /** A message in flight, by its id. */
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'controller' }
   /** The connection between two ends, in both directions. */
   | { readonly kind: 'link'; readonly from: EndPoint; readonly to: EndPoint }
-  /** Without `name`: the first client in this role. */
+  /** A producer or consumer. Without `name`, the first client in this role. */
   | { readonly kind: 'client'; readonly role: 'producer' | 'consumer'; readonly name?: string }
-  /** A record of the metadata log, by its number. */
+  /** A record of the metadata log, by its offset. */
   | { readonly kind: 'metadata'; readonly offset: number }
   /** A follower's fetch that waits at a broker. */
   | { readonly kind: 'parkedFetch'; readonly broker: BrokerId; readonly follower: BrokerId };
 
-/** An answer to why: one sentence, the deciding rule with its numbers, and sentences that add to it. */
+/** The answer to "Why?" for a selection: one sentence, the deciding rule with its numbers, and further notes. */
 export interface Explanation {
   readonly sentence: string;
   readonly why: Why;
   readonly notes: readonly string[];
-  /** What the selected thing is or carries, field by field. */
+  /** The fields of the selected thing, such as the contents of a message. */
   readonly facts?: readonly Fact[];
 }
 
@@ -88,34 +87,37 @@ export interface Model<State, Config = ClusterConfig, Past extends History = His
   create(config: Config): State;
   /** Command 0: opens the cluster with a fresh topic. */
   open(context: CommandContext<State>): void;
-  /** Emits at least one event; CommandNotApplicable for another model's command. */
+  /** Applies one command and emits at least one event, which is CommandNotApplicable for another model's command. */
   decide(context: CommandContext<State>, command: Command): void;
-  /** With several partitions, the view of the first, or of the one that the state was scoped to. */
+  /** The view of a state. With several partitions, it shows the one that the state is scoped to, by default the first. */
   view(state: State): ClusterView;
-  /** A cheaper view without messages, timers, the throttle, or more of the clients than their scoreboard. History, invariants and metrics read none of those. */
+  /**
+   * A cheaper view for the history, invariants and metrics. It omits what they do not read: messages, timers, the throttle, and
+   * everything about the clients except their scoreboard.
+   */
   outline?(state: State): ClusterView;
   /** Only in a model whose runs can have several partitions. */
   readonly partitions?: {
-    /** As in `orders-0`, by index. */
+    /** The partitions' names, such as `orders-0`, in the order of their indexes. */
     namesOf(state: State): readonly string[];
     scopedTo(state: State, partition: PartitionIndex): State;
-    /** A sentence about one partition, with its name. */
+    /** Adds a partition's name to a sentence about that partition. */
     named(name: string, sentence: string): string;
     sentenceOfGroup(group: EventGroup): string;
   };
-  /** Throws an Error with the values when the state could only come from a bug. What it shares with `checked` can be skipped. */
+  /** Throws if only a bug could have produced the state. Parts that it shares with `checked`, an earlier state, can be skipped. */
   assertWellFormed(state: State, checked?: State): void;
-  /** What an event says, in one sentence; `before` and `after` are the cluster around it. */
+  /** Describes an event in one sentence. `before` and `after` are the cluster before and after the event. */
   readonly sentenceOf: (event: SimulationEvent, before: ClusterView, after: ClusterView) => string;
 }
 
-/** All that one command, message or timer did in a run with several partitions. */
+/** All the events that one command, message or timer caused in a run with several partitions. */
 export interface EventGroup {
   readonly events: readonly SimulationEvent[];
-  /** The most important of them, and its own sentence. */
+  /** The most important event of the group, which `sentence` describes. */
   readonly main: SimulationEvent;
   readonly sentence: string;
-  /** Each by partition. */
+  /** The partitions' names. This list, `before` and `after` are indexed by partition. */
   readonly names: readonly string[];
   readonly before: readonly ClusterView[];
   readonly after: readonly ClusterView[];
@@ -129,7 +131,7 @@ export function viewOfPartition<State>(
   return model.view(model.partitions?.scopedTo(state, partition) ?? state);
 }
 
-/** Input that cannot be accepted: names the field and the reason, and loses nothing. */
+/** An error for invalid input, which names the field and the reason. No data is lost when input is rejected. */
 export class InputError extends Error {
   constructor(
     readonly field: string,

@@ -1,9 +1,9 @@
 import { effectiveMinIsrOf, type ClusterView } from './view';
 
-/** The worst that is true of a partition, by what the controller has registered. */
+/** A partition's health according to the controller's metadata. The worst state that applies is the one reported. */
 export type PartitionHealth = 'offline' | 'belowMinIsr' | 'underReplicated' | 'healthy';
 
-/** MP-13: with or without a leader. Replicas that a reassignment is adding do not count. */
+/** MP-13: whether the ISR is smaller than the replica set, even without a leader. Replicas that are being added do not count. */
 export function isUnderReplicated({ partition }: ClusterView<unknown>): boolean {
   return partition.isr.length < partition.replicas.length - (partition.adding?.length ?? 0);
 }

@@ -1,10 +1,10 @@
 /**
- * The name of a message with its parameters: plain data, the same in every language. A run holds phrases instead of
- * text, so that it outlives a change of language. i18n/phrases.ts creates and formats them.
+ * A reference to a translated text with its parameters, as plain data. A run holds phrases instead of text, so that a change of
+ * language replays nothing. i18n/phrases.ts creates and formats them.
  */
 export interface Phrase {
   readonly area: string;
   readonly name: string;
-  /** The message's parameters. Any of them can be a phrase itself. */
+  /** The text's parameters. Any of them can be a phrase itself. */
   readonly values: readonly unknown[];
 }

@@ -9,13 +9,13 @@ type CountsByStatus = Readonly<Record<TrackedProduce['status'], number>>;
 /** Every hand-made produce request, in the order of sending. Simulated producers keep a tally of their own. */
 export interface ProduceRequests {
   readonly promises: Vector<TrackedProduce>;
-  /** How many have each status. */
+  /** How many requests have each status. */
   readonly counts: CountsByStatus;
-  /** The requests whose records the newest leader lacks. Repeats are left out. */
+  /** The requests that count as written, but whose records the newest leader lacks. Duplicates of a counted batch are left out. */
   readonly lost: readonly TrackedProduce[];
-  /** What their records add to the scoreboard. With acks=0, a record is never acknowledged, but it can be lost. */
+  /** How many records these requests add to the scoreboard. With acks=0, a record is never acknowledged, but it can be lost. */
   readonly score: Readonly<Record<'acknowledged' | 'failed' | 'lost', number>>;
-  /** How many pending requests wait for a response, which one with acks=0 does not. */
+  /** How many pending requests wait for a response. Requests with acks=0 do not. */
   readonly waiting: number;
 }
 
@@ -50,7 +50,7 @@ export function isMissing(request: TrackedProduce | undefined): boolean {
   return request?.status === 'lost' || request?.isSentAndLost === true;
 }
 
-/** The records that a request stands for. A retry that was taken for a duplicate stands for the original batch. */
+/** The values that were stored for a request. For a retry that the leader treated as a duplicate, those of the original batch. */
 export function storedValuesOf(request: TrackedProduce): readonly RecordValue[] {
   return (request.batch ?? request).values;
 }
@@ -71,7 +71,7 @@ export function trackSentRequest(
   return opened(produceRequests, { ...pendingRequest(sent), broker: sent.broker });
 }
 
-/** The requests after an append or a response. One that is not tracked yet is tracked from here on. */
+/** Updates the tracked requests for an append or a response. A request that is not tracked yet is added. */
 export function observeRequest(
   produceRequests: ProduceRequests,
   event: SimulationEvent,
@@ -98,7 +98,7 @@ export function observeRequest(
       const status = acks === '0' && !duplicate ? 'unanswered' : 'acknowledged';
       if (!duplicate) return settled(produceRequests, event.request, { status });
       const log = brokerOf(after, event.broker)?.log;
-      // A response that travelled brings the batch along: the log may be another by now.
+      // With a network, the event carries the original batch, because the log may have changed while the response travelled.
       const batch = event.original ?? (log && batchAt(log, nextOffset - 1));
       const isRepeat = slice(produceRequests.promises).some(
         (other) => countsAsWritten(other) && batch && other.batch && sameBatch(batch, other.batch),
@@ -115,7 +115,7 @@ export function observeRequest(
   }
 }
 
-/** A request of which nothing is known yet. */
+/** A new entry for a request that has no append and no outcome yet. */
 function pendingRequest(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'>): TrackedProduce {
   const { request, values, acks } = sent;
   return {
@@ -128,7 +128,7 @@ function pendingRequest(sent: Pick<TrackedProduce, 'request' | 'values' | 'acks'
     baseOffset: null,
     nextOffset: null,
     duplicate: false,
-    // Named from the start: objects of one shape are copied faster.
+    // The field is present from the start, because V8 copies objects of one shape faster.
     batch: undefined,
   };
 }
@@ -187,7 +187,7 @@ function settled(
   return changed(produceRequests, index, { ...promise, ...change });
 }
 
-/** Index of the first request at or after `request`. Most requests are settled while they are the newest. */
+/** The index of the first request at or after `request`. The newest is tried first, because most lookups are for that one. */
 function indexOfRequest({ promises }: ProduceRequests, request: CommandNumber): number {
   const newest = last(promises);
   if (newest === undefined || newest.request < request) return promises.size;
@@ -208,8 +208,8 @@ function changed(
 }
 
 /**
- * Holds what was acknowledged above offset `from` against a leader's log: what it lacks is lost, what it has is not,
- * even if a leader before it lacked it. Looks at all requests: an earlier one may be stored at a later offset.
+ * Checks the written requests that end above offset `from` against a leader's log. A request is lost if the log lacks its batch,
+ * and no longer lost if the log has it. All requests are scanned, because an earlier one may be stored at a later offset.
  */
 export function checkLossesAbove(
   produceRequests: ProduceRequests,
@@ -224,7 +224,7 @@ export function checkLossesAbove(
   return withLossesListed(produceRequests, next);
 }
 
-/** The same for one request. */
+/** Checks one written request against a leader's log, and marks it as lost or as no longer lost. */
 export function checkLossOf(
   produceRequests: ProduceRequests,
   log: Log,

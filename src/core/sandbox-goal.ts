@@ -1,6 +1,6 @@
 import type { FrameIndex } from './ids';
 
-/** What the sandbox invites its user to bring about, in the order in which it does. */
+/** The outcomes that the sandbox invites its user to bring about, in the order in which it suggests them. */
 export const SANDBOX_GOALS = [
   'commit',
   'stall',

@@ -33,7 +33,7 @@ export function scoreboardOf(
   };
 }
 
-/** A scripted run on a network shows its few requests one by one instead. */
+/** Whether the page shows the scoreboard. A run with a network but no simulated clients lists its few requests instead. */
 export function showsScoreboard({
   clients,
   capabilities,
@@ -41,7 +41,7 @@ export function showsScoreboard({
   return clients !== undefined || !capabilities.network;
 }
 
-/** The harms that the scoreboard counts, in the order in which they showed. A later leader can undo a harm. */
+/** The harms to records that the scoreboard counts now, oldest first. Harms that a later leader has undone are left out. */
 export function recordHarmsOf(situation: Situation): readonly RecordHarm[] {
   return newestHarmsOf(situation).filter((harm) => holds(harm, situation));
 }
@@ -73,7 +73,7 @@ export function vanishedRecordsOf({ view, history }: Situation): readonly Record
     const tallied = record === undefined ? undefined : talliedIn(view, record);
     if (record !== undefined && tallied?.expected === true) ofProducers.set(record, tallied.value);
   }
-  // Of a duplicate, one copy may be left.
+  // A duplicated record has not vanished if some broker still has another copy of it.
   if (ofProducers.size > 0) {
     for (const broker of view.brokers)
       for (const { record = -1 } of slice(broker.log.batches)) ofProducers.delete(record);
@@ -92,7 +92,7 @@ function talliedIn({ clients }: ClusterView, record: number): TalliedRecord | un
   return clients?.tallied && at(clients.tallied, record);
 }
 
-/** A record that came to the same harm twice counts once. */
+/** The harms to records, with only the newest of each kind for a record, so that a repeated harm counts once. */
 function newestHarmsOf({ history }: Situation): readonly RecordHarm[] {
   const newest = new Map<string, RecordHarm>();
   for (const harm of slice(history.harms.ended).filter(isOfRecords)) {

@@ -16,7 +16,7 @@ export interface Scoreboard {
   readonly lost: number;
   /** Records that have more than one copy in the log. Three copies of one record count as one. */
   readonly duplicated: number;
-  /** Records that have a copy in the log after a record which the same producer was given later. */
+  /** Records with a copy in the log that comes after a record which the same producer sent later. */
   readonly reordered: number;
   /**
    * The total length of all outages, including one that is still going on. A wait starts with the first send() after an
@@ -42,7 +42,7 @@ export const EMPTY_SCOREBOARD: Scoreboard = {
   outageSinceMs: null,
 };
 
-/** The counts that a lesson can expect. */
+/** The scoreboard's counts for which a lesson can state an expected value. */
 export const SCORE_COUNTS = [
   'acknowledged',
   'failed',

@@ -1,6 +1,6 @@
 import type { BrokerId, EndPoint } from './ids';
 
-/** What a picture can be about. Each highlight stands for some marks and kinds of message. */
+/** The things that a picture can emphasise. Each highlight covers some marks on the stage and some kinds of message. */
 export const HIGHLIGHTS = [
   /** Produce requests and their responses, with the producer's card. */
   'produce',
@@ -10,7 +10,7 @@ export const HIGHLIGHTS = [
   /** A consumer's requests and their responses, with the consumer's card. */
   'read',
   'alterPartition',
-  /** The controller's metadata log, and its way to the brokers. */
+  /** The controller's metadata log, and the metadata updates that travel to the brokers. */
   'metadata',
   /** Heartbeats and broker sessions. */
   'heartbeats',
@@ -24,7 +24,7 @@ export const HIGHLIGHTS = [
   'controller',
   'isr',
   'minIsr',
-  /** The line and the followers' bars. */
+  /** The high watermark line, and the bars under the leader's log that end at each follower's last fetch offset. */
   'highWatermark',
   /** The hatching of records above the high watermark. */
   'uncommitted',
@@ -57,16 +57,16 @@ export type WithheldHighlight = Extract<
   'isr' | 'minIsr' | 'highWatermark' | 'uncommitted'
 >;
 
-/** More tiles than this do not fit beside the brokers. */
+/** The most metric tiles that fit beside the brokers. */
 export const METRIC_TILES_MAX = 3;
 
 /** What an author says that a step is about. */
 export interface NamedSubject {
-  /** Absent or empty: they follow from the step's events. */
+  /** The step's highlights. If absent or empty, they follow from the step's events. */
   readonly topics?: readonly Highlight[];
-  /** Absent or empty: all of them if `topics` is given, and otherwise those of the step's events. */
+  /** The brokers to emphasise. If absent or empty: all brokers if `topics` is given, and otherwise those of the step's events. */
   readonly brokers?: readonly BrokerId[];
-  /** JMX names, such as `UnderReplicatedPartitions`. Absent: those that the caption mentions. */
+  /** The metrics to show, by JMX name, such as `UnderReplicatedPartitions`. If absent, those that the caption mentions. */
   readonly metrics?: readonly string[];
 }
 
@@ -84,7 +84,7 @@ const HIGHLIGHT_OF_REQUEST: Readonly<Record<string, Highlight>> = {
   BrokerRegistration: 'heartbeats',
 };
 
-/** The highlight of a message. */
+/** The highlight that covers this kind of message. */
 export function highlightOfMessage({ kind, from }: { kind: string; from: EndPoint }): Highlight {
   if (from === 'client' && HIGHLIGHT_OF_REQUEST[kind] === 'fetch') return 'read';
   if (kind === 'FetchReply') return 'fetchResponse';

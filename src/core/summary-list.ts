@@ -1,11 +1,11 @@
 /**
- * An immutable list that knows a summary of its items, such as their earliest deadline. Adding an item, and finding or
- * removing one that the summary leads to, cost the logarithm of the size. Models use it for what can pile up, so that an
- * event neither reads nor copies all of it. It is a tree of plain data whose nodes each summarize what is below them.
+ * An immutable list that keeps a summary of its items, such as their earliest deadline. Adding an item, and finding or removing
+ * one by its summary, take logarithmic time. Models use it for things that can pile up, so that an event neither reads nor copies
+ * the whole list. It is a tree of plain data, in which each node summarizes the items below it.
  */
 export interface SummaryList<Item, Summary> {
   readonly size: number;
-  /** Null when the list is empty. */
+  /** The summary of all items; null when the list is empty. */
   readonly summary: Summary | null;
   /** A node has either items or children. */
   readonly items: readonly Item[];
@@ -42,7 +42,7 @@ export function withItem<Item, Summary>(
     return { size: node.size + 1, summary, items, children };
   };
   const leaf = (): Node => grown(EMPTY_LIST, [item], NONE);
-  /** Null if the node is full. */
+  /** The node with the item appended; null if the node is full. */
   const addTo = (node: Node): Node | null => {
     const { items, children } = node;
     const last = children.at(-1);
@@ -50,7 +50,7 @@ export function withItem<Item, Summary>(
       return items.length < WIDTH ? grown(node, [...items, item], NONE) : null;
     const added = addTo(last);
     if (added !== null) return grown(node, NONE, children.with(-1, added));
-    // A full child that is small for its place gets a parent, which keeps the tree shallow.
+    // A full last child that is much smaller than the first child gets a new parent, which keeps the tree shallow.
     if (last.size * WIDTH <= (children[0]?.size ?? 0)) {
       return grown(node, NONE, children.with(-1, grown(last, NONE, [last, leaf()])));
     }
@@ -136,7 +136,7 @@ export function itemsOf<Item>(
   return found;
 }
 
-/** All items, or only the `oldest` and the `newest` if there are more than those. */
+/** The first `oldest` and the last `newest` items, or all items if the list has no more than that. */
 export function endsOf<Item>(
   list: SummaryList<Item, unknown>,
   { oldest, newest }: { readonly oldest: number; readonly newest: number },

@@ -12,14 +12,17 @@ import { append, at, emptyVector, last, replaceAt, take, type Vector } from './v
 
 /** The bookkeeping behind a {@link Scoreboard}. A model keeps it in its state and reports sends, outcomes and the leader's log. */
 export interface Tally {
-  /** By record id. */
+  /** Every record that was sent, indexed by record id. */
   readonly records: Vector<TalliedRecord>;
   /** The newest leader's log, as far as it has been counted. */
   readonly log: Log;
   readonly leaderEpoch: LeaderEpoch;
   /** The highest record id in `log`, by producer number. */
   readonly newest: Readonly<Record<number, number>>;
-  /** For each producer's batch in `log`, the value of `newest` before it. This lets a truncation be undone. */
+  /**
+   * For each simulated producer's batch in `log`, that producer's `newest` before the batch. A truncation restores `newest` from
+   * it.
+   */
   readonly newestBefore: Vector<number>;
   readonly counts: Omit<Scoreboard, 'outageSinceMs'>;
   readonly pending: number;
@@ -27,19 +30,19 @@ export interface Tally {
   readonly includesAcksZero: boolean;
   /** When the current wait for an acknowledgement began. It is not in `counts` yet. */
   readonly waitingSinceMs: Ms | null;
-  /** The ids of the records that the newest loss took. */
+  /** The ids of the records that the most recent loss removed. */
   readonly newestLoss: readonly number[];
 }
 
 export interface TalliedRecord {
   readonly producer: number;
   readonly value: RecordValue;
-  /** Whether the record is lost if the log has no copy. */
+  /** Whether the record should be in the log by now, so that it counts as lost if the log has no copy. */
   readonly expected: boolean;
-  /** Whether a broker has acknowledged it, which none does with acks=0. */
+  /** Whether a broker has acknowledged the record. That is never so with acks=0. */
   readonly isAcknowledged: boolean;
   readonly copies: number;
-  /** Copies that are stored after a later record of the same producer. */
+  /** How many of the record's copies are stored after a later record of the same producer. */
   readonly lateCopies: number;
 }
 
@@ -64,7 +67,7 @@ export const EMPTY_TALLY: Tally = {
   newestLoss: [],
 };
 
-/** A spread would give each copy a new hidden class in V8, which makes every reader of tallies slow. */
+/** Copies a tally with changes. A spread would give each copy a new hidden class in V8, which slows every reader of tallies. */
 function changedTally(tally: Tally, change: Partial<Tally>): Tally {
   const {
     records,

@@ -6,14 +6,14 @@ export interface ThrottleView {
   /** The new replicas that are not in the ISR yet. */
   readonly catchingUp: readonly BrokerId[];
   /**
-   * What the leader has measured over ten seconds; null until it has measured for five. A measurement that
-   * {@link isOutpaced} stays for ten more seconds while the producers go on writing.
+   * The rates that the leader has measured over ten seconds; null until it has measured for five. A measurement for which {@link
+   * isOutpaced} holds is kept for ten more seconds while the producers go on writing.
    */
   readonly measured: {
     readonly writtenBytesPerSecond: number;
-    /** What its in-sync followers leave of the rate (TH-5). */
+    /** The part of the throttle rate that the in-sync followers leave for the new replicas (TH-5). */
     readonly spareBytesPerSecond: number;
-    /** What it has sent to each new replica, on average. */
+    /** The average rate at which the leader has sent records to each new replica. */
     readonly copiedBytesPerSecond: number;
   } | null;
 }
@@ -21,7 +21,7 @@ export interface ThrottleView {
 /** The size of every record in a throttled partition. With their real few bytes, one fetch would copy a whole log. */
 export const THROTTLED_RECORD_BYTES = 1_000_000;
 
-/** TH-5: whether the producers write faster than a new replica may copy, and than it does. */
+/** TH-5: whether the producers write faster than both the rate left for a new replica and the rate at which it really copies. */
 export function isOutpaced({ catchingUp, measured }: ThrottleView): boolean {
   if (measured === null || catchingUp.length === 0) return false;
   const { writtenBytesPerSecond: written, spareBytesPerSecond, copiedBytesPerSecond } = measured;

@@ -1,4 +1,4 @@
-/** The lags and the sessions that run towards a limit. The stage draws each as a ring, and playback gives it time to fill. */
+/** A follower's lag or a broker's silence that is growing towards its limit. The stage draws it as a ring that fills. */
 import type { BrokerId, Ms } from './ids';
 import { brokerOf, type ClusterView, type LogEnd } from './view';
 
@@ -6,11 +6,11 @@ export interface Timeout {
   readonly brokerId: BrokerId;
   readonly elapsedMs: Ms;
   readonly limitMs: Ms;
-  /** False for a follower that is out of the ISR already. */
+  /** Whether reaching the limit changes anything. False for a follower that is already out of the ISR. */
   readonly isDecisive: boolean;
 }
 
-/** A time between a view and the next. Heartbeats and empty fetches make no frames, so only the later view has their times. */
+/** A moment between two frames. Heartbeats and empty fetches make no frames, so their times are read from the `later` view. */
 interface Between {
   readonly later: ClusterView<LogEnd>;
   readonly nowMs: Ms;
@@ -18,7 +18,7 @@ interface Between {
 
 /** A healthy follower's fetch waits for up to half a second, so less than this is not lag. */
 export const NOTICEABLE_LAG_MS = 1_000;
-/** After this many intervals, a heartbeat has been missed. */
+/** A heartbeat counts as missed after this many heartbeat intervals. */
 const MISSED_AFTER = 1.5;
 
 /** The followers that lag noticeably behind the registered leader. */

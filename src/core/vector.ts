@@ -1,9 +1,9 @@
 import { firstIndex } from './first-index';
 
 /**
- * An immutable sequence with cheap append, cut and look-up: a tree of branching factor 32 with a tail, as plain
- * arrays. Logs use it so that every frame can keep its own log without copying it, and plain data is what
- * structuredClone and deep equality understand.
+ * An immutable sequence with cheap append, truncation and lookup: a tree of plain arrays with branching factor 32, and a tail.
+ * Logs use it so that every frame can have its own log without a copy. As plain data, it works with structuredClone and deep
+ * equality.
  */
 
 const BITS = 5;
@@ -22,7 +22,6 @@ export interface Vector<T> {
 
 const EMPTY: Vector<never> = { size: 0, shift: BITS, root: [], tail: [] };
 
-/** The vector without elements. */
 export function emptyVector<T>(): Vector<T> {
   return EMPTY;
 }
@@ -71,7 +70,7 @@ function withLeaf<T>(node: Node<T>, level: number, index: number, leaf: readonly
 /** The vector with `element` at its end. */
 export function append<T>(vector: Vector<T>, element: T): Vector<T> {
   const { size, shift, root, tail } = vector;
-  // One copy of the exact length: a copy that is pushed to is copied again, with room to spare.
+  // `toSpliced` makes one copy of the exact length. Copying and then pushing would copy twice, and leave spare capacity.
   if (tail.length < WIDTH) {
     return { size: size + 1, shift, root, tail: tail.toSpliced(tail.length, 0, element) };
   }
@@ -110,7 +109,7 @@ export function take<T>(vector: Vector<T>, size: number): Vector<T> {
   const tail = leafOf(vector, size - 1).slice(0, size - start);
   let { shift } = vector;
   let root = start === 0 ? [] : cut(vector.root, shift, start);
-  // A tree whose root has one child is one level too high; a lower one keeps look-ups and equality canonical.
+  // Remove roots with a single child, so that vectors with equal elements have the same shape and are deeply equal.
   while (shift > BITS && root.length <= 1) {
     root = (root[0] as Node<T> | undefined) ?? [];
     shift -= BITS;
@@ -132,9 +131,8 @@ export function slice<T>(vector: Vector<T>, from = 0, to = vector.size): readonl
 }
 
 /**
- * Index of the first element for which `isAtOrAfter` holds, or the size when there is none. The predicate must
- * be false for a prefix and true for the rest. What one looks for in a log stands near its end, so the search
- * begins there and doubles its strides.
+ * The index of the first element for which `isAtOrAfter` holds, or the size if there is none. The predicate must be false for a
+ * prefix and true for the rest. Most searches in a log end near its tail, so this one starts there and doubles its stride.
  */
 export function search<T>(vector: Vector<T>, isAtOrAfter: (element: T) => boolean): number {
   let high = vector.size;

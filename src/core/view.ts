@@ -19,36 +19,36 @@ import type { LogDirView, SlowIoView } from './log-dir-view';
 import type { ThrottleView } from './throttle-view';
 
 /**
- * A cluster as it can be drawn, questioned and checked, whatever the model. Where a model has no such thing the
- * field is null or empty. `L` is how logs are held: whole (`Log`) in the worker, a window (`LogWindow`) on the page.
+ * A cluster's state in a form that is the same for every model, for drawing, explanations and invariants. A field that a model
+ * lacks is null or empty. `L` is the type of the logs: whole (`Log`) in the worker, and a window (`LogWindow`) on the page.
  */
 export interface ClusterView<L = Log> {
   readonly modelId: string;
   readonly capabilities: Capabilities;
   readonly nowMs: Ms;
-  /** False between the closing and the opening of a restart. */
+  /** False while the whole cluster restarts, between its closing and its opening. */
   readonly open: boolean;
   readonly settings: Settings;
-  /** Ascending by id; lanes never change places. */
+  /** The brokers in ascending order of id, so that their lanes on the stage never change places. */
   readonly brokers: readonly BrokerView<L>[];
   readonly partition: PartitionView;
-  /** Broker whose log answers ordinary reads; reads end at the lower of its log end and the high watermark. */
+  /** The broker that serves ordinary reads. They end at its log end offset or the high watermark, whichever is lower. */
   readonly reader: BrokerId;
-  /** Of a long backlog, only both ends are listed (`WAITERS_LISTED`, `MESSAGES_LISTED`). */
+  /** The waiting acks=all requests. A long backlog lists only its oldest and newest (`WAITERS_LISTED`), and so does `messages`. */
   readonly waiters: readonly WaiterView[];
   readonly messages: readonly MessageView[];
-  /** How many more of each there are; absent for none. */
+  /** How many waiting requests and messages the lists leave out; absent if they are complete. */
   readonly unlisted?: { readonly waiters: number; readonly messages: number };
   readonly timers: readonly TimerView[];
   readonly saved: SavedMetadata;
   readonly producers: readonly ProducerView[];
-  /** Null without the `controller` capability. */
+  /** The controller's state; null in a model without the `controller` capability. */
   readonly controller: ControllerView | null;
-  /** Links that are not simply open. */
+  /** The links with a fault: held, disconnected or delayed. Healthy links are not listed. */
   readonly links: readonly LinkView[];
   /** Absent until the run has a producer or a consumer. */
   readonly clients?: ClientsView;
-  /** Absent unless brokers or voters are in zones. */
+  /** The availability zones; absent unless brokers or voters are assigned to zones. */
   readonly zones?: readonly ZoneView[];
   /** Absent unless the run names the controller's voters. */
   readonly quorum?: QuorumView;
@@ -56,20 +56,20 @@ export interface ClusterView<L = Log> {
   readonly throttle?: ThrottleView;
 }
 
-/** What a broker's process has counted since it started; a pause keeps the counts. */
+/** The counters behind a broker's metrics. They start at 0 whenever its process starts, and a pause keeps them. */
 export interface BrokerMeters {
-  /** Proposals that this leader's answer from the controller settled (LR-3). */
+  /** How many of this leader's proposals to shrink the ISR the controller has confirmed (LR-3). */
   readonly isrShrinks: number;
   readonly isrExpands: number;
-  /** Answers that did not settle the proposal they belong to, each retry included (LR-2, LR-4 to LR-6). */
+  /** How many AlterPartition responses did not confirm their proposal, counting each retry (LR-2, LR-4 to LR-6). */
   readonly failedIsrUpdates: number;
   /** Waiting produce requests that ended in REQUEST_TIMED_OUT (PR-8). */
   readonly expiredProduces: number;
-  /** Followers' long polls whose time was over (FF-8). */
+  /** How many followers' fetches waited at this broker until their maximum wait expired (FF-8). */
   readonly expiredFollowerFetches: number;
 }
 
-/** The metadata that a broker has applied: what it answers clients from. Null before it has any. */
+/** The metadata that a broker has applied, from which it responds to clients. */
 export interface AppliedMetadata {
   readonly partition: Registration | null;
   /** Registered brokers that are fenced, ascending. */
@@ -80,7 +80,7 @@ export interface AppliedMetadata {
 /** `held`: messages wait on the link. `cut`: it is disconnected, and loses its messages unless it `holds` them. */
 export type LinkState = 'open' | 'held' | 'cut';
 
-/** One direction of a link that is not simply open. */
+/** One direction of a link that is held, disconnected or delayed. */
 export interface LinkView {
   readonly from: EndPoint;
   readonly to: EndPoint;
@@ -88,41 +88,41 @@ export interface LinkView {
   readonly delayMs: Ms | null;
   /** Present if the link has no fault of its own, and is disconnected by a zone partition. */
   readonly byZone?: true;
-  /** Only with `cut`: an outage, in which messages wait until it ends or their request times out. */
+  /** Set only with `cut`, for an outage: messages wait until the outage ends or their request times out, instead of being lost. */
   readonly holds?: true;
 }
 
-/** What a leader keeps of one follower. */
+/** The leader's view of one follower. */
 export interface FollowerView {
   readonly brokerId: BrokerId;
-  /** The offset it last fetched from; null when it has not fetched in this leadership. */
+  /** The follower's last fetch offset; null if it has not fetched in this leader epoch. */
   readonly logEndOffset: Offset | null;
   readonly lastCaughtUpMs: Ms;
   readonly lastFetchMs: Ms;
-  /** Epoch of the leadership that this position is known in: its last fetch's; null when it has not fetched. */
+  /** The leader epoch of the follower's last fetch; null if it has not fetched. */
   readonly leaderEpoch: LeaderEpoch | null;
 }
 
-/** A follower's fetch that a leader answers when there is something to tell, at the latest at its deadline. */
+/** A follower's fetch that waits at the leader until there is something new to return, or until its deadline. */
 export interface ParkedFetchView {
   readonly follower: BrokerId;
   readonly fetchOffset: Offset;
-  /** The leader epoch that it names. */
+  /** The leader epoch in the fetch request. */
   readonly leaderEpoch: LeaderEpoch;
   readonly deadlineMs: Ms;
 }
 
-/** An ISR that a leader asked for and that is not settled yet. */
+/** An ISR change that a leader has proposed to the controller, and that is still pending. */
 interface ProposalView {
   readonly change: 'shrink' | 'expand';
   readonly isr: readonly BrokerId[];
 }
 
-/** The settings that rules compare with. Null: the model has no such setting. */
+/** The settings that rules compare values with. A setting that the model lacks is null. */
 export interface Settings {
   readonly minInsyncReplicas: number;
   readonly replicaLagTimeMaxMs: Ms;
-  /** The offset cap (replica.lag.max.messages, before Kafka 0.9). */
+  /** How many records a follower may lag and stay in the ISR (replica.lag.max.messages, before Kafka 0.9). */
   readonly replicaLagMaxOffsets: number | null;
   readonly replicaFetchMaxBytes: number;
 }
@@ -132,74 +132,80 @@ export interface BrokerView<L = Log> {
   readonly brokerId: BrokerId;
   readonly state: 'running' | 'paused' | 'crashed' | 'stopped';
   readonly log: L;
-  /** What this replica knows of the high watermark; without a controller, all replicas share one. */
+  /** This replica's own high watermark. Without a controller, all replicas share one. */
   readonly highWatermark: Offset;
-  /** Leader and epoch this broker believes in; null without a controller. */
+  /**
+   * The leader and leader epoch that this broker knows, which can be stale. Null without a controller, and while the broker is
+   * down.
+   */
   readonly believes: { readonly leader: BrokerId | null; readonly leaderEpoch: LeaderEpoch } | null;
-  /** When it last fetched, as its leader knows; null when it never did. */
+  /** When this follower last fetched, according to its leader; null if it never did. */
   readonly lastFetchMs: Ms | null;
-  /** When it was last provably at the leader's end; null where the model has no such time. */
+  /** When this follower was last known to be caught up with the leader; null if the model does not track that. */
   readonly lastCaughtUpMs: Ms | null;
   readonly leaderEpochStartOffset: Offset | null;
-  /** Null where a model has no more to show than the fields above. */
+  /** Further state of the broker; null in a model that has none. */
   readonly internals: BrokerInternals | null;
-  /** The first offset that can be read; absent until it first moves. `log` still holds the deleted records below it. */
+  /** The first offset that can be read; absent until it first advances. `log` still holds the deleted records below that offset. */
   readonly logStartOffset?: number | undefined;
   /**
-   * The records below it are known to be on disk, after a clean shutdown or because they survived a power failure. No
-   * flush has covered the others. Absent means 0.
+   * The records below this offset are known to be on disk, after a clean shutdown or because they survived a power failure. The
+   * others have not been flushed. Absent means 0.
    */
   readonly flushedOffset?: Offset | undefined;
-  /** Absent if it has one log directory, which never had a fault. */
+  /** The broker's log directories; absent if it has only one, which never had a fault. */
   readonly logDirs?: readonly LogDirView[] | undefined;
-  /** Which of two directories holds its replica; absent with one directory, and without a replica. */
+  /** The index of the log directory that holds the broker's replica; absent with only one directory, and without a replica. */
   readonly logDir?: number | undefined;
-  /** Only while this replica waits for a slow directory. */
+  /** Present only while this replica waits for a slow log directory. */
   readonly slowIo?: SlowIoView | undefined;
-  /** Present while its fetcher has marked the partition as failed after an error (SF-10). */
+  /** Present while the broker's fetcher has marked the partition as failed after an error (SF-10). */
   readonly isDroppedByFetcher?: true | undefined;
 }
 
-/** What a broker holds beside its log, in a model with a controller. */
+/** A broker's state apart from its log, in a model with a controller. */
 export interface BrokerInternals {
   readonly role: 'leader' | 'follower' | 'none';
   readonly partitionEpoch: number;
-  /** The registered records it has applied, as an offset of the metadata log. */
+  /** The offset up to which the broker has applied the metadata log, exclusive. */
   readonly metadataOffset: number;
   readonly brokerEpoch: number;
   readonly checkpointedHighWatermark: Offset;
   readonly cleanShutdown: boolean;
   readonly epochs: readonly { readonly epoch: LeaderEpoch; readonly startOffset: Offset }[];
-  /** While it leads: the committed ISR, the change it has proposed, and its view of the followers. */
+  /** The committed ISR as this broker knows it. Like `proposal` and `followers`, it matters only while the broker leads. */
   readonly isr: readonly BrokerId[];
   readonly proposal: ProposalView | null;
-  /** The ISR that its high watermark waits for while it leads. */
+  /** While this broker leads: the maximal ISR, whose members the high watermark waits for. */
   readonly maximalIsr: readonly BrokerId[];
   /** Present if this broker does not cap min.insync.replicas at the number of replicas, as before Kafka 3.7. */
   readonly uncappedMinIsr?: true | undefined;
-  /** Whether its high watermark stays while the ISR is below min.insync.replicas. */
+  /** Whether this broker keeps the high watermark from advancing while the ISR is smaller than min.insync.replicas. */
   readonly strictMinIsr?: boolean;
   readonly followers: readonly FollowerView[];
-  /** Followers' fetches that wait there for something to tell, in the order of their arrival. */
+  /** The followers' fetches that wait at this broker for something new to return, in the order of their arrival. */
   readonly parked: readonly ParkedFetchView[];
   readonly minInsyncReplicas: number;
   readonly applied: AppliedMetadata | null;
   readonly meters: BrokerMeters;
-  /** acks=all requests that wait at this leader. */
+  /** How many acks=all requests wait at this leader. */
   readonly waiting: number;
-  /** High watermark of the leader's last good reply less the own LEO, at least 0; null: no such reply in this fetch state. */
+  /**
+   * How far this follower's LEO is below the high watermark in the last successful fetch response, at least 0. Null if its current
+   * fetch state has had no such response.
+   */
   readonly fetchLag: Offset | null;
-  /** It has given up fetching until a new leader epoch begins (FF-13, SF-10). */
+  /** Whether this follower has stopped fetching until a new leader epoch begins (FF-13, SF-10). */
   readonly fetchFailed: boolean;
-  /** It has sent a fetch, and has no response yet. */
+  /** Whether this follower has sent a fetch that has no response yet. */
   readonly awaitsFetchResponse?: boolean;
-  /** Where it has sent a fetch for this partition, until the response arrives or the request times out. */
+  /** The broker to which this follower has sent a fetch for the partition, until the response arrives or the request times out. */
   readonly fetchSentTo?: BrokerId | undefined;
-  /** Producer ids of which the replica's log holds a state. */
+  /** How many producer ids the replica holds producer state for. */
   readonly producerIds: number;
 }
 
-/** What is registered for the partition: by the controller, where there is one. */
+/** The partition's official state. In a model with a controller, that is what the controller has registered. */
 export interface PartitionView {
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
@@ -207,14 +213,14 @@ export interface PartitionView {
   /** Committed ISR, ascending. */
   readonly isr: readonly BrokerId[];
   /**
-   * The maximal ISR of the registered leader (ascending; fewer than the ISR only with the rule switched off). Null when
-   * that is the ISR both for it and for the controller, and when nobody leads.
+   * The registered leader's maximal ISR, ascending. It is smaller than the ISR only if the maximal ISR rule is switched off. Null
+   * if it equals both the leader's and the controller's ISR, and if there is no leader.
    */
   readonly maximalIsr: readonly BrokerId[] | null;
-  /** Null where the feature is absent or off. */
+  /** Null if the model has no eligible leader replicas (ELR), or if they are switched off. */
   readonly eligibleLeaderReplicas: readonly BrokerId[] | null;
   readonly lastKnownLeader: BrokerId | null;
-  /** The controller's leader recovery state; null where there is none. */
+  /** Whether the leader recovery state is RECOVERING; null in a model without that state. */
   readonly recovering: boolean | null;
   /** Brokers that hold a replica, in assignment order. */
   readonly replicas: readonly BrokerId[];
@@ -228,13 +234,13 @@ export interface PartitionView {
   readonly inOfflineLogDir?: readonly BrokerId[];
 }
 
-/** An acks=all request that waits for its answer. */
+/** An acks=all request that waits at the leader for its records to be replicated. */
 export interface WaiterView {
   readonly request: CommandNumber;
   readonly target: Offset;
-  /** Broker at which it waits. */
+  /** The broker at which the request waits. */
   readonly broker: BrokerId;
-  /** Brokers that must reach the target; null where the high watermark decides. */
+  /** The brokers whose logs must reach `target`; null if the request waits for the high watermark instead. */
   readonly captured: readonly BrokerId[] | null;
   readonly deadlineMs: Ms | null;
 }
@@ -246,38 +252,38 @@ export interface MessageView {
   readonly from: EndPoint;
   readonly to: EndPoint;
   readonly sentMs: Ms;
-  /** When it arrives; null while it is held. A receiver that is paused takes it when it resumes. */
+  /** When the message arrives; null while it is held. A paused receiver handles it on resuming. */
   readonly dueMs: Ms | null;
   readonly summary: MessageSummary;
-  /** The first records in it, or those that a reply to a producer is about; at most `MESSAGE_RECORDS_SHOWN`. */
+  /** The first records in the message, or those that a produce response refers to; at most `MESSAGE_RECORDS_SHOWN`. */
   readonly records: readonly CarriedRecord[];
-  /** The leader epoch in the request, or in the request that it answers; null or absent if that has none. */
+  /** The leader epoch in this request, or in the request of this response; null or absent if the request has none. */
   readonly requestLeaderEpoch?: LeaderEpoch | null;
   readonly handling?: Handling | undefined;
   /** The name of the producer or consumer at the `client` end; absent for a hand-made request. */
   readonly client?: string;
-  /** Set on what a client repeats while nothing happens: metadata, fetches and empty responses. */
+  /** Set on a client's background traffic: metadata requests, fetches and empty responses that repeat while nothing happens. */
   readonly background?: boolean;
-  /** Set while it is overdue because this earlier message of its connection has not arrived. */
+  /** The id of an earlier message on the same connection, while this message is overdue because that one has not arrived. */
   readonly behind?: number;
-  /** Set in a frame's view if an earlier message of its connection was lost. */
+  /** Set in a frame's view if an earlier message on the same connection was lost, so that this message cannot be delivered. */
   readonly isUndeliverable?: true;
   /**
-   * Only in a run with several partitions, and not on a message about a whole broker. The fields above then repeat the
-   * part that says the most.
+   * The message's content for each partition. Absent in a run with one partition, and on a message about a whole broker. The
+   * fields above repeat the most informative part.
    */
   readonly parts?: readonly MessagePart[];
 }
 
-/** How the request of a response was handled. Kafka sends none of this: it is only shown. */
+/** How the receiver handled the request that a response belongs to. This is only for display: Kafka sends none of it. */
 export interface Handling {
-  /** What an AlterPartition request or a consumer's fetch said. */
+  /** The summary of the request, for an AlterPartition request or a consumer's fetch. */
   readonly request?: MessageSummary | undefined;
   /** The rule that rejected the request, or that accepted its leader epoch. */
   readonly why?: Why | undefined;
-  /** Where a produce request that has failed after its append is stored. */
+  /** The offset at which a produce request's batch is stored, if the request failed after its append. */
   readonly appendedAt?: Offset;
-  /** How many records a consumer gets, or a rejected produce request had. */
+  /** How many records the response brings to a consumer, or how many a rejected produce request had. */
   readonly recordCount?: number;
 }
 
@@ -287,12 +293,12 @@ export interface MessagePart extends Pick<MessageView, 'summary' | 'records' | '
   readonly requestLeaderEpoch: LeaderEpoch | null;
 }
 
-/** A record on its way; a producer's has neither offset nor epoch yet. */
+/** A record inside a message. In a produce request, it has no offset and no leader epoch yet. */
 export interface CarriedRecord {
   readonly value: RecordValue;
   readonly offset: Offset | null;
   readonly leaderEpoch: LeaderEpoch | null;
-  /** Absent without idempotence, and on the way to a consumer. */
+  /** The record's producer id and sequence number. Absent without idempotence, and in a response to a consumer. */
   readonly producer?: RecordSequence;
 }
 
@@ -303,7 +309,7 @@ export interface TimerView {
   readonly dueMs: Ms;
 }
 
-/** What a restart of the cluster keeps beside the logs. */
+/** The metadata that survives a restart of the whole cluster, along with the logs. */
 export interface SavedMetadata {
   readonly leader: BrokerId;
   readonly leaderEpoch: LeaderEpoch;
@@ -314,7 +320,7 @@ export interface SavedMetadata {
   }[];
 }
 
-/** What the partition knows of one producer id. */
+/** The partition's producer state for one producer id. */
 export interface ProducerView {
   readonly producerId: number;
   readonly fenceEpoch: number;
@@ -324,7 +330,7 @@ export interface ProducerView {
 
 /** A record in a window of a log. */
 export interface WindowRecord extends LogRecord {
-  /** Absent without idempotence. */
+  /** The record's producer id and sequence number; absent without idempotence. */
   readonly producer?: RecordSequence;
 }
 
@@ -339,7 +345,7 @@ export interface LogEnd {
   readonly endOffset: Offset;
 }
 
-/** The part of a log that a page asked for: as many records as fit from `from` on, and the log's exclusive end. */
+/** The part of a log that is sent to the page: a limited number of records from offset `from`, and the whole log's end offset. */
 export interface LogWindow {
   readonly from: Offset;
   readonly records: readonly WindowRecord[];
@@ -363,24 +369,23 @@ export interface TrackedProduce {
   readonly request: CommandNumber;
   readonly values: readonly RecordValue[];
   readonly acks: string;
-  /** Broker that it was sent to; null without a network. */
+  /** The broker that the request was sent to; null in a model without a network. */
   readonly broker: BrokerId | null;
   readonly status: ProduceStatus;
   readonly error: string | null;
   readonly baseOffset: Offset | null;
   readonly nextOffset: Offset | null;
   readonly duplicate: boolean;
-  /** What was stored for it, by which it is known in any log; absent before the append. */
+  /** The batch that was stored for the request, by which it is recognised in any log; absent before the append. */
   readonly batch?: Batch | undefined;
-  /** How often it was lost or came back with a later leader; absent: never. */
+  /** How many times the request has changed between acknowledged and lost, as leaders changed; absent if it never has. */
   readonly turns?: number;
-  /** Whether it is a duplicate of a batch that an earlier request already counts as written. */
+  /** Whether the request is a duplicate of a batch that an earlier request already counts as written. */
   readonly isRepeat?: boolean;
-  /** With acks=0, whether the newest leader lacks its records. The status then stays `unanswered`. */
+  /** For a request with acks=0: whether the newest leader lacks its records. The status stays `unanswered` either way. */
   readonly isSentAndLost?: boolean;
 }
 
-/** The broker with this id, or undefined. */
 export function brokerOf<L>(
   view: ClusterView<L>,
   brokerId: BrokerId | null,
@@ -388,7 +393,7 @@ export function brokerOf<L>(
   return view.brokers.find((broker) => broker.brokerId === brokerId);
 }
 
-/** Whether a process exists, even if it is paused. */
+/** Whether a process is running or paused, as opposed to crashed or stopped. */
 export function isUp(state: BrokerView['state'] | undefined): boolean {
   return state === 'running' || state === 'paused';
 }
@@ -402,18 +407,18 @@ export function linkOf(
   return links.find((link) => link.from === from && link.to === to);
 }
 
-/** The leader that is registered and knows it; null if there is none. */
+/** The registered leader, if that broker knows that it leads in the current leader epoch; otherwise null. */
 export function establishedLeader(view: ClusterView): BrokerView | null {
   const { leader, leaderEpoch } = view.partition;
   const broker = brokerOf(view, leader);
   if (broker === undefined) return null;
   const { believes } = broker;
-  // Without a network, a leader knows at once. With one, a broker that is down believes nothing.
+  // Without a network, a leader knows of its election at once. With one, `believes` is null while the broker is down.
   if (believes === null) return view.capabilities.network ? null : broker;
   return believes.leader === leader && believes.leaderEpoch === leaderEpoch ? broker : null;
 }
 
-/** The registered min.insync.replicas as the model applies it. */
+/** The registered min.insync.replicas, capped at the number of replicas if the model caps it. */
 export function effectiveMinIsrOf(view: ClusterView<unknown>): number {
   const { minInsyncReplicas } = view.settings;
   const isCapped = view.capabilities.cappedMinIsr;

@@ -1,19 +1,19 @@
 import type { BrokerId } from './ids';
 
-/** Something that is not so, and that a person may want. A model can say what keeps it from happening. */
+/** An outcome that a user may want and that has not happened. A model can explain what prevents it. */
 export type Aim =
   | { readonly of: 'joinIsr'; readonly broker: BrokerId }
-  /** With `byLeader`, the broker must keep running, and being fenced does not count. */
+  /** The broker leaves the ISR. With `byLeader`, it must keep running, and removal by fencing does not count. */
   | {
       readonly of: 'leaveIsr';
       readonly broker: BrokerId;
       readonly how: 'anyhow' | 'whileRunning' | 'byLeader';
     }
-  /** These two ask what threatens a broker's place in the ISR. They have no answer if nothing does. */
+  /** The broker keeps its session, or keeps up with the leader. These aims get no explanation unless something threatens them. */
   | { readonly of: 'keepSession' | 'keepUp'; readonly broker: BrokerId }
   | { readonly of: 'growIsr'; readonly members: number }
   | { readonly of: 'lag'; readonly broker: BrokerId; readonly records: number }
-  /** Null: any broker. */
+  /** The broker becomes the leader. With null, any broker will do. */
   | { readonly of: 'lead'; readonly broker: BrokerId | null }
   | { readonly of: 'leadPreferred' }
   /** The broker has completed a controlled shutdown. */
@@ -22,20 +22,20 @@ export type Aim =
   | { readonly of: 'beDeposed'; readonly broker: BrokerId }
   | { readonly of: 'truncate'; readonly broker: BrokerId }
   | { readonly of: 'advanceHighWatermark' }
-  /** These three are about a write with acks=all. */
+  /** This aim and the next two are about a write with acks=all. */
   | { readonly of: 'keepWriteWaiting' }
   | { readonly of: 'acknowledgeWrite' }
   | { readonly of: 'failWrite'; readonly broker: BrokerId }
   | { readonly of: 'recognizeRetry'; readonly broker: BrokerId };
 
-/** What is missing and what would change it. Both are clauses, in lower case and without a full stop. */
+/** Why an aim is not reached, and what would change that. `reason` and `remedy` are clauses, in lower case and without a full stop. */
 export interface WhyNot {
   readonly reason: string;
-  /** What is in the way, without what follows from it. Its words stay the same for as long as it lasts. */
+  /** The obstacle alone, without its consequences. The wording stays the same for as long as the obstacle lasts. */
   readonly obstacle?: string;
-  /** If the obstacle is that the ISR waits for a member: what holds that member up. */
+  /** If the obstacle is an ISR member that the others wait for: why that member is behind. */
   readonly holdUp?: string;
   readonly remedy: string;
-  /** With `newAttempt` the moment has passed, and the remedy is what to do differently. */
+  /** What the remedy takes. With `newAttempt`, it is too late in this run, and the remedy says what to do differently. */
   readonly needs: 'action' | 'time' | 'newAttempt';
 }

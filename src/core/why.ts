@@ -3,13 +3,12 @@ import type { AnyModel } from './registry';
 /** The id of a rule that has an entry in a model's `rule-reference.ts`. */
 export type RuleId = AnyModel<'rule'>;
 
-/** Something with a name and a value that a rule looked at: `{ name: 'LEO of broker 2', value: 1 }`. */
+/** A named value that a rule compared, such as `{ name: 'LEO of broker 2', value: 1 }`. */
 export interface Operand {
   readonly name: string;
   readonly value: number | string;
 }
 
-/** How two numbers were compared. */
 export type Operator = '<' | '<=' | '=' | '!=' | '>=' | '>';
 
 /** One comparison a rule made, with the result. `subject` groups rows, for example `broker 2`. */
@@ -65,7 +64,7 @@ export function compare(
   };
 }
 
-/** Something that a rule needs to be so, without numbers: `condition('not fenced', true)`. Its right side has no name. */
+/** A yes-or-no condition of a rule, in the form of a comparison: `condition('not fenced', true)`. Its right side has no name. */
 export function condition(name: string, holds: boolean): Comparison {
   return {
     left: { name, value: holds ? 'yes' : 'no' },
@@ -75,12 +74,12 @@ export function condition(name: string, holds: boolean): Comparison {
   };
 }
 
-/** What a number is called that nobody knows. */
+/** The word that is shown in place of an unknown number. */
 const UNKNOWN = 'unknown';
 
 /**
- * The same where a number may not be known (null): it is below every number and equal to none, and is written as a
- * word instead of the value that Kafka keeps for it.
+ * Like {@link compare}, for numbers that may be unknown (null). An unknown number is below every number and equal to none. It is
+ * shown as a word, and not as Kafka's placeholder value.
  */
 export function compareKnown(
   leftName: string,
@@ -98,23 +97,23 @@ export function compareKnown(
   };
 }
 
-/** Kafka's own way to keep a number that is not known, -1, as null. */
+/** Converts -1, Kafka's placeholder for an unknown number, to null. */
 export function knownOrNull(value: number): number | null {
   return value < 0 ? null : value;
 }
 
-/** The same comparison, grouped under `subject`. */
+/** Labels a comparison with its `subject`, such as `broker 2`, by which comparisons are grouped. */
 export function about(subject: string, comparison: Comparison): Comparison {
   const { left, operator, right, holds } = comparison;
   return { left, operator, right, holds, subject };
 }
 
-/** A reason: the rule's id and what it compared (nothing for a rule without a condition). */
+/** Builds an event's `why` from the deciding rule's id and its comparisons, if it made any. */
 export function because(rule: RuleId, ...compared: readonly Comparison[]): Why {
   return { rule, compared };
 }
 
-/** Whether this rule decided. Unlike a comparison with `why.rule`, an unknown id does not compile. */
+/** Whether `rule` is the deciding rule. Unlike a comparison with `why.rule`, a call with an unknown id does not compile. */
 export function cites(why: Why, rule: RuleId): boolean {
   return why.rule === rule;
 }

@@ -3,11 +3,11 @@ import type { BrokerId } from './ids';
 /** An availability zone, which Kafka calls a rack. */
 export interface ZoneView {
   readonly name: string;
-  /** Ascending. Empty if the zone holds only dedicated voters. */
+  /** The zone's brokers, ascending. Empty if the zone holds only dedicated voters. */
   readonly brokers: readonly BrokerId[];
-  /** How many of its brokers and dedicated voters are down. */
+  /** How many of the zone's brokers and dedicated voters are down. */
   readonly down: 'none' | 'some' | 'all';
-  /** Whether a network partition separates it from every other zone. */
+  /** Whether a network partition separates this zone from every other zone. */
   readonly partitioned: boolean;
 }
 
@@ -20,12 +20,12 @@ export interface QuorumView {
 }
 
 export interface VoterView {
-  /** Its position in the configuration, from 1. */
+  /** The voter's position in the configuration, from 1. */
   readonly id: number;
-  /** The broker whose process it shares; null for a dedicated voter. */
+  /** The broker whose process also runs this voter; null for a dedicated voter. */
   readonly broker: BrokerId | null;
   readonly zone: string | null;
-  /** `unreachable`: it is up, but outside the largest group. */
+  /** An `unreachable` voter is up, but outside the largest group of voters that can reach each other. */
   readonly state: 'connected' | 'unreachable' | 'paused' | 'down';
 }
 
