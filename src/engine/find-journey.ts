@@ -5,8 +5,8 @@ import type { Journey } from './journey';
 import type { TrackHandle } from './track-handle';
 
 /**
- * The journey of a message to its end; null when there is none, or it is on its way at the end of the run. Ids ascend in
- * the order of sending, so both ends are found by halving: few blocks are replayed, however long the run.
+ * The complete journey of a message; null if there is none, or if the message is still in flight at the end of the run. Ids ascend
+ * in the order of sending, so a binary search finds both ends and replays few blocks, however long the run is.
  */
 export function findJourney(track: TrackHandle, id: number): Journey | null {
   const { frameCount } = track;
@@ -17,16 +17,16 @@ export function findJourney(track: TrackHandle, id: number): Journey | null {
   if (gone === frameCount) return null;
   const range = { from: gone, to: gone + 1 };
   const found = journeysIn(track, range, track.frames(range)).find((one) => one.id === id);
-  // Of a sending before the range only the time is known there.
+  // For a message sent before the range, `journeysIn` knows only the time of sending, so put in the exact frame.
   return found === undefined ? null : { ...found, sent: { ...found.sent, frame: sent } };
 }
 
-/** The first frame by which a message is sent. */
+/** The first frame by which the message with this id has been sent. */
 export function sentAt(track: TrackHandle, id: number): FrameIndex {
   return firstIndex(0, track.frameCount, (frame) => firstSentAfter(track, frame) > id);
 }
 
-/** Id of the first message that is not sent yet at a frame; Infinity when none follows. */
+/** The id of the first message that is sent after a frame; Infinity if there is none. */
 function firstSentAfter(track: TrackHandle, after: FrameIndex): number {
   for (let from = after + 1; from < track.frameCount;) {
     const { travels } = track.traffic({ from, to: from + 1 });

@@ -1,4 +1,4 @@
-/** Does work that could be interrupted without any interruption, and returns its result. */
+/** Runs a generator to its end without pausing, and returns its result. */
 export function finish<Result>(work: Iterator<unknown, Result>): Result {
   for (;;) {
     const next = work.next();

@@ -5,21 +5,21 @@ import { endClockAt, endLiveAt } from './live';
 import { endsFrom, runsClock } from './runs-clock';
 import type { TrackHandle } from './track-handle';
 
-/** The place at which a command is given: after `commandNumber` of `track`. */
+/** The point in a run at which a new command is given: after command `commandNumber` of `track`. */
 export interface Fork {
-  /** The run itself, or a copy whose last command is cut short. Copy it before giving it a command. */
+  /** The run itself, or a copy whose last command is shortened. Copy this track before giving it a command. */
   readonly track: TrackHandle;
   readonly commandNumber: CommandNumber;
   /** The last frame that a branch from here has in common with the run. */
   readonly frame: FrameIndex;
 }
 
-/** Finding a fork replays its command several times, and every preview at one frame asks for the same. */
+/** The most recent fork of each track. Finding one replays a command several times, and all previews at a frame need the same fork. */
 const newest = new WeakMap<TrackHandle, { shown: FrameIndex; fork: Fork }>();
 
 /**
- * The first place at or after frame `shown` at which a command can be given. While a cluster's clock runs that is when
- * the message or timer of that frame is dealt with; else it is the end of the command. `track` is not changed.
+ * The first point at or after frame `shown` at which a command can be given. While the clock runs, that is once the message or
+ * timer of that frame has been handled, and otherwise it is the end of the command. `track` is not changed.
  */
 export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   const commandNumber = track.commandNumberOf(shown);
@@ -37,16 +37,17 @@ export function forkAt(track: TrackHandle, shown: FrameIndex): Fork {
   if (inLiveCommand) endLiveAt(cut, { frame: shown });
   else if (isSplit) endClockAt(cut, shown, { type: 'advanceClock', ms });
   else cut.perform(clockUpTo(cut, shown, ms));
-  // Its last frame says where the clock stopped, and is its own.
+  // The shortened command ends with a frame that says where the clock stopped, which the original run does not have.
   const fork = { track: cut, commandNumber, frame: cut.frameCount - 2 };
   newest.set(track, { shown, fork });
   return fork;
 }
 
-/** The shortest run of the clock after the end of `before` that makes frame `shown`, which comes `ms` later. */
+/** The `advanceClock` command with the lowest `stopAfter` that, given at the end of `before`, makes frame `shown`, `ms` later. */
 function clockUpTo(before: TrackHandle, shown: FrameIndex, ms: number): Command {
   const clock = (stopAfter: number): Command => ({ type: 'advanceClock', ms, stopAfter });
-  // Frames do not tell how many things happened: routine makes none, and one message may make several.
+  // Search for the count of messages and timers. Frames do not reveal it: background traffic makes none, and a message may make
+  // several.
   const reaches = (count: number): boolean =>
     before.frameCount + before.preview(before.commands.length, clock(count)).length - 1 > shown;
   let enough = 1;

@@ -2,13 +2,13 @@ import { firstIndex } from '#core/first-index';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
-/** Both ends are inclusive, and on the model's clock. */
+/** A period on the model's clock. Both ends are inclusive. */
 export interface Span {
   readonly fromMs: Ms;
   readonly toMs: Ms;
 }
 
-/** The last frame at or before a time, which shows what holds then. */
+/** The last frame at or before a cluster time, which shows the state at that time. */
 export function frameAt(track: TrackHandle, ms: Ms): FrameIndex {
   const { nowMs } = track.inPartition(null).rows;
   return Math.max(0, firstIndex(0, nowMs.length, (frame) => (nowMs[frame] ?? 0) > ms) - 1);

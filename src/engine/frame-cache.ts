@@ -16,48 +16,48 @@ import type { Frame } from './frame';
 import { beforeGap, trafficOfBlock, type Traffic } from './traffic';
 import type { TimelineModel } from './timeline-model';
 
-/** Replayed blocks that are kept; neighbours and causes of what is on the screen fit in. */
+/** How many replayed blocks are cached. That is enough for the frames around the playhead and for their causes. */
 const BLOCKS_KEPT = 32;
-/** With several partitions, blocks are longer and fewer are kept, but never fewer than this. */
+/** With several partitions, blocks are longer and fewer are cached, but never fewer than this. */
 const BLOCKS_KEPT_MIN = 4;
 
 /** Of a long wait without frames, only the traffic of this many blocks at each end is replayed. */
 const IDLE_BLOCKS_REPLAYED = 2;
 
-/** The newest commands whose frames are kept as they were recorded, and how many frames such a command may have. */
+/** How many of the newest commands keep their frames as recorded. A command with more than `COMMAND_FRAMES_MAX` frames does not. */
 const COMMANDS_KEPT = 32;
 const COMMAND_FRAMES_MAX = 128;
 
 interface KeptCommand<State> {
   readonly first: FrameIndex;
   readonly recorded: readonly ObservedFrame<State>[];
-  /** Made from `recorded` when they are first wanted. */
+  /** The frames, built from `recorded` on first use. */
   frames?: readonly Frame[];
 }
 
-/** What travelled in a block while it had frames up to `to` (exclusive). */
+/** A block's cached traffic. It is valid as long as the block still ends at frame `to` (exclusive). */
 interface BlockTraffic {
   readonly to: FrameIndex;
   readonly traffic: Traffic;
 }
 
 /**
- * Frames of a track, replayed a block (the commands between two checkpoints) at a time. Moving on by a frame then
- * costs nothing, and a jump costs one block at most, whatever the length of the run: it is replayed as far as the jump
- * needs, and whole when more of it is wanted.
+ * Caches the frames of a track. They are replayed by block, which is the commands between two checkpoints. Moving on by a frame
+ * then costs nothing, and a jump costs one block at most, whatever the length of the run. A block is first replayed as far as the
+ * jump needs, and whole when more of it is requested.
  *
- * A `runUntil` command handles thousands of messages for a few frames, and replaying a later command of its block would
- * run it again. From the first such command on, the frames of the newest commands are therefore kept as they were recorded.
+ * A `runUntil` command handles thousands of messages for a few frames, and replaying a later command of its block would run it
+ * again. From the first such command on, the frames of the newest commands are therefore kept as they were recorded.
  */
 export class FrameCache<State> {
   private readonly track: Track<State>;
   private readonly model: TimelineModel<State>;
-  /** Least recently used first. */
+  /** The replayed frames by block, least recently used first. */
   private readonly blocks = new Map<number, readonly Frame[]>();
-  /** Oldest first. */
+  /** The recorded frames of the newest commands, oldest first. */
   private readonly commands = new Map<CommandNumber, KeptCommand<State>>();
   private readonly traffics = new Map<number, BlockTraffic>();
-  /** The traffic of several blocks that was asked for last. */
+  /** The most recent results of `traffic` for ranges that span several blocks, newest first. */
   private joined: readonly { readonly key: string; readonly traffic: Traffic }[] = [];
 
   constructor(track: Track<State>, model: TimelineModel<State>) {
@@ -65,7 +65,7 @@ export class FrameCache<State> {
     this.model = model;
   }
 
-  /** {@link appendingCommand} on the track. */
+  /** Appends a command to the track like {@link appendingCommand}, and keeps its frames if replaying them would be slow. */
   *appending(command: Command, onFrame?: (frame: Frame) => void): Generator<Ms, void> {
     const { track, model, commands } = this;
     const isKept = !isLive(command) && (command.type === 'runUntil' || commands.size > 0);
@@ -110,7 +110,7 @@ export class FrameCache<State> {
     return found;
   }
 
-  /** What happened to messages in the blocks of a range, clamped to the track. */
+  /** The message transitions in all blocks that a range of frames touches. The range is clamped to the track. */
   traffic(range: { from: FrameIndex; to: FrameIndex }): Traffic {
     const { track } = this;
     const last = Math.min(range.to, frameCount(track)) - 1;
@@ -129,7 +129,8 @@ export class FrameCache<State> {
       travels: parts.flatMap(({ travels }) => travels),
       effects: new Map(parts.flatMap(({ effects }) => [...effects])),
     };
-    // A transition looks at its own frame, the one before, its command and its messages' arrivals in turn.
+    // Keep four results, because a transition asks in turn about its frame, the frame before, its command and its messages'
+    // arrivals.
     this.joined = [{ key, traffic }, ...this.joined.slice(0, 3)];
     return traffic;
   }
@@ -146,7 +147,7 @@ export class FrameCache<State> {
     return cache;
   }
 
-  /** Forgets block `first` and all later ones, which were run again as part of the last command. */
+  /** Evicts block `first` and all later ones, after the last command was replaced and they were run again. */
   forgetFrom(first: number): void {
     this.joined = [];
     this.commands.delete(this.track.commands.length);
@@ -155,7 +156,7 @@ export class FrameCache<State> {
     }
   }
 
-  /** The blocks of frames `first` to `last` (inclusive). In a long command, the way to a frame can begin blocks earlier. */
+  /** The blocks of frames `first` to `last` (inclusive), with the earlier blocks of a long command that a transition to them spans. */
   private blocksLeadingTo(first: FrameIndex, last: FrameIndex): readonly number[] {
     const { track } = this;
     const blocks: number[] = [];
@@ -181,14 +182,14 @@ export class FrameCache<State> {
   private trafficAt(block: number): Traffic {
     const { to } = framesOfBlock(this.track, block);
     const known = this.traffics.get(block);
-    // The last block grows with the run.
+    // The last block grows with the run, so its cached traffic can be out of date.
     const fresh =
       known?.to === to ? known : { to, traffic: trafficOfBlock(this.track, this.model, block) };
     this.keep(this.traffics, block, fresh);
     return fresh.traffic;
   }
 
-  /** Consecutive frames that include `index`; `to` (exclusive) is what is wanted. */
+  /** Consecutive frames that include `index`. `to` is the exclusive end of the range that the caller needs. */
   private framesAround(index: FrameIndex, to: FrameIndex): readonly Frame[] {
     const { track, model, commands } = this;
     if (commands.size === 0) return this.blockAt(index, to);
@@ -205,12 +206,15 @@ export class FrameCache<State> {
     return this.blockAt(index, end);
   }
 
-  /** The frames of the block of `index` from its first on, at least to `index`; `to` (exclusive) is what is wanted. */
+  /**
+   * The frames of the block that contains `index`, from its start to at least `index`. The caller needs them up to `to`
+   * (exclusive).
+   */
   private blockAt(index: FrameIndex, to: FrameIndex): readonly Frame[] {
     if (index >= frameCount(this.track)) return [];
     const block = blockOf(this.track, index);
     const known = this.blocks.get(block);
-    // The last block grows with the run.
+    // A cached block can end before `index`, because it was replayed only in part or has grown since.
     const fresh = known !== undefined && index <= (known.at(-1)?.index ?? -1);
     const frames = fresh ? known : this.replay(block, known === undefined ? to : Infinity);
     this.keep(this.blocks, block, frames);
@@ -223,7 +227,7 @@ export class FrameCache<State> {
     return this.named(framesBetween(track, model, { from, to: Math.min(to, until) }));
   }
 
-  /** Adds the partition's name in a run whose only partition has one. */
+  /** Sets `onlyPartition` on the frames if the run has exactly one named partition. */
   private named(frames: readonly Frame[]): readonly Frame[] {
     const [onlyPartition, ...others] = this.model.partitions?.namesOf(this.track.head.state) ?? [];
     if (onlyPartition === undefined || others.length > 0) return frames;

@@ -1,8 +1,8 @@
-/** An axis: where the positions of a run lie in some time, which is either playing time or cluster time. */
+/** Converts between the positions of a run and a time axis, which is either playing time or cluster time. */
 import { firstIndex } from '#core/first-index';
 import type { Ms } from '#core/ids';
 
-/** The times of some positions in order, from the first frame to the last. The others can be interpolated. */
+/** The times of sampled positions, in order from the first frame to the last. Positions between them are interpolated. */
 export type FrameTimes = readonly { readonly frame: number; readonly ms: Ms }[];
 
 /** The time at a frame or between two, clamped to the run. */
@@ -27,19 +27,19 @@ function interpolate(
   return before[to] + share * (after[to] - before[to]);
 }
 
-/** A run in playing time at normal speed, without the time for reading captions. */
+/** The timeline's axis in playing time at normal speed, without the time for reading captions. */
 export interface PlayingAxis {
-  /** One for each frame. */
+  /** The playing time of every frame. */
   readonly times: FrameTimes;
-  /** Between these positions, `ms` of cluster time pass faster than on a real clock. */
+  /** The ranges of positions that are fast-forwarded: their `ms` of cluster time play faster than on a real clock. */
   readonly fastForwards: readonly { readonly from: number; readonly to: number; readonly ms: Ms }[];
 }
 
-/** Cluster times since the start of the run. */
+/** A range of cluster time, measured from the start of the run. */
 export interface TimeRange {
   readonly fromMs: Ms;
   readonly toMs: Ms;
 }
 
-/** A playing axis takes the transition to every frame, so a longer run has none. */
+/** A run with more frames than this gets no playing axis, because that needs the transition to every frame. */
 export const PLAYING_AXIS_FRAMES_MAX = 1_000;

@@ -2,7 +2,10 @@ import type { SimulationEvent } from '#core/event';
 import type { FrameIndex, PartitionIndex, CommandNumber } from '#core/ids';
 import type { Situation } from '#core/invariant';
 
-/** One event and the situation around it: with several partitions, that of its own or else of the first. */
+/**
+ * One event, with the situation before and after it. With several partitions, that is the situation of the event's partition, or
+ * of the first one if the event has none.
+ */
 export interface Frame {
   readonly index: FrameIndex;
   readonly commandNumber: CommandNumber;
@@ -11,7 +14,7 @@ export interface Frame {
   readonly after: Situation;
   /** The name of the run's partition, if the model names partitions and the run has just one. */
   readonly onlyPartition?: string;
-  /** Only in a run with several partitions: the situation of any of them. */
+  /** Looks up any partition's situation around this frame. Present only in a run with several partitions. */
   readonly partitions?: {
     readonly names: () => readonly string[];
     readonly before: (partition: PartitionIndex) => Situation;

@@ -1,21 +1,21 @@
 /**
- * How much an event matters. Whatever must choose among events, such as a caption, a preview or the timeline, chooses by
- * this alone. A fault and its repair share a level, and of equals the last wins, so the winner is still true.
+ * How much an event matters. Captions, previews and the timeline all choose among events by this alone. A fault and its repair
+ * share a level, and the last of equally important events wins, so the chosen event is still true at the end.
  */
 export const IMPORTANCE = {
   /** An acknowledged record is lost. */
   loss: 16,
-  /** Who leads the partition changes, or a reassignment completes. */
+  /** The partition's leader changes, or a reassignment completes. */
   leadership: 15,
   truncation: 14,
-  /** A fault of a whole zone, or its repair, which sums up those of its members. */
+  /** A whole zone fails or is repaired. This outranks the faults of its members, which it sums up. */
   zone: 13,
   isr: 12,
   /** A fault or its repair. */
   fault: 11,
-  /** A client or an operator does not get what it asked for. */
+  /** A client's or an operator's request fails. */
   failure: 10,
-  /** An ISR change is asked for, or a broker's request is rejected. */
+  /** A leader proposes an ISR change, or a broker's request is rejected. */
   proposal: 9,
   /** The cluster notices a fault. */
   symptom: 8,
@@ -35,7 +35,7 @@ export const IMPORTANCE = {
 
 export type Importance = (typeof IMPORTANCE)[keyof typeof IMPORTANCE];
 
-/** The most important place from `from` to `to` (exclusive); of equals, the last. Null if none reaches `least`. */
+/** The index of the most important frame from `from` to `to` (exclusive), and the last one in a tie. Null if none reaches `least`. */
 export function mostImportant(
   importances: readonly Importance[],
   { from, to }: { readonly from: number; readonly to: number },
@@ -52,7 +52,7 @@ export function mostImportant(
   return best;
 }
 
-/** Sorts the most important first, and keeps the order of equals. */
+/** A comparator that puts the most important first. */
 export function byImportance(
   one: { readonly importance: Importance },
   other: { readonly importance: Importance },

@@ -2,8 +2,8 @@ import type { Ms } from '#core/ids';
 import type { MessageView } from '#core/view';
 
 /**
- * Whether something holds a message up that is on its way at `nowMs`: it is held by hand, or its time is over and it
- * has not arrived, for a held link or a paused receiver. Stage and space-time both ask this.
+ * Whether a message in flight is held up at `nowMs`: the user holds it, or it is overdue, as on a held link or at a paused
+ * receiver.
  */
 export function isDelayed({ dueMs }: Pick<MessageView, 'dueMs'>, nowMs: Ms): boolean {
   return dueMs === null || dueMs < nowMs;

@@ -1,15 +1,15 @@
 import type { EndPoint, FrameIndex, Ms } from '#core/ids';
 import type { MessageSummary } from '#core/message-summary';
 
-/** A moment of the run. Steps from frame to frame are even; `at` stands between two where nothing has a frame. */
+/** A moment in the space-time diagram. `at` is its position in frames, which is fractional if it falls between two frames. */
 export interface Spot {
-  /** The first frame at which it has happened. */
+  /** The first frame that shows this moment as past. */
   readonly frame: FrameIndex;
   readonly at: number;
   readonly ms: Ms;
 }
 
-/** A message from its sending to its end. It is on its way at a frame f when sent.frame <= f < end.frame. */
+/** A message from its sending to its arrival or loss. It is in flight at frame f if sent.frame <= f < end.frame. */
 export interface Journey {
   readonly id: number;
   readonly kind: string;
@@ -17,19 +17,19 @@ export interface Journey {
   readonly to: EndPoint;
   readonly summary: MessageSummary;
   readonly sent: Spot;
-  /** When it arrives, or would have; null while that is open. */
+  /** When the message arrives, or would have arrived; null while it is held without a due time. */
   readonly due: Spot | null;
-  /** When and why it stood, from its first frame on; `to` null: it still stands at the end of the run. */
+  /** When and why the message was held up; null if it never was. `to` is null if it is still held up at the end of the run. */
   readonly wait: {
     readonly from: Spot;
     readonly to: Spot | null;
-    /** Held by hand, at a held link, at a paused receiver, or behind an earlier message of its connection. */
+    /** The message is held by the user, by its link, by a paused receiver, or behind an earlier message of its connection. */
     readonly why: 'held' | 'link' | 'paused' | 'order';
   } | null;
-  /** Null: on its way at the end of what was replayed. */
+  /** When and how the journey ended; null if the message is still in flight at the end of the replayed frames. */
   readonly end: (Spot & { readonly how: 'arrived' | 'lost' }) | null;
-  /** Whether a frame came of its arrival. */
+  /** Whether the message's arrival caused a frame. */
   readonly hasEffect: boolean;
-  /** How many there were like it, between the same two frames. */
+  /** How many messages this journey represents. Similar messages that are lost between the same two frames are merged. */
   readonly count: number;
 }

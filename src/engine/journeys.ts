@@ -19,8 +19,8 @@ interface Draft {
 }
 
 /**
- * Every message that was on its way at a frame of the range, or between two of them and made a frame or was lost.
- * `frames` are those of the range. What comes and goes between two frames and changes nothing is left out.
+ * The journeys of the messages that are in flight at some frame of the range, whose frames are `frames`. A message that is sent
+ * and ends between two frames is included only if it caused a frame, or was lost and is no heartbeat.
  */
 export function journeysIn(
   track: TrackHandle,
@@ -113,7 +113,7 @@ function frameAt(nowMs: readonly Ms[], ms: Ms): FrameIndex {
   return firstIndex(0, nowMs.length, (frame) => (nowMs[frame] ?? Infinity) >= ms);
 }
 
-/** Where `ms` stands among the frames; `frame` is the first that shows what happened then. */
+/** Places the time `ms` among the frames. `frame` is the first frame that shows what happened at that time. */
 function spotOf(
   { nowMs, kinds }: { nowMs: readonly Ms[]; kinds: readonly string[] },
   { ms, frame }: { ms: Ms; frame: FrameIndex },
@@ -122,7 +122,7 @@ function spotOf(
   const from = nowMs[frame - 1];
   if (to === undefined || from === undefined) return { frame, at: frame, ms };
   if (ms <= from) {
-    // Of two frames at that time it belongs to the later, but to none that only ends a command.
+    // If both frames have this time, place the moment at the later one, unless that frame only ends a command.
     const joins = to === from && kinds[frame] !== 'ClockAdvanced';
     return { frame, at: joins ? frame : frame - 1, ms };
   }
@@ -151,7 +151,7 @@ function journeyOf(
   };
 }
 
-/** When it is due: at its end where that is the time, else where the time stands among the frames. */
+/** The spot at which a message is due: the end of its journey if that has the same time, and otherwise `ms` among the frames. */
 function dueSpot(
   ms: Ms,
   { sent, end, nowMs: rows }: { sent: Spot; end: Journey['end']; nowMs: TrackHandle['rows'] },
@@ -184,13 +184,13 @@ function waitOf(
   };
 }
 
-/** Whether the receiver stands still when a message is due; else its link holds it. */
+/** Whether a message's receiver is paused. */
 function isPaused(view: ClusterView, { to }: MessageView): boolean {
   if (to === 'controller') return view.controller?.state === 'paused';
   return view.brokers.find(({ brokerId }) => brokerId === to)?.state === 'paused';
 }
 
-/** Those that were lost between the same two frames on the same way are one, with their number. */
+/** Merges the messages of one kind and direction that were sent and lost between the same two frames into one journey with a count. */
 function counted(journeys: readonly Journey[]): readonly Journey[] {
   const groups = new Map<string, Journey>();
   for (const journey of journeys) {

@@ -1,6 +1,6 @@
 import { firstIndex } from '#core/first-index';
 
-/** Index of the last item whose number is at most `most`; items ascend. -1 when there is none. */
+/** The index of the last item whose number is at most `most`; -1 if there is none. The items' numbers must ascend. */
 export function lastUpTo<Item>(
   items: readonly Item[],
   most: number,

@@ -14,11 +14,11 @@ import type { TrackHandle } from './track-handle';
 
 /** Live play on a track: its last command is one `advanceClock` that grows and shrinks. All times are cluster times. */
 
-/** The first tick is this long. Each further one is twice as long, so that few frames are run more than once. */
+/** The length of the first tick of live play. Each further one is twice as long, so that few frames are computed more than once. */
 const FIRST_TICK_MS = 200;
 const TICK_MAX_MS = 5_000;
 
-/** A moment on screen: a frame, or a time on the way to one. */
+/** The moment of live play that is on screen: a frame, or a cluster time between two frames. */
 export type LiveMoment = { readonly frame: FrameIndex } | { readonly nowMs: Ms };
 
 /** Whether live play has reached one of its limits. */
@@ -31,12 +31,12 @@ export function isFull({ frameCount, work, rows, commands, end }: TrackHandle): 
   );
 }
 
-/** The time that live play cannot pass. */
+/** The cluster time at which live play must stop. */
 export function latestMs({ nowMs }: Rows): Ms {
   return Math.min(NUMBER_MAX, (nowMs[0] ?? 0) + LIVE_MS_MAX);
 }
 
-/** Runs the clock until a time, or until the track has at least `frames` frames. */
+/** Extends the live command until the clock reaches `until.nowMs`, or the track has at least `until.frames` frames. */
 export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number }): void {
   for (let tickMs = FIRST_TICK_MS; track.frameCount < until.frames;) {
     const ms = Math.min(tickMs, until.nowMs - track.end.view.nowMs);
@@ -49,8 +49,8 @@ export function playLive(track: TrackHandle, until: { nowMs: Ms; frames: number 
 }
 
 /**
- * Shortens the last command, if it is a live one, so that it ends at a moment. It keeps the frames that cannot be separated
- * from that moment: what one message or timer causes, or in a model without a network all that has the same time.
+ * Shortens the last command, if it is live, so that it ends at a moment. Frames that cannot be separated from that moment are
+ * kept: those caused by the same message or timer, or in a model without a network all those at the same time.
  */
 export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
   const commandNumber = track.commands.length;
@@ -68,13 +68,14 @@ export function endLiveAt(track: TrackHandle, moment: LiveMoment): void {
   endClockAt(track, moment.frame, { type: 'advanceClock', ms, live: true });
 }
 
-/** Replaces the last command by `clock`, which stops as soon as it has made frame `frame` in its last ms. */
+/** Replaces the last command by `clock`, with the lowest `stopAfter` that still makes frame `frame`. */
 export function endClockAt(
   track: TrackHandle,
   frame: FrameIndex,
   clock: CommandOf<'advanceClock'>,
 ): void {
-  // Frames do not tell how many things happened: background traffic makes none, and one message may make several.
+  // Search for the count of messages and timers. Frames do not reveal it: background traffic makes none, and a message may make
+  // several.
   let tried = 0;
   const reaches = (stopAfter: number): boolean => {
     const { type, ms, ...rest } = clock;
@@ -87,7 +88,7 @@ export function endClockAt(
   if (enough > 2) reaches(firstIndex(enough / 2 + 1, enough, reaches));
 }
 
-/** The frame from which playback continues when it skips from frame `from` towards a time. It never skips a fault, or what matters more. */
+/** The frame to which playback skips from frame `from` towards `toMs`. It stops before a fault or any more important event. */
 export function skipTarget({ nowMs, importances }: Rows, from: FrameIndex, toMs: Ms): FrameIndex {
   let frame = from;
   // The last frame moves on as the run grows, so it is never the target.

@@ -6,21 +6,21 @@ import type { Importance } from './importance';
 import type { Mark } from './mark';
 import type { ModelRows } from './rows';
 
-/** A value, or a function that finds it in the event. */
+/** A constant value, or a function that computes the value from the event. */
 type Given<Event, Value> = Value | ((event: Event) => Value);
 
-/** All that the product knows about one type of event. */
+/** How one type of event is ranked, drawn, traced to its cause and described. */
 export interface Meaning<Event> {
-  /** This and `mark` are read for every recorded frame, so they must be cheap. */
+  /** How much the event matters. Like `mark`, it is read for every recorded frame, so it must be cheap. */
   readonly importance: Given<Event, Importance>;
   readonly mark: Given<Event, Mark>;
-  /** What the stage points at. */
+  /** The highlights that the stage emphasises for this event. */
   readonly subject: Given<Event, readonly Highlight[]>;
-  /** Present if the stage words the event in a note. */
+  /** Present if the stage describes the event in a note. */
   readonly isNoted?: true;
   /**
-   * The frame that made the event happen, searched in the rows from the frame `before` it, so that nothing is replayed.
-   * Null or absent if its own command or a timer did.
+   * Finds the frame that caused the event, by searching the rows back from frame `before`, so that nothing is replayed. Null or
+   * absent if the event's own command or a timer caused it.
    */
   readonly cause?: (
     rows: ModelRows,
@@ -28,26 +28,26 @@ export interface Meaning<Event> {
     before: FrameIndex,
     effect: Effect,
   ) => FrameIndex | null;
-  /** Present tense, subject first, with the values that decided it. The views are the cluster around the event. */
+  /** Describes the event in the present tense, subject first, with the values that decided it. */
   readonly sentence: (event: Event, before: ClusterView, after: ClusterView) => string;
 }
 
-/** One entry for each of these types of event. */
+/** A table with the {@link Meaning} of each of these event types. */
 export type Meanings<Type extends EventType> = {
   readonly [Each in Type]: Meaning<SimulationEvent & Extract<EventData, { type: Each }>>;
 };
 
-/** A frame whose cause is wanted. */
+/** A frame whose cause is being searched for. */
 export interface Effect {
   readonly index: FrameIndex;
   readonly event: SimulationEvent;
-  /** The first frame of its command. */
+  /** The first frame of the command that made this frame. */
   readonly commandStart: FrameIndex;
-  /** The first frame of any command; without it, a request is not traced back to its sending. */
+  /** Looks up the first frame of any command. Without this function, a request is not traced back to its sending. */
   readonly startOfCommand?: (commandNumber: CommandNumber) => FrameIndex | undefined;
 }
 
-/** The cause of an event that follows from the frame before, if that belongs to the same command. */
+/** A `cause` for an event that follows directly from the previous frame, provided that both belong to the same command. */
 export function previousInCommand(
   _rows: ModelRows,
   _event: unknown,
@@ -57,7 +57,7 @@ export function previousInCommand(
   return before >= commandStart ? before : null;
 }
 
-/** A model's table of meanings, asked about one event. Each function throws TypeError for another model's event. */
+/** Looks up an event in a model's table of meanings. Each function throws TypeError for another model's event. */
 export interface EventReader {
   readonly importanceOf: (event: SimulationEvent) => Importance;
   readonly markOf: (event: SimulationEvent) => Mark;
@@ -99,7 +99,7 @@ function valueOf<Value extends string | number | readonly Highlight[]>(
   return typeof given === 'function' ? given(event) : given;
 }
 
-/** The importance and the mark of an event that tells several things, from one row for each `change`. */
+/** Builds `importance` and `mark` for an event type with a `change` field, from a table with one row for each change. */
 export function byChange<Change extends string>(
   rows: Readonly<Record<Change, readonly [Importance, Mark]>>,
 ): Pick<Meaning<{ readonly change: Change }>, 'importance' | 'mark'> {

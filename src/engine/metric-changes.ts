@@ -3,17 +3,17 @@ import type { FrameIndex } from '#core/ids';
 import type { MetricIndex } from '#core/metric';
 
 /**
- * For each metric, by its place in the model's order, the frames at which its value became another one, ascending.
- * It grows with the run, so that the last change is found without replaying anything.
+ * For each metric, in the order of `listMetrics`, the ascending frames at which its value changed. The lists grow with the run, so
+ * that a metric's last change is found without a replay.
  */
 export type MetricChanges = FrameIndex[][];
 
-/** No changes yet, of a run with so many brokers. */
+/** An empty list of changes for each metric of a run with this number of brokers. */
 export function noChanges(metrics: MetricIndex, brokers: number): MetricChanges {
   return Array.from({ length: metrics.places(brokers) }, () => []);
 }
 
-/** The changes of the first `frames` frames. */
+/** A copy of the metric changes in the first `frames` frames. */
 export function changesUpTo(changes: MetricChanges, frames: number): MetricChanges {
   return changes.map((list) => list.slice(0, placeOf(list, frames - 1) + 1));
 }
@@ -23,7 +23,7 @@ export function truncateChanges(changes: MetricChanges, frames: number): void {
   for (const list of changes) list.length = placeOf(list, frames - 1) + 1;
 }
 
-/** The newest frame at or before `frame` at which each metric changed; null: it is as it was at the start. */
+/** For each metric, the newest frame at or before `frame` at which it changed; null if it has not changed yet. */
 export function lastChanges(
   changes: MetricChanges,
   frame: FrameIndex,

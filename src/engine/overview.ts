@@ -7,8 +7,8 @@ import type { Stretch } from './stretch';
 import { withTimeSamples } from './time-samples';
 
 /**
- * A whole run at the width of the timeline. A run of more than twice `columns` frames is sampled, by frame and
- * by time: bands and steps then begin and end at sampled frames. `frames` is the number of all frames.
+ * The data from which the timeline draws a whole run, which has `frames` frames. A run with more than two frames for each column
+ * is sampled by frame and by time, so that its bands and levels begin and end at sampled frames.
  */
 export interface Overview {
   readonly frames: number;
@@ -28,16 +28,16 @@ export interface Overview {
   readonly shutdowns: readonly BrokerBand[];
   /** Stretches in which a broker held no replica of the partition. */
   readonly unassigned: readonly BrokerBand[];
-  /** Steps of the leader's LEO and of the high watermark: value from `frame` on. */
+  /** The leader's log end offset over the run, as the frames at which it changes. */
   readonly logEndOffset: readonly Level[];
   readonly highWatermark: readonly Level[];
-  /** How many partitions are under-replicated. Only the whole of a run with several has it, in place of the above. */
+  /** How many partitions are under-replicated. Only the overview of all of several partitions has it, in place of the two offsets. */
   readonly underReplicated?: readonly Level[];
-  /** Marks at their own frames, at most one a column when the run is long (the most telling one). */
+  /** The marks of the events. A long run has only the most important one of each column. */
   readonly marks: readonly MarkedFrame[];
-  /** Stretches of virtual time without a frame that are worth a word; of a long run the longest of each column. */
+  /** The long waits between two frames. A long run has only the longest one of each column. */
   readonly gaps: readonly Gap[];
-  /** Only if it was requested. */
+  /** The axis in playing time; present only if it was requested. */
   readonly playing?: PlayingAxis;
 }
 
@@ -48,19 +48,22 @@ interface BrokerBand {
   readonly to: FrameIndex;
 }
 
-/** So many virtual ms pass between the frame before and `frame`, and nothing in them has a frame. */
+/** A wait without frames: `ms` of cluster time pass between `frame` and the frame before it. */
 export interface Gap {
   readonly frame: FrameIndex;
   readonly ms: Ms;
 }
 
-/** A value from `frame` on; null: there is none, as no leader's LEO while nobody leads. */
+/** A value that holds from `frame` until the next level. It is null if there is none, such as the leader's LEO without a leader. */
 interface Level {
   readonly frame: FrameIndex;
   readonly value: Offset | null;
 }
 
-/** Samples a run to `columns` (at least 1) columns, and the frames of a `zoomed` range to as many again. Reads rows only. */
+/**
+ * Samples a run to `columns` columns (at least 1), and a `zoomed` range of it to as many again. It reads only rows, and replays
+ * nothing.
+ */
 export function overviewOf(rows: Rows, columns: number, zoomed?: Stretch): Overview {
   const samples = samplesOf(rows, columns, zoomed);
   return {
@@ -84,7 +87,7 @@ export function overviewOf(rows: Rows, columns: number, zoomed?: Stretch): Overv
   };
 }
 
-/** The frames that stand for a run, in order: all of a short one. */
+/** The frames that the timeline samples, in order. In a short run, those are all of its frames. */
 export function samplesOf(
   { nowMs }: Rows,
   columns: number,
@@ -97,7 +100,7 @@ export function samplesOf(
   return [...new Set([...sample(nowMs), ...closer])].sort((one, other) => one - other);
 }
 
-/** More virtual ms than this without a frame are worth a word: nothing that is under way takes so long by itself. */
+/** A wait without frames that is longer than this, in cluster time, is pointed out. No ordinary exchange of messages takes so long. */
 export const LONG_WAIT_MS = 800;
 
 function gaps({ nowMs }: Rows, columns: number): readonly Gap[] {
@@ -131,7 +134,7 @@ interface Band<Key> {
   readonly to: FrameIndex;
 }
 
-/** Runs of samples with equal keys; a null key makes a gap. Keys are compared by identity. */
+/** Groups consecutive samples with the same key into bands. Samples with a null key get no band. Keys are compared by identity. */
 function bands<Key>(
   samples: readonly FrameIndex[],
   frames: number,
@@ -204,7 +207,7 @@ function levels(
   return found;
 }
 
-/** What one cause does to several partitions is one step. */
+/** The number of under-replicated partitions after all frames with the same cause as this one, so that they show as one change. */
 function underReplicatedAfterGroup(rows: Rows, frame: FrameIndex): number {
   let last = frame;
   while (rows.hasSameCause[last + 1] === true) last += 1;

@@ -9,23 +9,23 @@ import { runSlice } from './slice';
 import type { Importance } from './importance';
 import type { TimelineModel } from './timeline-model';
 
-/** An event that would happen and the views around it. */
+/** An event that a previewed command would cause, with the cluster before and after it. */
 export interface PreviewedEvent {
   readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
   readonly importance: Importance;
   readonly before: ClusterView;
   readonly after: ClusterView;
-  /** Only where several partitions are previewed, for an event of one. */
+  /** The name of the event's partition. Present only if several partitions are previewed and the event concerns one. */
   readonly partitionName?: string;
 }
 
-/** How far a slice reaches. A preview's size is checked between slices. */
+/** How many messages and timers one slice of a preview handles. The preview's size is checked between slices. */
 const SLICE_LENGTH = 1_000;
 
 /**
- * What commands would do from a state on, up to {@link PREVIEW_EVENTS_MAX} events. With `partition`, only what
- * concerns that one.
+ * The events that commands would cause from the state `first`, up to {@link PREVIEW_EVENTS_MAX} of them. With `partition`, only
+ * the events that concern that partition.
  */
 export function previewCommands<State>(
   model: TimelineModel<State>,

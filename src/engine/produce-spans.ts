@@ -8,25 +8,25 @@ import type { Frame } from './frame';
 /** A produce request from its sending to its outcome. */
 export interface ProduceSpan {
   readonly request: CommandNumber;
-  /** At most the first two. */
+  /** The request's first two values at most. */
   readonly values: readonly RecordValue[];
   readonly acks: string;
   readonly sentFrame: FrameIndex;
-  /** The frame of its outcome; null while it is open. */
+  /** The request's outcome and its frame; null while the request is pending. */
   readonly settled: {
     readonly frame: FrameIndex;
     readonly status: Exclude<ProduceStatus, 'pending' | 'lost'>;
     readonly offset: Offset | null;
     readonly error: string | null;
   } | null;
-  /** The frames of this stretch at which it is lost and comes back, in turn. */
+  /** The frames in this stretch at which the request's records were alternately lost and regained. */
   readonly turnFrames: readonly FrameIndex[];
 }
 
-/** Newest requests in which one that is open, or has just been lost, is looked for. */
+/** Only this many of the newest requests are searched for those that are pending or have just been lost. */
 const LOOK_BACK = 400;
 
-/** Requests that were open at some of the frames, oldest first. `commandStarts`: first frame of each command. */
+/** The produce requests that were pending at any of the frames, oldest first. `commandStarts` has each command's first frame. */
 export function produceSpans(
   frames: readonly Frame[],
   commandStarts: readonly FrameIndex[],
@@ -60,7 +60,7 @@ export function produceSpans(
   return [...spans.values()].sort((one, other) => one.request - other.request);
 }
 
-/** A request that a workload sent has no command of its own, and begins where it is first `seen`. */
+/** Starts the span of a request. If the request has no command of its own, the span begins at frame `seen`. */
 function open(
   promise: TrackedProduce,
   commandStarts: readonly FrameIndex[],

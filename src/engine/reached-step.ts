@@ -2,14 +2,14 @@ import type { FrameIndex } from '#core/ids';
 import { lastUpTo } from './last-up-to';
 
 /**
- * Index of the step that was reached last at frame `index`: it stands until the next one is reached. Null before the
- * first. Timeline, notes and talk all ask here. Steps ascend by frame.
+ * The index of the last step reached by frame `index`; null before the first step. `steps` must ascend by frame. The timeline, the
+ * notes and talks all use this, so that they agree on the current step.
  */
 export function reachedStep(
   steps: readonly { readonly frame: FrameIndex }[],
   index: FrameIndex,
 ): number | null {
-  // By halving: a run of one's own has a step for each command, and this is asked at every frame.
+  // Use a binary search, because this is called for every frame, and a user's own run can have very many steps.
   const at = lastUpTo(steps, index, ({ frame }) => frame);
   return at < 0 ? null : at;
 }

@@ -11,24 +11,24 @@ import type { TimelineModel } from './timeline-model';
 import type { ClusterConfig } from '#core/config';
 import type { ViolationReason } from '#core/invariant';
 
-/** What a track keeps of every frame. */
+/** The data that a track records as frames are added, and that can be read without a replay. */
 export interface Recorded {
   readonly config: ClusterConfig;
   readonly rows: Rows;
   readonly metricChanges: MetricChanges;
-  /** Empty in a run with one partition. */
+  /** The rows of each partition; empty in a run with one partition. */
   readonly partitions: readonly PartitionRows[];
   readonly breaks: Violation[];
   readonly story: StoryEntry[];
 }
 
-/** The first frame at which an invariant broke, with the values that broke it. Once per invariant and partition. */
+/** The first violation of an invariant in a partition: its frame, and the values that violated it. */
 export interface Violation {
   readonly invariant: string;
   readonly frame: FrameIndex;
   readonly finding: Phrase;
   readonly reason: ViolationReason | null;
-  /** Only in a run with several. */
+  /** The partition with the violation; present only in a run with several partitions. */
   readonly partition?: PartitionIndex;
 }
 

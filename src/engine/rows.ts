@@ -15,19 +15,19 @@ import type { Importance } from './importance';
 import type { Mark } from './mark';
 
 /**
- * A few numbers of every frame, by column, so that the timeline and the search for causes need no replay. Index
- * is the frame. Broker columns are in the order of `brokers` (ascending).
+ * A few numbers for every frame, stored in columns that are indexed by frame, so that the timeline and the search for causes need
+ * no replay. Per-broker columns are in the order of `brokers` (ascending).
  *
- * A run with several partitions leaves the columns from `leaders` to `logEndOffsets` to its `PartitionRows`, and has the
- * last three instead.
+ * A run with several partitions keeps the columns from `leaders` to `logEndOffsets` in its `PartitionRows`, and fills the last
+ * three columns instead.
  */
 export interface Rows {
   readonly capabilities: Capabilities;
   readonly brokers: readonly BrokerId[];
   readonly kinds: EventType[];
-  /** Broker the event is about (whose log, whose visit, who leads); null when it is about none or several. */
+  /** The broker that each event is about, such as the one whose log changed; null if it is about none or several. */
   readonly subjects: (BrokerId | null)[];
-  /** What happened to the subject, where one kind of event tells several things (`crashed`, `fenced`, `shrink`). */
+  /** The kind of change, for event types that cover several, such as `crashed`, `fenced` or `shrink`; otherwise null. */
   readonly changes: (string | null)[];
   readonly marks: Mark[];
   readonly importances: Importance[];
@@ -37,32 +37,32 @@ export interface Rows {
   readonly highWatermarks: Offset[];
   /** Bit i is set when `brokers[i]` is in the ISR. */
   readonly isrMasks: number[];
-  /** Likewise: it is paused; it runs and believes that it leads, and is not the registered leader. */
+  /** Bit i is set when `brokers[i]` is paused. In `believerMasks`, when it runs and wrongly believes that it is the leader. */
   readonly pausedMasks: number[];
   readonly believerMasks: number[];
-  /** Likewise: it has crashed; it has shut down cleanly. */
+  /** Bit i is set when `brokers[i]` has crashed. In `stoppedMasks`, when it has shut down cleanly. */
   readonly crashedMasks: number[];
   readonly stoppedMasks: number[];
-  /** Likewise: it holds no replica of the partition. */
+  /** Bit i is set when `brokers[i]` holds no replica of the partition. */
   readonly unassignedMasks: number[];
-  /** Frames whose ISR is another than before, ascending: it may stay for a whole run, too far to search back. */
+  /** The frames at which the ISR changed, ascending. An ISR can last for a whole run, which is too far to search back. */
   readonly isrChanges: FrameIndex[];
   /** Log end offsets, one list per broker. */
   readonly logEndOffsets: Offset[][];
   /** The partition that the event concerns; null if it concerns all. */
   readonly partitions: (PartitionIndex | null)[];
-  /** Whether the same command, message or timer made the frame before. */
+  /** Whether the same command, message or timer caused this frame and the one before it. */
   readonly hasSameCause: boolean[];
   /** How many partitions are under-replicated. */
   readonly underReplicated: number[];
 }
 
-/** One value for each row. A row is never negative: an array would count it from its end. */
+/** A column with one value for each row. Never pass a negative row, because an array would count it from its end. */
 export interface Column<Value> {
   at(row: number): Value | undefined;
 }
 
-/** What a model reads to find causes: the {@link Rows} of a run with one partition, or those of one of several. */
+/** The columns that a model searches for causes: the {@link Rows} of a run with one partition, or the rows of one of several. */
 export interface ModelRows {
   readonly brokers: readonly BrokerId[];
   readonly kinds: Column<EventType>;
@@ -81,7 +81,7 @@ export function valueBefore<Value>(column: Column<Value>, row: number): Value | 
   return row > 0 ? column.at(row - 1) : undefined;
 }
 
-/** The part of a row that seldom changes: who leads, and the masks of {@link Rows}. */
+/** The part of a row that seldom changes: the leader, its epoch, and the bit masks of {@link Rows}. */
 export interface Roles {
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
@@ -93,7 +93,7 @@ export interface Roles {
   readonly unassigned: number;
 }
 
-/** No frames yet, of a run that starts with `view`. */
+/** Rows without any frame, for a run that starts with `view`. */
 export function emptyRows(view: ClusterView): Rows {
   const brokers = view.brokers.map(({ brokerId }) => brokerId);
   return {
@@ -122,7 +122,7 @@ export function emptyRows(view: ClusterView): Rows {
   };
 }
 
-/** Adds what happened in the next frame, and when. */
+/** Adds the next frame's event type, broker, kind of change and time to the rows. */
 export function addEventColumns(
   rows: Rows,
   { event, after }: Pick<Frame, 'event' | 'after'>,
@@ -134,7 +134,7 @@ export function addEventColumns(
   rows.nowMs.push(after.view.nowMs);
 }
 
-/** Adds the numbers of the next frame, all but its mark and its importance, which the model gives. */
+/** Adds the next frame to every column of a run with one partition, except `marks` and `importances`, which come from the model. */
 export function addRow(rows: Rows, frame: Pick<Frame, 'event' | 'after'>): void {
   const { view } = frame.after;
   addEventColumns(rows, frame);
@@ -183,7 +183,7 @@ export function addOffsets(columns: OffsetColumns, { partition, brokers }: Clust
   brokers.forEach(({ log }, index) => columns.logEndOffsets[index]?.push(log.endOffset));
 }
 
-/** The fields by which events name whom they are about. */
+/** The optional fields in which an event names its broker and its kind of change. */
 interface About {
   readonly type: EventType;
   readonly follower?: BrokerId;
@@ -194,14 +194,14 @@ interface About {
   readonly what?: string;
 }
 
-/** Fields are read, not asked for with `in`: over so many shapes of events that is several times slower. */
+/** The broker that an event is about. Testing for fields with `in` would be several times slower, because events have many shapes. */
 function subjectOf({ follower, node, broker, leader = null }: About): BrokerId | null {
   if (follower !== undefined) return follower;
   if (node !== undefined) return node === 'controller' ? null : node;
   return broker === undefined ? leader : broker;
 }
 
-/** The lowest end of a broker's log from a row on. `column` is the broker's place in `brokers`. */
+/** A broker's lowest log end offset from row `from` on. `column` is the broker's index in `brokers`. */
 export function lowestLogEnd(columns: OffsetColumns, column: number, from: number): Offset {
   const ends = columns.logEndOffsets[column] ?? [];
   let lowest = Infinity;
@@ -209,7 +209,7 @@ export function lowestLogEnd(columns: OffsetColumns, column: number, from: numbe
   return lowest;
 }
 
-/** The first `frames` frames of the rows, as rows of their own. */
+/** A copy of the rows of the first `frames` frames. */
 export function rowsUpTo(rows: Rows, frames: number): Rows {
   return {
     capabilities: rows.capabilities,

@@ -3,12 +3,12 @@ import { firstIndex } from '#core/first-index';
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
-/** Whether a command lets a cluster's clock run: then one thing happens after another. Any other command happens at once. */
+/** Whether a command runs the clock of a model with a network, so that its events take time. Any other command happens at once. */
 export function runsClock({ rows, commands }: TrackHandle, commandNumber: CommandNumber): boolean {
   return rows.capabilities.network && isWait(commands[commandNumber - 1]);
 }
 
-/** The first frame at which a command comes after all of the run. */
+/** The first frame at which the run counts as over, so that a command given there continues the run instead of branching. */
 export function endsFrom(track: TrackHandle): FrameIndex {
   const commandNumber = track.commands.length;
   const first = track.commandStarts[commandNumber] ?? 0;
@@ -21,9 +21,9 @@ export function endsFrom(track: TrackHandle): FrameIndex {
     return firstIndex(from, last, (frame) => nowMs[frame] === nowMs[last]);
   }
   if (!runsClock(track, commandNumber)) return first;
-  // The last frame only says where the clock stopped: the run is over before it when nothing happens until then.
+  // The last frame only says where the clock stopped. The run is over one frame earlier if nothing happened between the two.
   if (last === first || nowMs[last - 1] !== nowMs[last]) return last;
-  // Routine makes no frame, but it takes a message or a timer.
+  // Background traffic makes no frame, so detect it by a change in the messages or timers.
   const { before, after } = track.frame(last);
   const [was, is] = [before, after].map(({ view }) => JSON.stringify([view.messages, view.timers]));
   return was === is ? last - 1 : last;

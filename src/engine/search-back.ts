@@ -3,11 +3,11 @@ import type { BrokerId, FrameIndex, Offset } from '#core/ids';
 import { valueBefore, type ModelRows } from './rows';
 
 /**
- * Searches backwards through rows: each answers the newest frame at or before `from` for which something holds,
- * or null. What holds at frame 0 counts as changed there: before it there is no ISR and no record.
+ * Searches backwards through the rows. Each function returns the newest matching frame at or before `from`, or null. The state at
+ * frame 0 counts as a change there, because before it there is no ISR and no record.
  */
 
-/** The newest event of one of these kinds. */
+/** The newest frame up to `from` with an event of one of these kinds. */
 export function lastKind(
   rows: ModelRows,
   from: FrameIndex,
@@ -19,7 +19,7 @@ export function lastKind(
   });
 }
 
-/** The newest event of one of these kinds about `broker`. */
+/** The newest frame up to `from` with an event of one of these kinds about `broker`. */
 export function lastAbout(
   rows: ModelRows,
   broker: BrokerId,
@@ -52,7 +52,7 @@ export function lastMember(rows: ModelRows, broker: BrokerId, from: FrameIndex):
   return rows.isrChanges.findLast((at) => at <= from && changed(at) !== 0) ?? null;
 }
 
-/** The newest election: another leader or leader epoch, whoever decided it; or an opening. */
+/** The newest frame with an election, which is any change of the leader epoch, or with the opening of the cluster. */
 export function lastElection(rows: ModelRows, from: FrameIndex): FrameIndex | null {
   const { kinds, leaderEpochs } = rows;
   return searchBack(from, (at) => {
@@ -62,7 +62,7 @@ export function lastElection(rows: ModelRows, from: FrameIndex): FrameIndex | nu
   });
 }
 
-/** The newest frame at which the high watermark came to `offset` or beyond. */
+/** The newest frame at which the high watermark reached or passed `offset`. */
 export function lastReached(rows: ModelRows, offset: Offset, from: FrameIndex): FrameIndex | null {
   const { highWatermarks } = rows;
   return searchBack(
@@ -93,7 +93,7 @@ export function lastEnd(
   );
 }
 
-/** The newest frame for which `holds`. */
+/** The newest frame at or before `from` for which `holds` is true, or null. */
 export function searchBack(
   from: FrameIndex,
   holds: (at: FrameIndex) => boolean,

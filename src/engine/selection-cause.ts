@@ -11,8 +11,8 @@ import {
 } from './search-back';
 
 /**
- * The frame, at or before `at`, that made the selected thing what it is, or null. `commandStarts` is the first frame
- * of each command. A selection of the frame itself has its own question: the model's `causeOf`.
+ * The frame at or before `at` that put the selected thing into its current state, or null. `commandStarts` has each command's
+ * first frame. For a selection of the frame itself, use the model's `causeOf`.
  */
 export function causeOfSelection(
   rows: Rows,
@@ -32,13 +32,13 @@ export function causeOfSelection(
     case 'record':
       return lastEnd(rows, { ...selection, from: at });
     case 'request': {
-      // The first event of a produce request's command is its sending, its append or its refusal.
+      // The first event of a produce request's command is its sending, its append or its rejection.
       const first = commandStarts[selection.request];
       return first === undefined || first > at ? null : first;
     }
     case 'controller':
       return newest([lastElection(rows, at), lastIsr(rows, at)]);
-    // Rows do not know them; a message's own times say when it was sent.
+    // The rows record nothing about these selections. A message has its own time of sending.
     case 'message':
     case 'metadata':
     case 'parkedFetch':

@@ -6,28 +6,34 @@ import { viewOfPartition, type Model } from '#core/model';
 import type { ClusterView } from '#core/view';
 import { runSlice, type Slice } from './slice';
 
-/** What stands between two slices. Its view and history are those of the last frame. */
+/** The state between two slices, from which a replay can start. Its view and history are those of the last frame before it. */
 export interface Checkpoint<State> {
   readonly state: State;
   readonly view: ClusterView;
   readonly history: History;
-  /** The messages and timers that have been handled so far. */
+  /** How many messages and timers the run has handled so far. */
   readonly work: number;
-  /** Null in a run with one partition. */
+  /** The situations of all partitions; null in a run with one partition. */
   readonly partitions: PartitionsAt<State> | null;
 }
 
 /**
- * Every partition at one frame. A frame is observed only by the partitions that its event concerns, so its cost does not
+ * The situations of all partitions at one frame. A frame updates only the partitions that its event concerns, so its cost does not
  * grow with their number.
  */
 export interface PartitionsAt<State> {
   readonly state: State;
-  /** Each as of the last frame that concerned it. Its view can be an outline: {@link currentSituation} has the whole one. */
+  /**
+   * Each partition's situation after the last frame that concerned it. The view can be an outline; {@link currentSituation} gives
+   * a whole one.
+   */
   readonly situations: readonly Situation[];
 }
 
-/** An event with the situation around it: with several partitions, that of its own or else of the first. */
+/**
+ * An event, with the situation before and after it. With several partitions, that is the situation of the event's partition, or of
+ * the first one if the event has none.
+ */
 export interface ObservedFrame<State> {
   readonly event: SimulationEvent;
   readonly state: State;
@@ -36,12 +42,12 @@ export interface ObservedFrame<State> {
   readonly partitions?: {
     readonly before: PartitionsAt<State>;
     readonly after: PartitionsAt<State>;
-    /** Whether the same command, message or timer made the frame before. */
+    /** Whether the same command, message or timer caused this frame and the one before it. */
     readonly hasSameCause: boolean;
   };
 }
 
-/** What stands before the opening. */
+/** The checkpoint before the cluster is opened. */
 export function firstCheckpoint<State>(model: Model<State>, state: State): Checkpoint<State> {
   const start = (view: ClusterView): Situation => ({ view, history: model.history.start(view) });
   const names = model.partitions?.namesOf(state) ?? [];
@@ -54,7 +60,7 @@ export function concerns(event: SimulationEvent, partition: PartitionIndex): boo
   return (event.partition ?? partition) === partition;
 }
 
-/** Which of `count` partitions an event concerns. `end` is exclusive. */
+/** The range of partition indexes that an event concerns: its own, or all `count` of them. `end` is exclusive. */
 export function concernedBy(
   { partition }: SimulationEvent,
   count: number,
@@ -68,7 +74,7 @@ export function situationIn(at: PartitionsAt<unknown>, partition: PartitionIndex
   return situation;
 }
 
-/** A partition with the clock, the timers and the messages of this very frame. */
+/** A partition's situation with a fresh, whole view, whose clock, timers and messages are those of this frame. */
 export function currentSituation<State>(
   model: Model<State>,
   at: PartitionsAt<State>,
@@ -80,7 +86,7 @@ export function currentSituation<State>(
 
 interface Observer<State> {
   readonly onFrame?: (frame: ObservedFrame<State>) => void;
-  /** The frames are dropped after `onFrame`, so the model's outline is view enough for all but the last. */
+  /** Set if the frames are discarded after `onFrame`. All but the last then get only the model's outline, which is cheaper. */
   readonly isRecording?: boolean;
 }
 
@@ -94,7 +100,7 @@ export function observeSlice<State>(
   const { frames: made, state, work, endsCommand } = runSlice(model, from.state, slice);
   let { partitions } = from;
   let last: Situation = { view: from.view, history: from.history };
-  // Inside a command, the state has moved on since the last view was taken.
+  // The state that the last view shows, so that the view can be reused. Inside a command, the state may have changed since.
   let viewed = slice.from === 0 ? from.state : null;
   made.forEach(({ event, state, handled }, index) => {
     const isOutlined = isRecording && model.outline !== undefined && index < made.length - 1;

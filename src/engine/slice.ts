@@ -5,30 +5,30 @@ import type { Model, CommandPart } from '#core/model';
 import { executePart, type CommandFrame } from '#core/execute';
 
 /**
- * What the model runs in one go: a whole command, or a part of a long one. A command can cover hours or handle a million
+ * The unit that a model runs in one go: a whole command, or a part of a long one. A command can cover hours or handle a million
  * messages, so it is run, checkpointed and replayed in parts. The frames are the same wherever it is split.
  *
- * A position in a live command is the cluster time that has passed, in ms. In any other command it is the number of messages
- * and timers that have been handled.
+ * A position in a live command is the cluster time that has passed, in ms. In any other command it is the number of messages and
+ * timers that have been handled.
  */
 export interface Slice<State> {
   readonly commandNumber: CommandNumber;
-  /** Null for the opening. */
+  /** Null for command 0, which opens the cluster. */
   readonly command: Command | null;
-  /** The state before the command; null if the slice begins with it. */
+  /** The state before the whole command; null if this is the command's first slice. */
   readonly start: State | null;
   readonly from: number;
-  /** Null if it reaches the end of the command. A command that is not live can also end before this position. */
+  /** The position at which the slice ends; null to run to the end of the command. A command that is not live can end earlier. */
   readonly to: number | null;
 }
 
 interface SliceResult<State> {
-  /** Can be none. */
+  /** The slice's frames, of which there may be none. */
   readonly frames: readonly CommandFrame<State>[];
-  /** Can be later than the last frame. */
+  /** The state at the end of the slice, which can be newer than that of its last frame. */
   readonly state: State;
   readonly endsCommand: boolean;
-  /** The messages and timers that were handled, including those of a look ahead. */
+  /** How many messages and timers were handled, including those handled on a copy to look ahead. */
   readonly work: number;
 }
 
@@ -76,7 +76,7 @@ class Part<State> implements CommandPart<State> {
 
   constructor(
     readonly start: State | null,
-    /** How many messages and timers it handles. */
+    /** How many messages and timers the part handles before it suspends the command. */
     private readonly most: number,
   ) {}
 

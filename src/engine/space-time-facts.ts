@@ -3,9 +3,12 @@ import type { RecordValue } from '#core/log';
 import type { Frame } from './frame';
 import type { EventOf } from '#core/event';
 
-/** Something that has a mark of its own in space-time. Offsets are exclusive ends, but a record's own. */
+/**
+ * Something that gets its own mark in the space-time diagram. `offset` is a record's offset, and `from` and `to` are log end
+ * offsets.
+ */
 export type SpaceTimeFact =
-  /** Records that a log has got; `values` are at most the first {@link VALUES_SHOWN}. */
+  /** Records were appended to a broker's log. `values` has at most the first {@link VALUES_SHOWN} of them. */
   | {
       readonly fact: 'stored';
       readonly broker: BrokerId;
@@ -14,7 +17,7 @@ export type SpaceTimeFact =
       readonly values: readonly RecordValue[];
       readonly leaderEpoch: LeaderEpoch;
     }
-  /** A log was cut from `from` to `to`. */
+  /** A broker's log was truncated from the end offset `from` to `to`. */
   | {
       readonly fact: 'cut';
       readonly broker: BrokerId;
@@ -27,10 +30,10 @@ export type SpaceTimeFact =
       readonly brokers: readonly [BrokerId, BrokerId];
       readonly offset: Offset;
     }
-  /** The controller wrote a record: its number in the metadata log, from 0, and what it says, the most telling first. */
+  /** The controller wrote a metadata record at offset `number`. `says` has its labels, the most important first. */
   | { readonly fact: 'metadata'; readonly number: number; readonly says: readonly string[] };
 
-/** Values that one mark can name. */
+/** How many record values one mark shows. */
 const VALUES_SHOWN = 2;
 
 /** The facts of one frame, in no particular order. */
@@ -78,7 +81,7 @@ function metadataFacts({ event, after }: Frame): readonly SpaceTimeFact[] {
   return says === null ? [] : [{ fact: 'metadata', number: end - 1, says }];
 }
 
-/** What a new record of the metadata log says; null where the event wrote none. */
+/** The labels of the metadata record that an event wrote; null if it wrote none. */
 function metadataWords(event: Frame['event']): readonly string[] | null {
   switch (event.type) {
     case 'PartitionChanged':
@@ -106,7 +109,7 @@ function partitionWords({ before, after }: EventOf<'PartitionChanged'>): readonl
   return says;
 }
 
-/** Pairs of logs that differ now and did not before, or did elsewhere. */
+/** The pairs of logs that begin to diverge in this frame, or now diverge at another offset. */
 function divergenceFacts({ before, after }: Frame): readonly SpaceTimeFact[] {
   if (before.history.divergences === after.history.divergences) return [];
   return after.history.divergences.flatMap(({ brokers, offset }, index): SpaceTimeFact[] =>

@@ -9,12 +9,12 @@ import type { Frame } from './frame';
 import type { TrackHandle } from './track-handle';
 
 /**
- * A stretch of a run as space-time draws it: one row for each frame and what travelled. Plain data, derived from the
- * same frames as the stage; `before` is the frame before the first row, null at the start of the run.
+ * The data for the space-time diagram of a stretch of a run: one row for each frame, and the messages. It is derived from the same
+ * frames as the stage. `before` is the frame before the first row, and null at the start of the run.
  */
 export interface SpaceTime {
   readonly from: FrameIndex;
-  /** Exclusive. */
+  /** The end of the stretch of frames, exclusive. */
   readonly to: FrameIndex;
   /** Number of all frames of the run. */
   readonly frames: number;
@@ -25,20 +25,20 @@ export interface SpaceTime {
   readonly hasController: boolean;
   readonly before: SpaceTimeRow | null;
   readonly rows: readonly SpaceTimeRow[];
-  /** In the order of sending. */
+  /** The journeys of the messages, in the order of sending. */
   readonly journeys: readonly Journey[];
-  /** Produce requests that were open at some frame of the stretch, in the order of sending. */
+  /** The produce requests that were pending at some frame of the stretch, in the order of sending. */
   readonly promises: readonly ProduceSpan[];
 }
 
-/** One frame. */
+/** One frame of the space-time diagram. */
 export interface SpaceTimeRow {
   readonly frame: FrameIndex;
   readonly commandNumber: CommandNumber;
   readonly nowMs: Ms;
   readonly kind: EventType;
   readonly sentence: string;
-  /** As registered; null: nobody leads. */
+  /** The registered leader; null if there is none. */
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number | null;
@@ -46,27 +46,30 @@ export interface SpaceTimeRow {
   readonly isr: readonly BrokerId[];
   /** The leader's high watermark, exclusive. */
   readonly highWatermark: Offset;
-  /** In the order of the run's brokers. */
+  /** Each broker's state, in the order of the run's brokers. */
   readonly replicas: readonly ReplicaRow[];
   readonly controller: 'running' | 'paused' | 'crashed' | null;
-  /** What has a mark at this frame. */
+  /** The facts that get a mark at this frame. */
   readonly facts: readonly SpaceTimeFact[];
 }
 
 /** A broker at one frame. */
 interface ReplicaRow {
   readonly state: BrokerView['state'];
-  /** False if the partition is not assigned to it, and it neither leads nor follows. */
+  /** False if the broker is assigned no replica of the partition, and neither leads nor follows it. */
   readonly hasReplica: boolean;
-  /** Whether it leads as far as it knows. */
+  /** Whether the broker believes that it is the leader. */
   readonly leads: boolean;
-  /** Leader epoch that it has applied; -1 before the first, null while it is down. */
+  /** The leader epoch that the broker knows; -1 before it knows any, and null while it is down. */
   readonly epoch: LeaderEpoch | null;
   readonly highWatermark: Offset;
   readonly endOffset: Offset;
 }
 
-/** Frames `range.from` to `range.to` (exclusive), clamped to the track. Costs the blocks they lie in, once more. */
+/**
+ * The space-time data of frames `range.from` to `range.to` (exclusive), clamped to the track. Finding the messages replays their
+ * blocks.
+ */
 export function spaceTimeOf(
   track: TrackHandle,
   range: { from: FrameIndex; to: FrameIndex },

@@ -3,16 +3,16 @@ import { firstIndex } from '#core/first-index';
 import type { FrameIndex } from '#core/ids';
 import type { TrackHandle } from './track-handle';
 
-/** Frames `from` (inclusive) to `to` (exclusive). The last one is in the picture. */
+/** The frames from `from` (inclusive) to `to` (exclusive). The picture shows the last of them. */
 export interface Stretch {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
 }
 
-/** While the clock runs on, an event is part of the picture for this much cluster time. */
+/** While the clock runs on, an event counts as recent, and can stay in the caption, for this much cluster time. */
 export const NEWS_MS = 1_000;
 
-/** The frames of a command up to this one. Live play has no end to sum up, so only its last moment counts. */
+/** The frames of a command up to and including `frame`. In live play, which has no end, only those of the last `NEWS_MS`. */
 export function stretchTo(track: TrackHandle, frame: FrameIndex): Stretch {
   const commandNumber = track.commandNumberOf(frame);
   const [from, to] = [track.commandStarts[commandNumber] ?? 0, frame + 1];

@@ -15,28 +15,28 @@ import type { Situation, ViolationReason } from '#core/invariant';
 /** A model, with what the timeline needs to know about its events. */
 export interface TimelineModel<State, Config = ClusterConfig, Past extends History = History>
   extends Omit<Model<State, Config, Past>, 'sentenceOf'>, EventReader {
-  /** How this frame could violate an invariant; null if the run does not show that. */
+  /** Explains how this frame came to violate an invariant; null if the run does not show that. */
   reasonForViolation?(
     invariant: string,
     change: { readonly event: SimulationEvent; readonly after: Situation<Past> },
     config: Config,
   ): ViolationReason | null;
-  /** What the selected thing is waiting for; null if it is as it should be. */
+  /** What the selected thing is waiting for; null if nothing holds it up. */
   whyNotOf(state: State, selection: Selection): WhyNot | null;
-  /** What keeps an aim from being reached; null if nothing does. It needs the `network` capability. */
+  /** What keeps an aim from being reached; null if nothing does. Only a model with the `network` capability has this. */
   whyNot?(state: State, aim: Aim): WhyNot | null;
-  /** Only without the `network` capability: the messages that the frames of one command stand for. */
+  /** The messages that the frames of one command imply. Only a model without the `network` capability has this. */
   readonly impliedMessages?: (
     frames: readonly Frame[],
     command: Command | undefined,
   ) => readonly ImpliedMessage[];
 }
 
-/** A model's answers to Why. */
+/** Gives a model's answers to "Why?" about the things that a user selects. */
 export interface Explainer<State> {
   /** Why the selected thing is as it is, or why it did not change; null when there is no such thing. */
   explain(state: State, selection: Selection): Explanation | null;
-  /** Only with the `network` capability. */
+  /** Explains messages. Only a model with the `network` capability has this. */
   readonly messages?: MessageExplainer;
 }
 
@@ -49,7 +49,7 @@ export type SentMessage = Pick<Journey, 'kind' | 'from' | 'to'> & {
 export type EndedJourney = Journey & { readonly end: NonNullable<Journey['end']> };
 
 export interface MessageExplainer {
-  /** The frame that made the sender send it; null if no frame shows that. */
+  /** The frame that caused a message to be sent; null if no frame shows that. */
   causeOf(rows: Rows, message: SentMessage): FrameIndex | null;
   /**
    * Explains a message that the state no longer holds. `inFlight` is its last explanation while it travelled, or null if

@@ -37,35 +37,35 @@ import type { Explainer, MessageExplainer, TimelineModel } from './timeline-mode
 import { previewCommands, type PreviewedEvent } from './preview';
 import type { EventSubject } from './meaning';
 
-/** A track with its model, whatever the model's state is: who holds a handle never sees a state. */
+/** The interface to a track and its model. It hides the type of the model's state, so callers work with any model. */
 export interface TrackHandle {
   readonly modelId: string;
   readonly modelTitle: string;
   readonly invariants: readonly Pick<Invariant, 'id' | 'statement' | 'source' | 'isAboutLoss'>[];
   readonly config: ClusterConfig;
-  /** Commands 1, 2, 3... */
+  /** The run's commands. Index 0 is command 1, because command 0 is the opening of the cluster. */
   readonly commands: readonly Command[];
   readonly commandStarts: readonly FrameIndex[];
   readonly rows: Rows;
   readonly breaks: readonly Violation[];
-  /** Of the whole run, also in a handle that shows one partition. */
+  /** The story of the whole run, even in a handle that shows one partition. */
   readonly story: Story;
   readonly frameCount: number;
-  /** The messages and timers that the whole run has handled. */
+  /** How many messages and timers the whole run has handled. */
   readonly work: number;
-  /** What stands after the last frame. */
+  /** The view and the history after the last frame. */
   readonly end: Situation;
   commandNumberOf(frame: FrameIndex): CommandNumber;
   lastFrameOf(commandNumber: CommandNumber): FrameIndex;
   /** Frames with `from` <= index < `to`, clamped to the track. */
   frames(range: { from: FrameIndex; to: FrameIndex }): readonly Frame[];
-  /** What happened to messages in the blocks of frames `from` (inclusive) to `to` (exclusive), clamped to the track. */
+  /** The message transitions in all blocks that frames `from` (inclusive) to `to` (exclusive) touch, clamped to the track. */
   traffic(range: { from: FrameIndex; to: FrameIndex }): Traffic;
-  /** The messages that a frame and those that happen together with it stand for; none in a model with a network. */
+  /** The messages implied by a frame and by the frames that happen together with it; empty in a model with a network. */
   impliedMessages(frame: FrameIndex): readonly ImpliedMessage[];
-  /** Throws RangeError outside the track. */
+  /** The frame with this index. Throws RangeError outside the track. */
   frame(index: FrameIndex): Frame;
-  /** Runs one more command at the end. Throws on a bug of the model and leaves the track as it was. */
+  /** Runs one more command at the end. If the model has a bug, this throws and leaves the track as it was. */
   perform(command: Command): void;
   /**
    * Like `perform`, but yields after each slice with the cluster time of the command that has passed. Until it is done, only
@@ -73,51 +73,54 @@ export interface TrackHandle {
    * costs less than asking for it afterwards.
    */
   performing(command: Command, onFrame?: (frame: Frame) => void): Iterable<Ms>;
-  /** While `performing` runs the first of these commands: the run's size after each further slice of all of them. */
+  /** Predicts the run's size after each further slice of these commands. Call it while `performing` runs the first of them. */
   sizesAhead(commands: readonly Command[]): Iterable<SizeAhead>;
   /** Whether a command is so long that it was run in slices. */
   isSplit(commandNumber: CommandNumber): boolean;
-  /** Makes the last command, which must be live or split, longer or shorter. Costs the difference, not the whole command. */
+  /**
+   * Makes the last command, which must be live or split, longer or shorter. Only the part after their last common checkpoint is
+   * run.
+   */
   replaceClock(command: Command): void;
-  /** The explainer must be that of the track's model. */
+  /** Binds an explainer to this track. It must be the explainer of the track's model. */
   explainedBy(explainer: Explainer<unknown>): TrackExplainer;
-  /** The model's Why not, asked about the state after a frame. */
+  /** What the selected thing is waiting for after a frame, according to the model; null if nothing holds it up. */
   whyNotOf(frame: FrameIndex, selection: Selection): WhyNot | null;
   whyNot(frame: FrameIndex, aim: Aim): WhyNot | null;
-  /** The frame that made this one happen, or null when its own command did. */
+  /** The frame that caused this one; null if its own command or a timer did. */
   causeOf(frame: Frame): FrameIndex | null;
-  /** What an event says, in one sentence. */
+  /** Describes an event in one sentence. */
   sentenceOf(event: SimulationEvent, before: ClusterView, after: ClusterView): string;
-  /** What an event is about. */
+  /** The highlights of an event, and whether the stage describes it in a note. */
   subjectOf(event: SimulationEvent): EventSubject;
   /** One caption for events of several partitions that have one cause. */
   sentenceOfGroup(group: EventGroup): string;
-  /** The lowest end of a broker's log from a frame on; with several partitions, only for a handle that shows one. */
+  /** A broker's lowest log end offset from a frame on. With several partitions, call it only on a handle that shows one. */
   lowestLogEnd(broker: BrokerId, from: FrameIndex): Offset;
-  /** The newest frame up to this one at which each metric changed, in the order of `listMetrics`; null: none did. */
+  /** For each metric in the order of `listMetrics`, the newest frame up to this one at which it changed; null if it never did. */
   lastChanges(frame: FrameIndex): readonly (FrameIndex | null)[];
-  /** What commands would do after `commandNumber`, one after the other, on a copy. A very long preview ends early. */
+  /** The events that these commands would cause after `commandNumber`, without changing the track. A very long preview ends early. */
   preview(commandNumber: CommandNumber, ...commands: readonly Command[]): readonly PreviewedEvent[];
   /** The first part of the track, up to and including `commandNumber`, as a track of its own. */
   upTo(commandNumber: CommandNumber): TrackHandle;
-  /** The same for a replay that is never shown. Its further frames record no violations and no changes of metrics. */
+  /** Like `upTo`, for a replay that is never shown. To be faster, its new frames record no violations and no metric changes. */
   scratchFrom(commandNumber: CommandNumber): TrackHandle;
-  /** The names of the partitions, by index; empty in a run with one. */
+  /** The names of the partitions, by index; empty in a run with one partition. */
   readonly partitionNames: readonly string[];
-  /** The one of several partitions that this handle shows; null if it shows the whole run. */
+  /** The partition that this handle shows, out of several; null if it shows the whole run. */
   readonly partition: PartitionIndex | null;
   /**
-   * The same run with the same frame numbers, as one of its partitions sees it; with null, the whole run. A run with one
-   * partition returns itself. Throws RangeError for a partition that it does not have.
+   * A handle that shows only one partition of this run, with the same frame numbers; with null, the whole run. A run with one
+   * partition returns itself. Throws RangeError for a partition that the run does not have.
    */
   inPartition(partition: PartitionIndex | null): TrackHandle;
 }
 
-/** The model's {@link Explainer}, asked about the state after a frame of one track. */
+/** A model's {@link Explainer} bound to one track, so that it takes a frame instead of a state. */
 export interface TrackExplainer {
   readonly track: TrackHandle;
   explain(frame: FrameIndex, selection: Selection): Explanation | null;
-  /** Null for a model without a network. */
+  /** Explains messages; null for a model without a network. */
   readonly messages: MessageExplainer | null;
 }
 
@@ -136,23 +139,26 @@ function handleOf<State>(
 ): TrackHandle {
   const { brokers } = track.rows;
   let asked = { from: 0, states: [] as readonly State[] };
-  // Consecutive frames ask about the same command.
+  // Cache the implied messages, because consecutive frames ask about the same command.
   let implied = { from: -1, messages: [] as readonly ImpliedMessage[] };
   const stateAfter = (frame: FrameIndex): State => {
     if (frame === frameCount(track) - 1) return track.head.state;
     const entry = stepUpTo(track.story, frame);
     if (entry?.to === frame && entry.state !== undefined) return entry.state as State;
-    // A person asks several questions about one frame, and a debrief about its neighbours.
+    // Cache the states of a whole slice, because a user asks several questions about one frame, and a debrief about its neighbours.
     if (asked.states[frame - asked.from] === undefined) asked = statesAround(track, model, frame);
     return asked.states[frame - asked.from] as State;
   };
   const partitionNames =
     track.partitions.length === 0 ? [] : (model.partitions?.namesOf(track.head.state) ?? []);
   const partitionHandles = new Map<PartitionIndex, TrackHandle>();
-  /** The rows of the partition that was asked for last. Those of all would take too much memory. */
+  /**
+   * The rows of the most recently requested partition, with one for every frame. Keeping all partitions' would take too much
+   * memory.
+   */
   let spread: { readonly partition: PartitionIndex; readonly rows: Rows } | null = null;
 
-  /** Without a partition, that of the frame's event. */
+  /** The model's state after a frame, scoped to `partition`. With null, it is scoped to the partition of the frame's event. */
   function stateOf(frame: FrameIndex, partition: PartitionIndex | null): State {
     const state = stateAfter(frame);
     const scope = partition ?? track.rows.partitions[frame] ?? 0;

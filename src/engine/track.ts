@@ -31,11 +31,11 @@ import { finish } from './finish';
 export interface Track<State> extends Recorded {
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Commands 1, 2, 3...; command 0 is the opening. */
+  /** The run's commands. Index 0 is command 1, because command 0 is the opening of the cluster. */
   readonly commands: Command[];
   /** First frame of each command, from command 0. */
   readonly commandStarts: FrameIndex[];
-  /** What stood before some of the commands, the first included; see {@link CHECKPOINT_COMMANDS}. */
+  /** The states from which frames are replayed, starting with the one before command 0. See {@link CHECKPOINT_COMMANDS}. */
   readonly checkpoints: CommandCheckpoint<State>[];
   head: Checkpoint<State>;
 }
@@ -43,13 +43,13 @@ export interface Track<State> extends Recorded {
 /** A checkpoint before a command, or inside a long one. Its view and history are those of the frame before it. */
 interface CommandCheckpoint<State> extends Checkpoint<State> {
   readonly commandNumber: CommandNumber;
-  /** The state before that command; null if the checkpoint is before it too. */
+  /** The state before the whole command, for a checkpoint inside a command; otherwise null. */
   readonly start: State | null;
-  /** The position in that command, as a {@link Slice} counts it. */
+  /** The checkpoint's position in its command, as a {@link Slice} counts it; 0 before the command. */
   readonly position: number;
-  /** The cluster time of that command that has passed. */
+  /** How much of the command's cluster time has passed at the checkpoint. */
   readonly passedMs: Ms;
-  /** The first frame after it. */
+  /** The first frame after the checkpoint. */
   readonly frame: FrameIndex;
 }
 
@@ -64,12 +64,15 @@ const CHECKPOINT_FRAMES = 64;
 const SLICE_MS = 100;
 /** Any other command runs in slices of this many messages and timers, with a checkpoint between any two. */
 const SLICE_WORK = 1_000;
-/** An idle cluster makes no frames, but its background traffic takes time to replay. */
+/**
+ * A live command gets a checkpoint after this much cluster time, because background traffic takes time to replay even without
+ * frames.
+ */
 const CHECKPOINT_MS = 10_000;
-/** So does looking ahead to see whether it has settled. This many messages and timers are worth a checkpoint. */
+/** A checkpoint is also kept after this many messages and timers, including those of a look-ahead, which take time to replay too. */
 const CHECKPOINT_WORK = 1_000;
 
-/** A new track whose cluster was just opened (command 0). Throws InputError for a configuration the model refuses. */
+/** A new track whose cluster was just opened (command 0). Throws InputError for a configuration that the model rejects. */
 export function createTrack<State>(
   model: TimelineModel<State>,
   config: ClusterConfig,
@@ -93,7 +96,7 @@ export function createTrack<State>(
   return track;
 }
 
-/** Runs one more command at the end of the track. Throws when the model breaks its own shape: our bug. */
+/** Runs one more command at the end of the track. Throws if the model's state becomes malformed, which is a bug. */
 export function appendCommand<State>(
   track: Track<State>,
   model: TimelineModel<State>,
@@ -139,7 +142,7 @@ export function* appendingCommand<State>(
   if (command !== null) track.commands.push(command);
 }
 
-/** How large a track will be at some point of the command with this index. */
+/** The predicted size of a track at some point during the upcoming command with this `index`. */
 export interface SizeAhead {
   readonly index: number;
   readonly frameCount: number;
@@ -179,7 +182,7 @@ export function* sizesAhead<State>(
   }
 }
 
-/** Where the slice that begins at a position of a command ends at the latest; null for the end of a live command. */
+/** The position at which the slice that starts at `from` ends at the latest; null for the last slice of a live command. */
 function sliceEnd(command: Command | null, from: number): number | null {
   if (!isLive(command)) return from + SLICE_WORK;
   return from + SLICE_MS < command.ms ? from + SLICE_MS : null;
@@ -215,9 +218,9 @@ export function isSplit<State>(track: Track<State>, commandNumber: CommandNumber
 }
 
 /**
- * Replaces the last command by a run of the clock of another length: a live command by a live one, or a split command by an
- * ordinary one. Only what follows the last checkpoint that both have in common is run again. Throws like
- * {@link appendCommand}, and then leaves the command as it was.
+ * Replaces the last command by an `advanceClock` of another length: a live command by a live one, or a split command by an
+ * ordinary one. Only the part after their last common checkpoint is run again. Throws like {@link appendCommand}, and then leaves
+ * the command as it was.
  */
 export function replaceClockCommand<State>(
   track: Track<State>,
@@ -295,7 +298,6 @@ export function trackUpTo<State>(
   };
 }
 
-/** Number of frames of the track; frames are numbered from 0. */
 export function frameCount<State>(track: Track<State>): number {
   return track.rows.kinds.length;
 }
@@ -321,7 +323,7 @@ export function framesOfBlock<State>(
   };
 }
 
-/** What is run to replay a block, in order. */
+/** The slices that must be run to replay a block, in order. */
 export function slicesOfBlock<State>(
   { checkpoints, commands }: Track<State>,
   block: number,
@@ -342,7 +344,6 @@ export function slicesOfBlock<State>(
   return slices;
 }
 
-/** Last frame of a command. */
 export function lastFrameOf<State>(track: Track<State>, commandNumber: CommandNumber): FrameIndex {
   return (track.commandStarts[commandNumber + 1] ?? frameCount(track)) - 1;
 }
@@ -403,7 +404,7 @@ function record<State>(
   return endsCommand;
 }
 
-/** A command that is being appended has a checkpoint at its start, and no entry in `commandStarts` yet. */
+/** The first frame of a command that is still being appended. It is read from a checkpoint, as `commandStarts` has no entry yet. */
 function firstFrameOfNewCommand<State>(
   { checkpoints }: Track<State>,
   commandNumber: CommandNumber,
@@ -481,7 +482,7 @@ export function frameOf<State>(
     index,
     commandNumber,
     event,
-    // Playback goes on from the frame before, which may have been another partition's.
+    // Take a fresh view, because the previous frame may be another partition's, and playback starts from that frame.
     before: currentSituation(model, partitions.before, event.partition ?? 0),
     after,
     partitions: {
@@ -492,7 +493,7 @@ export function frameOf<State>(
   };
 }
 
-/** The model's states after frame `index` and the others of its slice; for questions that the view does not answer. */
+/** The model's states after each frame of the slice that contains frame `index`, for questions that a view cannot answer. */
 export function statesAround<State>(
   track: Track<State>,
   model: TimelineModel<State>,

@@ -4,15 +4,15 @@ import { runSlice } from './slice';
 import { framesOfBlock, slicesOfBlock, type Track } from './track';
 import type { TimelineModel } from './timeline-model';
 
-/** What happened to the messages of a block, in order; and what was on its way before it. */
+/** The message transitions of a block in order (`travels`), and the messages that were in flight at its start (`before`). */
 export interface Traffic {
   readonly before: ClusterView['messages'];
   readonly travels: readonly FramedTransition[];
-  /** For each message that ended, by id: whether a frame came of its arrival or its loss. */
+  /** For each message that ended, by id: whether its arrival or its loss caused a frame. */
   readonly effects: ReadonlyMap<number, boolean>;
 }
 
-/** The traffic of block `block`: its commands are made once more. */
+/** Replays a block's commands to collect its message transitions. */
 export function trafficOfBlock<State>(
   track: Track<State>,
   model: TimelineModel<State>,
@@ -37,7 +37,7 @@ export function trafficOfBlock<State>(
     for (const [travel, made] of transitions) {
       const { change, nowMs } = travel;
       const message = withAllParts(travel.message, later.get(travel.message.id));
-      // What is written after the last event of a command is seen with it.
+      // A transition after the last event of a command belongs to that event's frame.
       const frame = start + (slice.to === null ? Math.min(made, frames.length - 1) : made);
       travels.push({ message, change, nowMs, frame });
       if (change === 'arrived') madeAtArrival = made;
@@ -53,13 +53,13 @@ export function trafficOfBlock<State>(
   return { before: base.view.messages, travels, effects };
 }
 
-/** A message is reported as sent with its first part. The parts of other partitions join it before it travels. */
+/** Completes a message from a `later` view of it. It is reported as sent with one partition's part, and other parts are added after. */
 function withAllParts(message: MessageView, later: MessageView | undefined): MessageView {
   const hasGrown = (later?.parts?.length ?? 0) > (message.parts?.length ?? 0);
   return later !== undefined && hasGrown ? { ...later, dueMs: message.dueMs } : message;
 }
 
-/** A block's traffic without the messages that end in blocks which are skipped after it. They would seem to be stuck. */
+/** A block's traffic without the messages that end in the skipped blocks before `next`. Those would otherwise seem to be stuck. */
 export function beforeGap(traffic: Traffic, next: Traffic): Traffic {
   const { travels } = traffic;
   const followed = new Set([

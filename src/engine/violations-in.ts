@@ -1,4 +1,4 @@
-/** An invariant's first violation in each partition. With a partition open, those in the others are left out. */
+/** An invariant's first violation in each partition. If a partition is `open`, the violations in the others are left out. */
 export function violationsIn<Violation extends { readonly partition?: string }>(
   first: (Violation & { readonly later?: readonly Violation[] }) | null,
   open: string | null,

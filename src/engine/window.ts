@@ -18,28 +18,28 @@ import {
   type WindowRecord,
 } from '#core/view';
 
-/** Newest lost promises that are always drawn. */
+/** How many of the newest lost produce requests are drawn. */
 const LOST_SHOWN = 8;
-/** Newest promises with an unknown outcome that are always drawn. */
+/** How many of the newest produce requests with an unknown outcome are drawn. */
 const UNKNOWN_SHOWN = 4;
-/** Newest pending requests that are drawn. */
+/** How many of the newest pending produce requests are drawn. */
 const PENDING_SHOWN = 200;
-/** Newest promises of any other status that are drawn. */
+/** How many of the newest produce requests with any other status are drawn. */
 const OTHERS_SHOWN = 4;
 
-/** Offsets of Kafka's logs that are cut at least: five records and the next free one. Cells get narrow for them. */
+/** The fewest offsets in a window of Kafka's logs: five records and the next free offset. The cells get narrower to fit them. */
 export const CLUSTER_COLUMNS = 6;
 
-/** A view with its logs cut to one window; `from` is the first offset of it, the same for every log. */
+/** A view whose logs are all limited to the same window of offsets, which starts at `from`. */
 export interface WindowedView {
   readonly from: Offset;
   readonly view: ClusterView<LogWindow>;
 }
 
 /**
- * Cuts every log to the last `columns` (at least 1) offsets; the last of them is the next free one of the longest
- * log. The window begins earlier if it would otherwise miss the last record of the newest epoch, as it would beside a
- * deposed leader's long log. With `heldAt` the window begins there, if that is earlier.
+ * Limits every log to a window of `columns` offsets (at least 1), which ends with the next free offset of the longest log. The
+ * window begins earlier if it would otherwise miss the last record of the newest epoch, as it would beside a deposed leader's long
+ * log. It begins at `heldAt` if that is earlier still.
  */
 export function windowOf(view: ClusterView, columns: number, heldAt = Infinity): WindowedView {
   const to = Math.max(0, ...view.brokers.map(({ log }) => log.endOffset)) + 1;
@@ -99,17 +99,17 @@ function recordsOf(batch: Batch): readonly WindowRecord[] {
 
 /** The produce requests that are drawn, in the order of sending, with the counts of all of them. */
 export interface ProduceWindow extends Pick<ProduceRequests, 'counts' | 'score'> {
-  /** The first of the acknowledged records that are lost. */
+  /** The values of the first few acknowledged requests that are lost. */
   readonly lostValues: readonly RecordValue[];
   readonly promises: readonly TrackedProduce[];
   readonly total: number;
-  /** Requests among `promises` that were acknowledged and are not in the registered leader's log. */
+  /** The requests in `promises` that a former leader acknowledged, and whose records the registered leader lacks. */
   readonly astray: readonly CommandNumber[];
 }
 
 /**
- * The promises to draw: pending ones (at most 200), the newest lost and unknown ones, and the newest of the others. Looks
- * back only until it has them all; pending ones are found through the view's waiters.
+ * Chooses the produce requests to draw: those that wait at a leader, and the newest pending, lost, unknown and other ones. It
+ * searches back only until it has enough of the last three kinds.
  */
 export function produceWindow(produceRequests: ProduceRequests, view: ClusterView): ProduceWindow {
   const { waiters } = view;
@@ -144,7 +144,7 @@ export function produceWindow(produceRequests: ProduceRequests, view: ClusterVie
   return { promises: drawn, counts, score, lostValues, total: promises.size, astray };
 }
 
-/** Whether a promise was kept by the broker that it was made at, and the registered leader has something else there. */
+/** Whether a request was acknowledged by a broker that still has its batch, while the registered leader does not have that batch. */
 function isAstray({ status, broker, nextOffset }: TrackedProduce, view: ClusterView): boolean {
   const { leader } = view.partition;
   if (status !== 'acknowledged' || nextOffset === null || broker === leader) return false;

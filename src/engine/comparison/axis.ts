@@ -18,7 +18,7 @@ export interface Instant {
   readonly frames: Pair<FrameIndex>;
   /** The time since the start of the runs; null if they are aligned by commands and so have separate clocks. */
   readonly elapsedMs: Ms | null;
-  /** Whether both runs have finished what they do at this time or in this command, so that they can be compared. */
+  /** Whether both runs have shown all their frames for this time or this command, so that their states can be compared. */
   readonly isSettled: boolean;
 }
 
@@ -36,7 +36,7 @@ export function alignByTime(tracks: Pair<TrackHandle>): readonly Instant[] {
     if (order <= 0) i += 1;
     if (order >= 0) j += 1;
     const frames = [a[i - 1]?.lastFrame ?? 0, b[j - 1]?.lastFrame ?? 0] as const;
-    // Nothing is known about a run after its end.
+    // After the shorter run has ended, there is nothing to compare the other with.
     advanceTo(instants, { frames, elapsedMs, isSettled: elapsedMs <= commonEndMs });
   }
   return instants;
@@ -70,7 +70,7 @@ export function positionAt(
   if (elapsedMs === null || frame + 1 >= track.frameCount || atMs === nowMs[frame]) return frame;
   const { phases, durationMs } = transitionOf(track, track.frame(frame + 1));
   let playedMs = 0;
-  // The last phase changes the state.
+  // Skip the last phase, because it already shows the next frame's state.
   for (const { fromMs, toMs, durationMs: phaseMs } of phases.slice(0, -1)) {
     if (atMs <= fromMs) break;
     playedMs += phaseMs * Math.min(1, (atMs - fromMs) / (toMs - fromMs));
@@ -81,7 +81,7 @@ export function positionAt(
 /** The frames of one command at one time. */
 interface FrameGroup {
   readonly elapsedMs: Ms;
-  /** How many commands have begun at this time, including the group's own. */
+  /** How many commands have begun at this cluster time after the first group. It orders the groups of one time. */
   readonly rank: number;
   lastFrame: FrameIndex;
 }
@@ -106,7 +106,7 @@ function orderOf(a: FrameGroup | undefined, b: FrameGroup | undefined): number {
   return a.elapsedMs - b.elapsedMs || a.rank - b.rank;
 }
 
-/** Adds the instants up to `end`. Both runs advance frame by frame, and the one with fewer frames waits. */
+/** Appends the instants up to `end`. Both runs advance frame by frame, and the run with fewer frames waits for the other. */
 function advanceTo(instants: Instant[], end: Instant): void {
   const from = instants.at(-1)?.frames ?? [-1, -1];
   const count = Math.max(end.frames[0] - from[0], end.frames[1] - from[1]);

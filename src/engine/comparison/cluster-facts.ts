@@ -5,14 +5,14 @@ import { situationsOf, totalScoreboard } from '../partitions/totals';
 import { COMPARED_COUNTS, FactReader } from './facts';
 
 /**
- * The facts of a run with several partitions. Two runs may place their replicas differently, so only the counts are
- * compared: of the partitions in trouble, and of what the clients were told.
+ * Reads the facts of a run with several partitions. Two runs may place their replicas differently, so only counts are compared:
+ * the unhealthy partitions, and the scoreboard.
  */
 export class ClusterFactReader extends FactReader {
   protected override read({ index }: Frame): void {
     const { track } = this;
     if (track.rows.hasSameCause[index] === true) return;
-    // From its first frame on, the picture shows all that a group of frames does.
+    // Read the state after the whole group of frames, because the picture shows that state from the group's first frame on.
     const situations = situationsOf(track, track.frame(groupAround(track, index).last), 'after');
     for (const health of ['offline', 'belowMinIsr', 'underReplicated'] as const) {
       const { length: partitions } = situations.filter(({ view }) =>

@@ -24,18 +24,21 @@ export type Difference =
   | {
       readonly kind: 'produce';
       readonly values: readonly RecordValue[];
-      /** Null if the run has not sent the request. */
+      /** The request's outcome in each run; null if that run has not sent the request. */
       readonly sides: Pair<ProduceOutcome | null>;
     }
   | { readonly kind: 'score'; readonly count: ComparedCount; readonly sides: Pair<number> }
-  /** How many of several partitions are in that state. */
+  /** How many partitions have this health in each run. */
   | { readonly kind: 'health'; readonly health: ComparedHealth; readonly sides: Pair<number> }
   | { readonly kind: 'response'; readonly sides: Pair<ConsumerResponse | null> };
 
-/** What a log has at an offset. It is `truncated` only if the other run has kept its record there. */
+/** A log's content at one offset. A missing record is `truncated` only if the other run has not truncated there too. */
 type LogEntry = { readonly value: RecordValue } | 'truncated' | 'nothing';
 
-/** Describes two facts with the same key. Null if they cannot be compared, such as the log of a broker that one run lacks. */
+/**
+ * The difference between two facts with the same key. Null if they cannot be compared, such as the log of a broker that one run
+ * lacks.
+ */
 export function differenceOf(facts: Pair<Fact | undefined>): Difference | null {
   const [a, b] = facts;
   const known = a ?? b;
@@ -62,7 +65,7 @@ function stateDifferenceOf(a: Fact, b: Fact): Difference | null {
     return { kind: 'health', health: a.health, sides: [a.partitions, b.partitions] };
   if (a.kind !== 'log' || b.kind !== 'log') return null;
   const offset = firstDifferingOffset(a.log, b.log);
-  // A record that was truncated and then fetched again was not kept.
+  // A run that truncated the record and then fetched it again still counts as having truncated it.
   const isTruncatedInBoth = [a, b].every(({ truncatedTo }) => (truncatedTo ?? Infinity) <= offset);
   const sides = mapPair([a, b], ({ log, isTruncated }): LogEntry => {
     const [record] = recordsBetween(log, { from: offset, to: offset + 1 });

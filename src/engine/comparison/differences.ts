@@ -12,14 +12,14 @@ export interface DifferencesAt {
 
 export interface Divergence {
   readonly stops: readonly DifferencesAt[];
-  /** The first difference, or else the last instant at which a client was told something. */
+  /** The instant at which the comparison opens: the first difference, or else the last at which a client's outcome changed. */
   readonly opensAt: number;
 }
 
 /** A run that reaches the other's value within this much cluster time differs only in timing. */
 const TIMING_NOISE_MS = 1_000;
 
-/** Causes come before their effects. */
+/** The order in which simultaneous differences are listed, with causes before their effects. */
 const PRIORITY: readonly Difference['kind'][] = [
   'health',
   'leader',
@@ -32,7 +32,7 @@ const PRIORITY: readonly Difference['kind'][] = [
   'response',
 ];
 
-/** A fact that differs from an instant on. */
+/** A possible difference: one fact in both runs, and the instant from which it differs. */
 interface Candidate {
   readonly at: number;
   readonly facts: Pair<Fact | undefined>;
@@ -41,16 +41,16 @@ interface Candidate {
 /** A stretch of instants in which one fact differs. */
 interface Stretch {
   readonly from: number;
-  /** The signature on which both runs agreed before it. */
+  /** The fact's signature in both runs before they began to differ. */
   readonly agreed: string | undefined;
-  /** What to report once the runs have settled; null if that is done. */
+  /** The difference to report at the next settled instant; null if it has been reported. */
   unreported: Candidate | null;
   readonly reported: Candidate[];
 }
 
 /**
- * Finds where two aligned runs differ in leader, leader epoch, ISR, high watermark, logs or what clients were told.
- * `focus` puts one kind of difference first wherever several appear together. Yields the share that is done.
+ * Finds where two aligned runs differ in leader, leader epoch, ISR, high watermark, logs or the clients' outcomes. `focus` puts
+ * one kind of difference first wherever several appear together. Yields its progress, from 0 to 1.
  */
 export function* findingDifferences(
   tracks: Pair<TrackHandle>,
@@ -65,7 +65,7 @@ export function* findingDifferences(
     const difference = differenceOf(facts);
     if (difference === null) continue;
     if (difference.kind === 'produce') {
-      // A producer that keeps sending gets the same outcome many times.
+      // A producer that keeps sending gets the same outcome many times, so skip the repeats.
       const outcomes = JSON.stringify(difference.sides);
       if (outcomes === lastOutcomes) continue;
       lastOutcomes = outcomes;
@@ -78,7 +78,7 @@ export function* findingDifferences(
   return { stops, opensAt: stops[0]?.at ?? finder.lastClientChange };
 }
 
-/** Whether two runs are compared as whole clusters. */
+/** Whether either run has several partitions, so that the runs are compared as whole clusters. */
 export function hasSeveralPartitions(tracks: Pair<TrackHandle>): boolean {
   return tracks.some(({ partitionNames }) => partitionNames.length > 0);
 }
@@ -90,7 +90,7 @@ class DifferenceFinder {
   private readonly stretches = new Map<string, Stretch>();
   private readonly unsettled = new Set<Stretch>();
   private readonly found: Candidate[] = [];
-  /** Without a network nothing takes time, so no difference is one of timing. */
+  /** Whether both runs have a network. Without one nothing takes time, so no difference is dismissed as one of timing. */
   private readonly hasNetwork: boolean;
 
   constructor(
@@ -150,7 +150,7 @@ class DifferenceFinder {
       if (unreported === null) continue;
       const last = reported.at(-1);
       if (last !== undefined && this.isBrief(last.at, at)) reported.pop();
-      // Within an authored step the runs are not aligned, so the difference belongs to its end.
+      // Runs that are aligned by commands are comparable only at the end of a step, so report the difference there.
       reported.push(elapsedMs === null ? { ...unreported, at } : unreported);
       stretch.unreported = null;
     }

@@ -11,7 +11,7 @@ import type { TrackHandle } from '../track-handle';
 
 export type ProduceOutcome = Pick<TrackedProduce, 'status' | 'error'>;
 
-/** What the applications of simulated producers have seen, the worst first. */
+/** The scoreboard's counts that are compared between two runs, the worst first. */
 export const COMPARED_COUNTS = [
   'lost',
   'duplicated',
@@ -26,12 +26,12 @@ export type ComparedHealth = Exclude<PartitionHealth, 'healthy'>;
 /** The response to a fetch or an offset lookup that a command sent. */
 export interface ConsumerResponse {
   readonly error: string | null;
-  /** Null for an offset lookup. */
+  /** The values that a fetch returned; null for an offset lookup. */
   readonly values: readonly RecordValue[] | null;
   readonly offset: Offset | null;
 }
 
-/** Something that is compared between two runs. Two facts are the same if their signatures are. */
+/** One value that is compared between two runs. Two facts are equal if their signatures are. */
 export type Fact = { readonly signature: string } & (
   | { readonly kind: 'leader'; readonly leader: BrokerId | null }
   | { readonly kind: 'leaderEpoch' | 'highWatermark'; readonly value: number }
@@ -51,11 +51,11 @@ interface LogFact {
   readonly hash: number;
   /** Whether the log's latest change was a truncation. */
   readonly isTruncated: boolean;
-  /** Where its latest truncation ended it; null if there was none. */
+  /** The log end offset after the log's latest truncation; null if it was never truncated. */
   readonly truncatedTo: Offset | null;
 }
 
-/** Frames that are replayed at once. */
+/** How many frames are replayed at once. */
 const BATCH_FRAMES = 256;
 
 /** Reads a run frame by frame and keeps its current facts, under keys that mean the same in any run. */
@@ -72,7 +72,7 @@ export class FactReader {
 
   constructor(protected readonly track: TrackHandle) {}
 
-  /** Reads on to a frame and returns the keys of the facts that changed. */
+  /** Reads all frames up to `target`, and returns the keys of the facts that changed. */
   advanceTo(target: FrameIndex): readonly string[] {
     this.changed = [];
     while (this.index < target) {

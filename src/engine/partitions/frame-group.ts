@@ -7,12 +7,12 @@ export interface FrameGroup {
   readonly last: FrameIndex;
 }
 
-/** Looking further would cost more than a jump may. */
+/** A group reaches at most this many frames in each direction, which keeps a jump cheap. */
 const REACH_MAX = 2_000;
 
 /**
- * The frames that stepping passes at once. In the whole cluster, those are all that one command, message or timer made.
- * In one partition, they are a frame of its own and the other partitions' frames before it.
+ * The group of frames that one move of the playhead passes. In the cluster view, those are all the frames of one command, message
+ * or timer. In a single partition, they are one of its frames and the other partitions' frames just before it.
  */
 export function groupAround(track: TrackHandle, frame: FrameIndex): FrameGroup {
   const { partitions, hasSameCause } = track.inPartition(null).rows;

@@ -5,12 +5,12 @@ import type { TrackHandle } from '../track-handle';
 import { groupAround, type FrameGroup } from './frame-group';
 import { situationsOf } from './totals';
 
-/** The frame that stands for its group. */
+/** The most important frame of a group, which represents the group. */
 export function mainFrameOf(track: TrackHandle, { first, last }: FrameGroup): Frame {
   return track.frame(mostImportant(track.rows.importances, { from: first, to: last + 1 }) ?? last);
 }
 
-/** The one sentence of a frame's group in the cluster view. */
+/** The sentence that describes a frame's whole group in the cluster view. */
 export function groupSentence(track: TrackHandle, frame: FrameIndex): string {
   const group = groupAround(track, frame);
   const { event, before, after } = mainFrameOf(track, group);

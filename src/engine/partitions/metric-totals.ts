@@ -3,7 +3,7 @@ import { listMetrics, readingOf, totalsOf, type MetricSet, type MetricTotals } f
 import type { TrackHandle } from '../track-handle';
 import { eachPartition } from './each-partition';
 
-/** MP-12: the metrics that count partitions, after a frame. Undefined in a run with one partition. */
+/** MP-12: the values of the metrics that span all partitions, after a frame. Undefined in a run with one partition. */
 export function metricTotalsAt(
   track: TrackHandle,
   set: MetricSet,
@@ -18,7 +18,7 @@ export function metricTotalsAt(
   );
 }
 
-/** Like `TrackHandle.lastChanges`, but a metric that counts partitions changes with any of them. */
+/** Like `TrackHandle.lastChanges`, but a metric that spans all partitions counts as changed when it changes in any of them. */
 export function lastMetricChanges(
   track: TrackHandle,
   set: MetricSet,

@@ -41,7 +41,7 @@ export class OnePartition {
     return frame;
   }
 
-  /** The frame of another partition that an event stands for. */
+  /** The other partition's frame that this placeholder `ClockAdvanced` event replaced; undefined for any other event. */
   frameBehind(event: SimulationEvent): Frame | undefined {
     return this.replaced.get(event);
   }
@@ -60,7 +60,7 @@ export class OnePartition {
     return { view: { ...view, ...own }, history };
   }
 
-  /** The partition's current registration stays, even if other partitions' records have displaced it. */
+  /** The metadata records that concern this partition. Its current registration is included even if newer records have displaced it. */
   private records({ records, registration }: ControllerView): readonly MetadataRecord[] {
     const own = records.filter(({ about }) => about?.partitions.includes(this.partition) ?? true);
     return registration === null || own.includes(registration) ? own : [registration, ...own];
@@ -78,7 +78,7 @@ export class OnePartition {
     return traffic;
   }
 
-  /** A message has no effect here if all the frames that came of it are other partitions'. */
+  /** Yields the messages that have no effect in this partition, because all the frames that they caused belong to other partitions. */
   private *effectsOf(travels: readonly FramedTransition[]): Generator<[number, false]> {
     let arrival: FrameIndex = 0;
     for (const { message, change, frame } of travels) {

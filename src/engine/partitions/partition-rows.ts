@@ -31,11 +31,11 @@ import type { Effect, EventReader } from '../meaning';
 export interface PartitionRows extends OffsetColumns {
   /** The frame of each row. */
   readonly frames: FrameIndex[];
-  /** The first row, and each whose roles differ from those before it. */
+  /** The roles in the first row, and in each row in which they changed. */
   readonly roleChanges: { readonly row: number; readonly roles: Roles }[];
   /** The rows whose ISR differs from the one before. */
   readonly isrChanges: number[];
-  /** By frame, not by row. */
+  /** This partition's metric changes. They are frame numbers, not row numbers. */
   readonly metricChanges: MetricChanges;
 }
 
@@ -82,12 +82,12 @@ function rolesAt({ roleChanges }: PartitionRows, row: number): Roles | undefined
   return roleChanges[lastUpTo(roleChanges, row, (change) => change.row)]?.roles;
 }
 
-/** How many rows come before a frame. */
+/** How many of the partition's rows come before a frame. */
 export function rowsBefore({ frames }: PartitionRows, frame: FrameIndex): number {
   return firstIndex(0, frames.length, (row) => (frames[row] ?? frame) >= frame);
 }
 
-/** The rows before frame `end`, as a copy. */
+/** A copy of a partition's rows before frame `end`. */
 export function partitionRowsUpTo(partition: PartitionRows, end: FrameIndex): PartitionRows {
   const count = rowsBefore(partition, end);
   return {
@@ -112,7 +112,7 @@ export function truncatePartitionRows(partition: PartitionRows, end: FrameIndex)
 
 const modelRows = new WeakMap<PartitionRows, ModelRows>();
 
-/** A partition's rows as its model reads them. They copy nothing, so they follow the run as it grows. */
+/** A partition's rows in the form that a model reads. The result copies nothing, so it stays current as the run grows. */
 function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
   const known = modelRows.get(partition);
   if (known !== undefined) return known;
@@ -139,7 +139,7 @@ function modelRowsOf(partition: PartitionRows, run: Rows): ModelRows {
   return rows;
 }
 
-/** The cause of a frame that concerns this partition. */
+/** The frame that caused an effect in this partition. The model searches the partition's rows, and the result is mapped to a frame. */
 export function causeIn(
   partition: PartitionRows,
   run: Rows,
@@ -158,9 +158,7 @@ export function causeIn(
   return partition.frames[row ?? -1] ?? null;
 }
 
-/**
- * Extends `spread` to a row for every frame of the run. In a frame of another partition, only time passes for this one.
- */
+/** Extends `spread` until it has this partition's row for every frame of the run. In another partition's frame, only time passes. */
 export function spreadRows(spread: Rows, partition: PartitionRows, run: Rows): void {
   const { frames, highWatermarks, logEndOffsets } = partition;
   const first = spread.kinds.length;

@@ -6,7 +6,7 @@ import type { Frame } from '../frame';
 import type { TrackHandle } from '../track-handle';
 import { eachPartition } from './each-partition';
 
-/** Each partition before or after a frame of a whole run. */
+/** The situation of each partition before or after a frame. `frame` must come from a handle for the whole run. */
 export function situationsOf(
   { partitionNames }: TrackHandle,
   frame: Frame,

@@ -8,13 +8,13 @@ import type { PlannedStep } from './transition';
 
 export const PAUSE_MS = { leadIn: 1_400, afterLeadIn: 900, afterCaption: 300, afterEvent: 120 };
 export const COMPARISON_MS = { meet: 550, stay: 650, result: 450 };
-/** A frame that changes nothing visible. */
+/** The playing time of a frame that changes nothing visible. */
 export const UNSEEN_CHANGE_MS = 20;
 /** A transition's first wait lasts at least this long, so that notes can glide to their new places. */
 export const FIRST_WAIT_MS = 50;
 
 const FLIGHT_MS = { usual: 650, proposal: 1_100 };
-/** A message appears, or a copy of a record drops into a fetch. Any other movement takes at least `LEAST_MS`. */
+/** The time for a message to appear, or for a copy of a record to drop into a fetch. Other movements take at least `LEAST_MS`. */
 const APPEAR_MS = 320;
 const LEAST_MS = 180;
 const CHANGE_MS = {
@@ -25,10 +25,10 @@ const CHANGE_MS = {
   log: 220,
   scroll: 450,
 };
-/** In a step about something else, a record's journey takes this share of the time. */
+/** In a step that is not about replication, messages and small changes get this share of their usual playing time. */
 const ASIDE_SHARE = 0.7;
 const CROWDED_SHARE = 0.6;
-/** In a step about the high watermark, it and the bars take this much longer. */
+/** In a step about the high watermark, the line and the followers' bars move for this many times their usual time. */
 const SUBJECT_SHARE = 2;
 const REPLICATION: readonly Highlight[] = [
   'fetch',
@@ -38,21 +38,24 @@ const REPLICATION: readonly Highlight[] = [
   'produce',
   'read',
 ];
-/** A message that is slower than this in cluster time is slower on screen too, by SLOWER_MS for every factor of ten. */
+/** A message that takes longer than this in cluster time also plays longer, by `SLOWER_MS` for every factor of ten. */
 const USUAL_DELAY_MS = 2;
 const SLOWER_MS = 250;
-/** A wait takes WAIT_MS longer whenever it doubles, and never more than half of its cluster time. */
+/** A wait plays this much longer each time its cluster time doubles, but for at most half of that cluster time. */
 const WAIT_MS = 250;
 const WAIT_UNIT_MS = 500;
-/** A wait gets at least its share of this, so that a small drag never skips much of a lesson's cluster time. */
+/** A wait plays for at least this time multiplied by its share of the lesson's cluster time, so that a small drag never skips much. */
 const WHOLE_LESSON_MS = 4_200;
-/** In this time, a ring fills from empty to full. */
+/** The playing time in which a timeout's ring fills from empty to full. */
 const RING_MS = 6_000;
-/** A log that is longer than this can scroll as it grows. */
+/** A log with more records than this may scroll as it grows, which takes more playing time. */
 const SCROLLS_FROM = 4;
 const LIVE_FAST_FORWARD = 4;
 
-/** The share of their time that messages and small changes get. In live play and the cluster view, there are too many for all of it. */
+/**
+ * The share of their usual playing time that messages and small changes get. Live play and the cluster view are crowded, and get
+ * less.
+ */
 export function shareFor(highlights: readonly Highlight[], isCrowded: boolean): number {
   if (isCrowded) return CROWDED_SHARE;
   return highlights.length === 0 || highlights.some((highlight) => REPLICATION.includes(highlight))
@@ -66,7 +69,7 @@ function flightMs({ kind, sentMs, dueMs }: MessageView, share: number): number {
   return share * (FLIGHT_MS.usual + SLOWER_MS * Math.log10(delayMs / USUAL_DELAY_MS));
 }
 
-/** From 0 at the requester to 1 at the receiver. */
+/** Where a flight is on its route: from 0 at the requester to 1 at the receiver. */
 function reachOf({ message, state, progress }: Flight): number {
   return state !== 'waiting' && isResponse(message) ? 1 - progress : progress;
 }
@@ -96,8 +99,8 @@ export function movementMs(given: {
 }
 
 /**
- * How much of a ring fills between two times on the way from one frame to the next. It is 0 if only seconds count, as for
- * a paused broker, and null if nothing does.
+ * The largest share of a timeout's ring that fills during a wait between two frames. It is 0 if the stage only counts seconds, as
+ * for a paused broker, and null if it shows no countdown at all.
  */
 export function countdownOf(wait: {
   before: ClusterView;
@@ -121,7 +124,10 @@ export function countdownOf(wait: {
   return counts || shares.length > 0 ? Math.max(0, ...shares) : null;
 }
 
-/** Cluster time in which only timers run, and `share` of a ring fills. A live wait is proportional, so that it keeps its pace as it grows. */
+/**
+ * The playing time of a wait of `clusterMs`, during which `share` of a ring fills. In live play it is proportional to `clusterMs`,
+ * so that a wait keeps its pace as it grows.
+ */
 export function waitMs(
   clusterMs: Ms,
   { isLivePlay, share, lessonMs }: { isLivePlay: boolean; share: number; lessonMs: Ms },
@@ -135,10 +141,10 @@ export function waitMs(
   return Math.max(idleMs, Math.round(share * RING_MS));
 }
 
-/** A change needs only the ends of the logs. */
+/** The only part of a log that `changeMs` reads. */
 type Ends = Pick<LogWindow, 'endOffset'>;
 
-/** The change from one state to the next: the more it matters, the longer. */
+/** The playing time of the change from one view to the next. A more important change plays longer. */
 export function changeMs(
   before: ClusterView<Ends>,
   after: ClusterView<Ends>,

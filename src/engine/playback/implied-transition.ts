@@ -7,7 +7,7 @@ import { PhaseList } from './phase-list';
 import { flightOf } from './route';
 import { transitionWith, type PlaybackPlan, type Transition } from './transition';
 
-/** The transition to a frame of a model without a network, from the messages that the events of its step imply. */
+/** The transition to a frame of a model without a network, built from the messages that its command's events imply. */
 export function impliedTransition(
   track: TrackHandle,
   frame: Frame,
@@ -47,7 +47,7 @@ export function impliedTransition(
   return list.finish(flightsAt(track, index));
 }
 
-/** An error stays for the rest of the step, and any other response until the frame that shows its effect. */
+/** The implied messages shown at a frame. An error stays until its command ends, and others until the frame that shows their effect. */
 function flightsAt(track: TrackHandle, index: FrameIndex): readonly Flight[] {
   const flights = track.impliedMessages(index).flatMap(({ message, travelsAt, landsAt }) => {
     if (travelsAt > index) return [];

@@ -19,9 +19,9 @@ import { flightAt, flightOf } from './route';
 import { transitionWith, type PlaybackPlan, type Transition } from './transition';
 
 /**
- * The transition to a frame of a model with a network. It follows what happened to the messages, and ends a phase whenever
- * one that is shown leaves, stops or arrives. Only commands change faults, and each has a frame, so the faults of the frame
- * before hold until the last phase.
+ * The transition to a frame of a model with a network. It follows the message transitions, and ends a phase whenever a shown
+ * message leaves, stops or arrives. Only commands change faults, and each has a frame, so the previous frame's faults hold until
+ * the last phase.
  */
 export function networkTransition(
   track: TrackHandle,
@@ -47,7 +47,10 @@ export function networkTransition(
   const routes = new Set<string>();
   let hasResponded = false;
 
-  /** A long wait can hold thousands of messages. Of those without an effect, a retry adds nothing to the first. */
+  /**
+   * Whether a message is drawn. A long wait can have thousands, so of those without an effect only the first of each kind and
+   * route is.
+   */
   function isShown(message: MessageView): boolean {
     const stays = resting.some(
       (each) => each.message.id === message.id && each.state !== 'waiting',
@@ -64,7 +67,7 @@ export function networkTransition(
     return routes.size < routes.add(route).size;
   }
 
-  /** Responses appear together, before any of them leaves. */
+  /** Ends the phase in which new responses appear, so that all of them are seen before any leaves. */
   function showResponses(): void {
     if (hasResponded) list.end('handle');
     hasResponded = false;
@@ -73,7 +76,7 @@ export function networkTransition(
   function advanceTo(toMs: Ms): void {
     if (toMs <= list.nowMs) return;
     showResponses();
-    // With acks=0, a rejected request gets no response, and stays itself.
+    // With acks=0, a rejected request gets no response, so the request itself stays on the stage as failed.
     for (const flight of resting)
       if (flight.state === 'failed' && list.flights.get(flight.key)?.state === 'checked')
         list.set(flight);
@@ -96,7 +99,7 @@ export function networkTransition(
       list.remove(
         (each) => each.state === 'failed' && attemptOf(each.message) === attemptOf(message),
       );
-      // The follower's previous fetch goes home first.
+      // Let the follower's previous fetch return to it before the new one leaves.
       if (isFetch(message) && list.flights.delete(flight.key)) list.end('travel');
     }
     list.set(flight);
@@ -118,7 +121,7 @@ export function networkTransition(
     else list.arrive(flightIn(message.kind === 'Produce' && !isAppended ? 'checked' : 'delivered'));
   }
 
-  // Metadata that is under way comes and goes with the subject of the step.
+  // When a step begins, show or hide the metadata updates in flight, depending on whether the step is about metadata.
   for (const message of view.messages) {
     if (message.kind !== 'Metadata' || index !== plan.stepAt(index)?.firstFrame) continue;
     if (hasNews(place, message)) list.set(flightAt(message, view, view.nowMs));
@@ -138,7 +141,7 @@ export function networkTransition(
     else list.arrive({ ...known, state: 'lost', progress: 0.5 });
   });
   advanceTo(after.view.nowMs);
-  // A response that is held at once is seen to be made before it moves to where it stops.
+  // A response that is held at once first appears at its sender, and then moves to where it is held.
   if (resting.some(({ key, state }) => state === 'held' && list.flights.get(key)?.progress === 0))
     showResponses();
   return list.finish(resting);

@@ -24,11 +24,11 @@ import {
   type Transition,
 } from './transition';
 
-/** The seconds beside a ring are worded anew for each phase, so a countdown has phases of about this playing time. */
+/** A countdown is split into phases of about this playing time, because the seconds beside a ring are updated only once a phase. */
 const COUNTDOWN_PHASE_MS = 200;
 const CONDITION_MS = 400;
 
-/** Collects the phases on the way to a frame. A caller changes `flights`, and then ends a phase. */
+/** Collects the phases of the transition to a frame. A caller changes `flights`, and then ends a phase. */
 export class PhaseList {
   readonly flights: Map<string, Flight>;
   nowMs: Ms;
@@ -83,7 +83,7 @@ export class PhaseList {
     this.nowMs = toMs;
   }
 
-  /** Lets a message arrive together with the others that have just travelled. */
+  /** Makes a message arrive. If the previous phase already moved that message, the arrival is merged into that phase. */
   arrive(flight: Flight): void {
     const last = this.phases.at(-1);
     const toMs = this.nowMs;
@@ -98,7 +98,7 @@ export class PhaseList {
     this.end('travel', joins ? last.durationMs : 0, toMs);
   }
 
-  /** The request stops, the values meet and stay, and then the result shows. */
+  /** Adds the phases of a check: the request stops at its receiver, the compared values are shown, and then the result. */
   check(request: Flight, given: Check): void {
     const checked: Flight = { ...request, state: 'checked', progress: 1, check: given };
     const check = this.drawn([checked])[0]?.check ?? null;
@@ -121,7 +121,7 @@ export class PhaseList {
     this.end('handle', COMPARISON_MS.result);
   }
 
-  /** A refresh of MiniKafka's ISR evaluates one condition after the other, and then the results stay. */
+  /** Adds the phases of MiniKafka's ISR refresh: one for each condition that is evaluated, and a pause to show the results. */
   evaluateConditions(): void {
     const { nowMs } = this;
     const flights = this.drawnFlights();
@@ -143,7 +143,7 @@ export class PhaseList {
     });
   }
 
-  /** Runs the clock. `move` puts the messages where they are at a time. */
+  /** Adds the phases in which the clock runs to `toMs`. `move` must put the flights where they are at a given cluster time. */
   advanceTo(toMs: Ms, move: (nowMs: Ms) => void = () => undefined): void {
     const fromMs = this.nowMs;
     if (toMs <= fromMs) return;
@@ -170,7 +170,7 @@ export class PhaseList {
     }
   }
 
-  /** Adds the phase that changes the state, and that ends with the frame's own flights. */
+  /** Completes the transition with the phase that changes the state. That phase ends with `resting`, the frame's own flights. */
   finish(resting: readonly Flight[]): Transition {
     const flights = this.drawn(resting);
     const { index, commandNumber, event, before, after } = this.frame;
@@ -182,7 +182,7 @@ export class PhaseList {
       this.movementMs(flights),
       isSeen ? PAUSE_MS.afterEvent : UNSEEN_CHANGE_MS,
     );
-    // A frame that shows nothing must not make the clock's label flicker during a wait.
+    // A frame in which only time passes keeps the previous pace, so that the clock's label does not flicker during a wait.
     const pace =
       (event.type === 'ClockAdvanced' ? this.phases.at(-1)?.pace : null) ?? 'slow-motion';
     const change: Phase = { kind: 'change', durationMs, fromMs: nowMs, toMs: nowMs, pace, flights };

@@ -1,5 +1,6 @@
 /**
- * What a frame of a model with a network shows of its messages. Later entries replace earlier ones with the same key:
+ * Finds the flights that the stage shows at a frame of a model with a network. Later entries replace earlier ones with the same
+ * key:
  *
  * 1. the errors that have arrived during the step;
  * 2. the fetches that wait at a broker, or that were lost and have not timed out yet;
@@ -33,10 +34,10 @@ const BACKGROUND = /^(Fetch|ListOffsets|Heartbeat|BrokerRegistration)(Reply)?$/;
 const REPEATED = ['Fetch', 'Produce', 'AlterPartition'];
 /** Outside a lesson, one step can last for hours, so an error stays for at most this much cluster time. */
 const ERROR_STAYS_MS = 3_000;
-/** Looking further back would replay more than a jump may cost. */
+/** The search for errors that stay on the stage goes back at most this many frames, so that a jump replays little. */
 const FRAMES_BACK_MAX = 60;
 
-/** A frame, with the cluster after it. */
+/** A frame of a run, with the cluster after it and the plan by which it is played. */
 export interface Place {
   readonly track: TrackHandle;
   readonly index: FrameIndex;
@@ -85,24 +86,24 @@ export function restingFlights(place: Place): readonly Flight[] {
   );
 }
 
-/** The cluster view has neither waiting fetches nor checks. */
+/** Whether a handle shows all of several partitions. That is the cluster view, which draws neither waiting fetches nor checks. */
 export function showsWholeCluster({ partitionNames, partition }: TrackHandle): boolean {
   return partitionNames.length > 0 && partition === null;
 }
 
-/** The place of the first of `travels` that a frame shows. */
+/** The index of the first transition in `travels` that belongs to this frame or a later one. */
 export function firstAt(travels: readonly FramedTransition[], frame: FrameIndex): number {
   return firstIndex(0, travels.length, (at) => (travels[at]?.frame ?? 0) >= frame);
 }
 
-/** The place of the arrival whose handling is not over before `end`, or -1. */
+/** The index in `travels` of the arrival that is still being handled at index `end`; -1 if there is none. */
 function arrivalInHand(travels: readonly FramedTransition[], end: number): number {
   for (let at = end - 1; at >= 0 && travels[at]?.change !== 'handled'; at -= 1)
     if (travels[at]?.change === 'arrived') return at;
   return -1;
 }
 
-/** The check of the request that arrives at a place in `travels`, which its response tells. */
+/** The check of the request that arrives at index `arrival` of `travels`, read from its response. Null if no check is shown. */
 export function checkOnArrival(
   place: Place,
   travels: readonly FramedTransition[],
@@ -110,7 +111,7 @@ export function checkOnArrival(
 ): Check | null {
   const { message: request, frame = 0 } = travels[arrival] ?? {};
   if (request === undefined || isResponse(request)) return null;
-  // With acks=0 there is no response.
+  // With acks=0 there is no response, so read the rejection from the frame's event.
   if (request.summary.says === 'records' && request.summary.acks === '0') {
     if (place.track.rows.kinds[frame] !== 'ProduceRejected') return null;
     const { event } = place.track.frame(frame);
@@ -133,20 +134,20 @@ function isAbout(highlights: readonly Highlight[], message: MessageView): boolea
   );
 }
 
-/** Most elections make the followers' fetches fail once, which would look like the subject of a step about something else. */
+/** Whether a message's check is drawn. A fetch's is drawn only in a step about fetches, because most elections make them fail once. */
 function showsCheck(message: MessageView, { track, index, plan }: Place): boolean {
   if (showsWholeCluster(track)) return false;
   return !isFetch(message) || isAbout(plan.stepAt(index)?.highlights ?? [], message);
 }
 
-/** A flight without a check that is not shown here. */
+/** Removes a flight's check if the stage does not show that check at this frame. */
 export function planned(flight: Flight, place: Place): Flight {
   return flight.check === null || showsCheck(flight.message, place)
     ? flight
     : { ...flight, check: null };
 }
 
-/** An error stays until the step ends, or until its requester tries again. */
+/** The rejections that are still drawn at a frame. Each stays until the step ends, or until its requester tries again. */
 function stayingErrors(place: Place): readonly Flight[] {
   const { track, index, view, plan } = place;
   const step = plan.stepAt(index);
@@ -172,7 +173,7 @@ function stayingErrors(place: Place): readonly Flight[] {
   return [...errors.values()];
 }
 
-/** The same for a request and its retry, even if that goes to another broker. */
+/** A key that a request shares with its retry, even if the retry goes to another broker. */
 export function attemptOf(message: MessageView): string {
   return `${requestKindOf(message)} ${endsOf(message).requester} ${message.client}`;
 }
@@ -220,7 +221,7 @@ function pendingFetches(view: ClusterView): readonly Flight[] {
   return [...ofFollowers, ...ofConsumers];
 }
 
-/** Whether a message is of the kind that processes repeat while nothing happens. */
+/** Whether a message is background traffic, which processes repeat while nothing happens. */
 function isBackground({ kind, summary, background }: MessageView): boolean {
   if (summary.says === 'error') return false;
   if (background === true) return true;
@@ -228,21 +229,21 @@ function isBackground({ kind, summary, background }: MessageView): boolean {
   return BACKGROUND.test(kind) && !tells;
 }
 
-/** Whether a message is worth showing even if no frame comes of it. Metadata is only where it is the subject. */
+/** Whether a message is worth showing even if it causes no frame. A metadata update is shown only in a step about metadata. */
 export function hasNews({ plan, index }: Place, message: MessageView): boolean {
   return message.kind === 'Metadata'
     ? isAbout(plan.stepAt(index)?.highlights ?? [], message)
     : !isBackground(message);
 }
 
-/** Whether a fault holds up a fetch, or the user any message. A session's ring stands for the heartbeats that are held up. */
+/** Whether a fault holds up this fetch, or the user holds this message. For delayed heartbeats, the session's ring is drawn instead. */
 export function isObstructed(message: MessageView, view: ClusterView): boolean {
   const isFaulty =
     faultyLinkOf(message, view) !== undefined || stateOf(view, message.to) !== 'running';
   return isFaulty ? isFetch(message) : message.dueMs === null;
 }
 
-/** Whether a frame comes of a message. A fetch that is still in flight at the end of the run may yet cause one. */
+/** Whether a message causes a frame. A follower's fetch that is still in flight at the end of the run counts, because it may yet. */
 export function hasEffect({ track, index }: Place, message: MessageView): boolean {
   const { nowMs } = track.rows;
   const dueMs = message.dueMs ?? 0;

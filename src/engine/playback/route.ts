@@ -3,7 +3,10 @@ import type { EndPoint, Ms } from '#core/ids';
 import { holdsMessages } from '#core/link';
 import type { ClusterView, LinkView, MessageView } from '#core/view';
 
-/** Where a message is at a cluster time, given the faults of `view`. It moves evenly from its sending to its due time, or spends a link's delay half-way. */
+/**
+ * A message's flight at a cluster time, given the faults in `view`. It moves evenly until it is due, but waits half-way on a slow
+ * link.
+ */
 export function flightAt(message: MessageView, view: ClusterView<unknown>, nowMs: Ms): Flight {
   const { sentMs, dueMs, to } = message;
   if (

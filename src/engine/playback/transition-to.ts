@@ -4,7 +4,7 @@ import { impliedTransition } from './implied-transition';
 import { networkTransition } from './network-transition';
 import { DEFAULT_PLAN, type Transition } from './transition';
 
-/** How playback reaches a frame. It depends only on the run and its lesson, and costs at most the replay of a few blocks. */
+/** The transition that plays up to a frame. It depends only on the run and its lesson, and replays at most a few blocks. */
 export function transitionTo(track: TrackHandle, frame: Frame, plan = DEFAULT_PLAN): Transition {
   const { network } = frame.after.view.capabilities;
   return (network ? networkTransition : impliedTransition)(track, frame, plan);

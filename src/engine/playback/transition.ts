@@ -13,75 +13,78 @@ import type { Highlight } from '#core/subject';
  * The fraction of a position is the share of the playing time that has passed.
  */
 export interface Transition {
-  /** Playing time at normal speed: the sum over the phases. */
+  /** The total playing time of the phases, at normal speed. */
   readonly durationMs: number;
-  /** The last phase changes the state, and no other does. The first frame has no phases. */
+  /** The phases in order, of which only the last changes the cluster's state. The transition to frame 0 has none. */
   readonly phases: readonly Phase[];
-  /** What travels or waits at the frame itself, without background traffic. */
+  /** The messages that travel or wait at the frame itself, without background traffic. */
   readonly flights: readonly Flight[];
 }
 
 export interface Phase {
   readonly kind:
-    /** The fetches that wait in a lesson's first frame arrive. */
+    /** A lesson's opening, in which the fetches of its first frame travel to the leader, where they wait. */
     | 'lead-in'
     | 'travel'
     /** A response takes its request's place, or a check shows its values or its result. */
     | 'handle'
     | 'pause'
-    /** Time passes. During a countdown, a ring fills meanwhile. */
+    /** Cluster time passes. In a `countdown`, the stage also shows a timeout running, such as a ring that fills. */
     | 'wait'
     | 'countdown'
     | 'change';
-  /** Playing time at normal speed; more than 0. */
+  /** The phase's playing time at normal speed; more than 0. */
   readonly durationMs: number;
-  /** Cluster time at its start and at its end. */
+  /** The cluster time at the start of the phase; `toMs` is that at its end. */
   readonly fromMs: Ms;
   readonly toMs: Ms;
   readonly pace: 'slow-motion' | 'fast-forward';
-  /** During a refresh of MiniKafka's ISR, how many of the conditions have been evaluated at its end. */
+  /** During a refresh of MiniKafka's ISR: how many of the conditions have been evaluated by the end of this phase. */
   readonly evaluated?: number;
-  /** At its end. */
+  /** Where the messages are at the end of the phase. */
   readonly flights: readonly Flight[];
 }
 
-/** What a lesson says about its playback. */
+/** The settings with which a lesson, or a run's story, controls its playback. */
 export interface PlaybackPlan {
   readonly hasLeadIn: boolean;
-  /** The cluster time that the lesson covers; Infinity without one. */
+  /** The cluster time that the lesson covers; Infinity if the run is no lesson. */
   readonly lessonMs: Ms;
-  /** Until leader epochs are introduced, the controller accepts a proposal without showing them. */
+  /** Whether the check of an accepted request shows the compared leader epochs. False until the lesson has introduced them. */
   readonly showsEpochs: boolean;
-  /** The step that a frame leads to. */
+  /** The step that a frame belongs to or leads up to. */
   stepAt(frame: FrameIndex): PlannedStep | undefined;
-  /** Chooses the flights that are drawn on the way to a frame. The others take no time. Undefined: all are drawn. */
+  /**
+   * The filter for the flights that are drawn in the transition to a frame; undefined if all are. Hidden flights take no playing
+   * time.
+   */
   drawnAt?(frame: FrameIndex): ((flights: readonly Flight[]) => readonly Flight[]) | undefined;
   hurryAt?(frame: FrameIndex): Hurry | undefined;
 }
 
-/** How playing gets to a step in time. Stepping by frames and live play are never hurried in this way. */
+/** A limit that speeds up a transition, so that playback reaches the next step in time. Moving by frames and live play ignore it. */
 export interface Hurry {
   /** The transition is sped up to take at most this long. */
   readonly mostMs: number;
-  /** The first frame from this one on that is a part of a step's chain. */
+  /** The first frame from this one on that belongs to a step's chain of cause and effect. */
   readonly chainAt: FrameIndex;
 }
 
-/** The time that playing gives a transition, at normal speed. */
+/** A transition's playing time at normal speed, after any speed-up by `hurry`. */
 export function playingMs({ durationMs }: Transition, hurry: Hurry | undefined): number {
   return Math.min(durationMs, hurry?.mostMs ?? Infinity);
 }
 
-/** The share of its own time that playing gives each phase of a transition. */
+/** The factor by which `hurry` shortens each phase of a transition; 1 if the transition is not sped up. */
 export function hurriedShare(transition: Transition, hurry: Hurry | undefined): number {
   return transition.durationMs === 0 ? 1 : playingMs(transition, hurry) / transition.durationMs;
 }
 
 export interface PlannedStep {
   readonly firstFrame: FrameIndex;
-  /** Without highlights, everything is its subject. */
+  /** What the step is about. An empty list means that it is about everything. */
   readonly highlights: readonly Highlight[];
-  /** What is not drawn yet takes no time to move. */
+  /** The marks that the lesson has not introduced yet. They are not drawn, so their changes get no playing time. */
   readonly withheld: readonly Highlight[];
 }
 
@@ -92,7 +95,7 @@ export const DEFAULT_PLAN: PlaybackPlan = {
   stepAt: () => undefined,
 };
 
-/** The transition with each flight replaced, or left out. */
+/** The transition with each flight replaced by the result of `drawn`, or left out if that is an empty list. */
 export function withFlights(
   transition: Transition,
   drawn: (flight: Flight) => Flight | [],

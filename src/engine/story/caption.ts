@@ -1,4 +1,4 @@
-/** The words under any picture that no author has captioned. */
+/** A generated caption, for a picture that no author has captioned. */
 import { isWait } from '#core/command';
 import type { FrameIndex } from '#core/ids';
 import { paragraph } from '#i18n/words';
@@ -14,15 +14,15 @@ import { textOfStep } from './step-text';
 
 export interface Caption {
   readonly text: string;
-  /** The frame whose event it tells; null for the state of the cluster. */
+  /** The frame whose event the caption describes; null if it describes the state of the cluster. */
   readonly frame: FrameIndex | null;
-  /** Only if it tells a step. */
+  /** The step that the caption describes, if it describes one. */
   readonly step?: StoryStep;
 }
 
 /**
- * The caption of one frame: the step that has just happened, or else what the user's command did, or else what is in the
- * way. It states only what the picture has reached.
+ * The caption of one frame. It describes the step that has just happened, or else what the user's command did, or else the state
+ * of the cluster. It mentions nothing that the picture has not reached yet.
  */
 export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
   const command = track.commandNumberOf(frame);
@@ -34,7 +34,7 @@ export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
     if (!isNews) break;
     if (concernsPartition(step, track.partition)) return captionOfStep(track, step);
   }
-  // The opening's own sentence speaks of the first partition.
+  // The opening event's sentence is about the first partition, so a handle for a single partition describes its state instead.
   const isOpeningOfOne =
     command === 0 && track.partition !== null && track.partitionNames.length > 0;
   return isClock || isOpeningOfOne
@@ -42,7 +42,10 @@ export function captionAt(track: TrackHandle, frame: FrameIndex): Caption {
     : captionOfEvents(track, { from, to: frame + 1 });
 }
 
-/** Sums up a stretch by its gravest step, and by its last one, which the picture shows. */
+/**
+ * The caption of a stretch of frames: its most serious step, and the state at its end if the leader or the ISR changed after that
+ * step.
+ */
 export function captionOfStretch(track: TrackHandle, stretch: Stretch): Caption {
   const steps = stepsIn(track.story, stretch.from - 1, stretch.to - 1).filter((step) =>
     concernsPartition(step, track.partition),
@@ -63,7 +66,7 @@ export function captionOfEvents(track: TrackHandle, stretch: Stretch): Caption {
   return { text: sentenceAt(track, main), frame: main };
 }
 
-/** A frame's own event in words. In the cluster view, the frames of a group share them. */
+/** The sentence for a frame's own event. In the cluster view, all frames of a group share one sentence. */
 export function sentenceAt(track: TrackHandle, index: FrameIndex): string {
   if (showsWholeCluster(track)) return groupSentence(track, index);
   const { event, before, after } = track.frame(index);

@@ -1,4 +1,4 @@
-/** What is in the way at a frame, which is the caption between two steps. */
+/** Describes the state of the cluster at a frame, such as what blocks its writes. That is the caption between two steps. */
 import { openWaits } from '#core/harms';
 import type { BrokerId, FrameIndex } from '#core/ids';
 import type { Situation } from '#core/invariant';
@@ -23,16 +23,16 @@ import stepWords from '#messages/step-words';
 import { whyWaiting } from './why-waiting';
 import { obstacleOf } from './words/telling';
 
-/** What lasts in a picture. The sentences count nothing, so they stay the same while the clock runs. */
+/** A description of the cluster's lasting state. It has no running counts or times, so it stays the same while the clock runs. */
 export interface ClusterState {
   readonly text: string;
-  /** What to ask Why about, and in which partition. */
+  /** The thing that Why explains for this caption. `track` shows its partition. */
   readonly selection: Selection;
   readonly track: TrackHandle;
 }
 
 interface Condition {
-  /** 0 is the worst. */
+  /** How serious the condition is, from `RANK`; 0 is the worst. */
   readonly rank: number;
   readonly sentence: string;
   readonly reason?: string;
@@ -53,7 +53,7 @@ const RANK = {
 };
 const HEADLINE_WORDS_MAX = 16;
 
-/** The worst that is true of any shown partition, why its writes wait, and the faults that last. */
+/** Describes the worst condition of any shown partition, why its writes wait, and the faults that are still in effect. */
 export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterState {
   const frame = track.frame(index);
   const names = showsWholeCluster(track) ? track.partitionNames : [];
@@ -85,13 +85,13 @@ export function clusterStateAt(track: TrackHandle, index: FrameIndex): ClusterSt
   const said = paragraph(opening);
   const whyStuck =
     !isWaiting && hasWait(situation, 'stuck') ? whyWaiting(own, 'consumer', index) : null;
-  // The reason for a wait has named the fault that matters.
+  // List the faults only if nothing waits, because the reason for a wait already names the fault that matters.
   const faults = whyStuck
     ? [t().consumerWaitsBecause(obstacleOf(whyStuck))]
     : isWaiting
       ? []
       : lastingFaults(situation.view, absent);
-  // An all-clear is no headline while a fault lasts.
+  // While a fault lasts, put it before the statement that all replicas are in sync.
   const text = paragraph(rank === RANK.inSync ? [...faults, said] : [said, ...faults]);
   return { text, selection, track: own };
 }
@@ -117,7 +117,7 @@ function sentencesOf(
     : [t().writesWait, ended(capitalized(obstacle))];
 }
 
-/** The worst that one view shows. */
+/** The worst condition of the partition that a view shows. */
 export function conditionIn(view: ClusterView): Condition {
   const { isr, replicas } = view.partition;
   const leader = brokerOf(view, view.partition.leader);
@@ -182,7 +182,10 @@ function absenceOf({ state }: Pick<BrokerView, 'state'>): string {
   return state === 'paused' ? t().isPaused : t().isDown;
 }
 
-/** Where followers fetch by themselves, one is always a record behind for a moment, which is no lag. */
+/**
+ * Whether a follower lags behind the leader. Followers that fetch by themselves are often a record behind for a moment, which does
+ * not count.
+ */
 function isBehind(
   { log, lastCaughtUpMs }: BrokerView,
   leader: BrokerView,
@@ -223,7 +226,7 @@ function lastingFaults(
   ];
 }
 
-/** Names the one faulty link, or the one process that all faulty links have in common. */
+/** The sentence about network faults. It names the one faulty link, or the one process that all faulty links have in common. */
 function networkFaults(links: ClusterView['links']): readonly string[] {
   const [first] = links;
   if (first === undefined) return [];

@@ -37,7 +37,7 @@ import {
 
 /** A step begins with the frames of this much time before its first key event, such as the request that is rejected. */
 const LEAD_IN_MS = 10;
-/** What follows a key event this soon is a part of the same scene. */
+/** An event within this much cluster time of a step's main event is shown as a part of the same scene. */
 export const SCENE_MS = 100;
 
 const DECISIONS: readonly StepKind[] = [
@@ -48,7 +48,7 @@ const DECISIONS: readonly StepKind[] = [
   'reassignment',
 ];
 const FAILURES: readonly StepKind[] = ['rejection', 'failure'];
-/** After these, a request that still fails in the same way is no news. */
+/** Steps of these kinds keep the list of reported failures, so a request that still fails in the same way makes no new step. */
 const KEEP_FAILURES: readonly StepKind[] = [...FAILURES, 'fenced', 'repair', 'stall', 'proposal'];
 /** The events by which brokers learn of the controller's decision. They extend its step. */
 const ECHOES: readonly EventType[] = [
@@ -73,16 +73,16 @@ export interface RecordedCommand {
   readonly isLive: boolean;
 }
 
-/** Adds to the story what the track's newest frame has to tell. That frame's rows are recorded already. */
+/** Begins or extends a step of the story if the track's newest frame calls for it. That frame's rows must be recorded already. */
 export function tellFrame<State>(
   track: Recorded,
   model: TimelineModel<State>,
   frame: ObservedFrame<State>,
   command: RecordedCommand,
 ): void {
-  // The opening is the same in every run.
+  // The opening of the cluster gets no step, because it is the same in every run.
   if (command.firstFrame === 0) return;
-  // Live play replaces its closing frame when it goes on.
+  // Skip the closing frame of a live command, because it is replaced when live play goes on.
   if (command.isLive && frame.event.type === 'ClockAdvanced') return;
   const { story, rows } = track;
   const index = rows.kinds.length - 1;
@@ -102,7 +102,7 @@ export function tellFrame<State>(
     if (isEcho) story.push({ ...newest, to: index, shownAt: index, state: undefined });
     return;
   }
-  // A disk that fails by itself halts its broker at once.
+  // A disk that fails by itself halts its broker at once, and both belong to one step.
   const isHalting = newest?.isCommanded === false && isOfFault(newest.main);
   const isSameCause = command.runsClock
     ? (frame.partitions?.hasSameCause === true || isHalting) &&
@@ -133,13 +133,16 @@ export function tellFrame<State>(
   });
 }
 
-/** A repair that another command follows within the same ms has had no effect of its own. MiniKafka's commands take no time at all. */
+/**
+ * Whether `step` is a repair that another command follows in the same ms, so that both share a step. That is never so in
+ * MiniKafka, in which commands take no time at all.
+ */
 function isAfterRepair(step: StoryStep | undefined, { view }: Situation): boolean {
   const isRepair = step?.isCommanded === true && step.main.kind === 'repair';
   return isRepair && view.capabilities.network && step.main.after.view.nowMs === view.nowMs;
 }
 
-/** Whether the newest frame has one picture with an earlier one in the cluster view. */
+/** Whether the newest frame is in the same group as frame `earlier`, so that the cluster view shows both in one picture. */
 function isInGroupOf({ rows: { hasSameCause, kinds } }: Recorded, earlier: FrameIndex): boolean {
   let first = kinds.length - 1;
   while (first > earlier && hasSameCause[first] === true) first -= 1;
@@ -182,7 +185,7 @@ function keyEventsOf<State>(
     };
     const found: Found[] = [];
     findChanges(found, change, memory.hasCommitted);
-    // A stall is no event, so it takes a frame that has nothing else to tell.
+    // A stall has no event of its own, so it is attached to a frame that has nothing else to report.
     const isFree = ofEvent === null && found.length === 0 && !ECHOES.includes(event.type);
     if (isFree && hasStalled(change, (...asked) => hasWaited(track, partition, ...asked)))
       found.push({ kind: 'stall', key: '' });
@@ -209,7 +212,7 @@ function hasWaited(
   );
 }
 
-/** Requests that are retried in turn would make a step of every attempt, so each is told once. */
+/** Whether a key event repeats a failure or a rejected proposal that was already reported. Otherwise every retry would make a step. */
 function isOldNews(keyEvent: KeyEvent, newest: StoryEntry | undefined, memory: Memory): boolean {
   const isInNewest = newest?.keyEvents.some((each) => isRepeat(each, keyEvent)) === true;
   if (keyEvent.kind === 'proposal') return isInNewest && newest.main.rejection !== undefined;
@@ -240,7 +243,7 @@ function belongsTo({ keyEvents, main }: StoryStep, next: KeyEvent, isSameCause: 
   if (isSameCause && (isAlike(isDecision) || isAlike(isOfFault))) return true;
   if (own.length > 0) return false;
 
-  // The same happens in another partition.
+  // The step has nothing about this partition yet. The event joins it if the same thing happened in another partition.
   if (rejection !== undefined || kind === 'failure') return main.kind === kind && main.key === key;
   if (kind === 'stall' || kind === 'advance') return main.kind === kind;
   const isSoon = next.after.view.nowMs - main.after.view.nowMs <= LASTING_MS;
@@ -251,7 +254,10 @@ function isDecision({ kind }: KeyEvent): boolean {
   return DECISIONS.includes(kind);
 }
 
-/** The records that a disk loses, and the requests that a crash abandons, are a part of their fault. */
+/**
+ * Whether a key event is a fault, a repair or a part of one, such as the records that a disk loses or a request that a crash
+ * abandons.
+ */
 function isOfFault({ kind, event }: KeyEvent): boolean {
   const isLostLog = event.type === 'LogTruncated' && event.cause === 'lostLog';
   return kind === 'fault' || kind === 'repair' || isLostLog || event.type === 'ProduceAbandoned';
@@ -261,12 +267,15 @@ function isSameChange({ event: one }: KeyEvent, { event: other }: KeyEvent): boo
   return one.type !== 'IsrChangeProposed' || !('change' in other) || one.change === other.change;
 }
 
-/** A repeat only adds to the first occurrence, whose views are those of the step's words. */
+/**
+ * Adds a key event to a step's list. A repeat only updates the count and senders of the first occurrence, which the caption
+ * describes.
+ */
 function withKeyEvent(all: readonly KeyEvent[], next: KeyEvent): readonly KeyEvent[] {
   const at = all.findIndex((each) => isRepeat(each, next));
   const first = all[at];
   if (first === undefined) return [...all, next];
-  // A rejection and its arrival are two events about one request.
+  // A rejection and its arrival at the sender are two events about one request, so count only the first.
   const count = first.count + (isArrival(next) ? 0 : next.count);
   if (first.rejection === undefined) return all.with(at, { ...first, count });
   const senders = [...new Set([...first.rejection.senders, ...(next.rejection?.senders ?? [])])];

@@ -3,7 +3,7 @@ import type { MetGoals, SandboxGoal } from '#core/sandbox-goal';
 import { without } from './key-events';
 import { stepsIn, type KeyEvent, type Story } from './step';
 
-/** Where each of the sandbox's goals is first met after a frame. */
+/** The first frame after `after` at which each of the sandbox's goals is met. */
 export function metGoalsOf(story: Story, after: FrameIndex = -1): MetGoals {
   const met: Partial<Record<SandboxGoal, FrameIndex>> = {};
   for (const keyEvent of stepsIn(story, after).flatMap(({ keyEvents }) => keyEvents)) {

@@ -1,4 +1,4 @@
-/** Which frames a story has to tell. These functions run for every recorded frame, so their first tests are cheap. */
+/** Finds the key events of a story. These functions run for every recorded frame, so their first tests are cheap. */
 import type { SimulationEvent } from '#core/event';
 import { isOfRecords } from '#core/harms';
 import type { BrokerId, EndPoint, Ms } from '#core/ids';
@@ -9,14 +9,14 @@ import { brokerOf, establishedLeader, linkOf, type ClusterView } from '#core/vie
 import { IMPORTANCE, type Importance } from '../importance';
 import type { KeyEvent, PartitionMemory, Rejection } from './step';
 
-/** A condition that no fault explains is told once it has lasted this long. Most pass within a few ms. */
+/** A condition that no fault explains gets a step only once it has lasted this long. Most such conditions pass within a few ms. */
 export const LASTING_MS = 1_000;
 
 export type Found = Pick<KeyEvent, 'kind' | 'key' | 'rejection' | 'harm'> & {
   readonly count?: number;
 };
 
-/** The fields that tell one fault, setting or failure from another. */
+/** The event fields that distinguish one fault, setting or failure from another. */
 const IDENTITY = (
   'type node broker peer from to change state connected delayMs dir zone voter kind client name ' +
   'config error exception command bytesPerSecond'
@@ -43,7 +43,10 @@ function isRepair(event: SimulationEvent): boolean {
   return event.type === 'ClusterOpened' || event.type === 'ReplicaRejoined';
 }
 
-/** What an event is by itself. `wholeView` is the cluster after it. */
+/**
+ * The key event that an event is on its own, whatever it changes in a partition; null if none. `wholeView` gives the cluster after
+ * it.
+ */
 export function foundInEvent(
   event: SimulationEvent,
   importance: Importance,
@@ -53,7 +56,7 @@ export function foundInEvent(
   if (rejection !== null) {
     const { request, error } = rejection;
     const kind = error === 'FENCED_LEADER_EPOCH' ? 'fenced' : 'rejection';
-    // A write that was appended and then fails is another matter than one that is rejected.
+    // The key separates a write that fails after its append from one that is rejected with the same error.
     return { kind, key: `${request} ${error} ${event.type === 'ProduceFailed'}`, rejection };
   }
   const kind = kindOf(event, importance);
@@ -81,10 +84,10 @@ function kindOf(event: SimulationEvent, importance: Importance): Found['kind'] |
   return isSetting ? 'setting' : null;
 }
 
-/** A broken connection is no rejection, and the sequence is out of order only behind a record that has failed. */
+/** Errors that do not count as a rejection: a broken connection, and a sequence error, which only follows another record's failure. */
 const FOLLOW_UP_ERRORS = ['NETWORK_EXCEPTION', 'OUT_OF_ORDER_SEQUENCE_NUMBER'];
 
-/** Most elections make the followers' fetches fail once, so a fetch counts only if it is fenced. */
+/** The rejection that an event reports, or null. A fetch counts only if it is fenced, because most elections make fetches fail once. */
 function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Rejection | null {
   if (event.type === 'LeaderDiscovered') {
     // The rejection of a simulated consumer's fetch has no frame of its own.
@@ -130,7 +133,7 @@ function rejectionIn(event: SimulationEvent, wholeView: () => ClusterView): Reje
   }
 }
 
-/** One partition around an event. */
+/** A partition's situation before and after an event, with what the story remembers about that partition. */
 export interface PartitionChange {
   readonly event: SimulationEvent;
   readonly before: Situation;
@@ -138,7 +141,7 @@ export interface PartitionChange {
   readonly memory: PartitionMemory;
 }
 
-/** Adds what has changed in a partition to `found`. */
+/** Adds a key event to `found` for each notable change in a partition, such as an election, an ISR change or a loss. */
 export function findChanges(found: Found[], change: PartitionChange, hasCommitted: boolean): void {
   const { event, before, after, memory } = change;
   const [was, is] = [before.view.partition, after.view.partition];
@@ -188,7 +191,10 @@ export function deposedLeadersIn(view: ClusterView): readonly BrokerId[] {
 
 const NOBODY: readonly BrokerId[] = [];
 
-/** After every election, the old leader takes a moment to hear of it. That alone is no news. */
+/**
+ * Whether a deposed leader has stayed unaware for long, or is disconnected from the controller. A brief delay follows every
+ * election.
+ */
 function hasLastingDeposedLeader({ after: { view }, memory }: PartitionChange): boolean {
   return deposedLeadersIn(view).some(
     (broker) =>
@@ -197,8 +203,8 @@ function hasLastingDeposedLeader({ after: { view }, memory }: PartitionChange): 
 }
 
 /**
- * Whether the high watermark has stalled: every follower that it waits for has a fault, or a record has been waiting
- * since `LASTING_MS`. `hasWaited` says whether the leader had an uncommitted record then, behind the same watermark.
+ * Whether the high watermark has newly stalled: every follower that it waits for has a fault, or a record has waited for
+ * `LASTING_MS`. `hasWaited` says whether the leader already had an uncommitted record at `sinceMs`, with the same high watermark.
  */
 export function hasStalled(
   { after: { view }, memory }: PartitionChange,

@@ -1,5 +1,5 @@
 /**
- * How long playback may take from one stop to the next. The chains of steps keep most of their time, and all else is
+ * Limits the playing time from one stop to the next. The frames in a step's chain keep most of their time, and all others are
  * fast-forwarded. The limits follow from the rows alone, so a jump replays nothing.
  */
 import type { FrameIndex } from '#core/ids';
@@ -9,17 +9,17 @@ import type { TrackHandle } from '../track-handle';
 import { stepsIn } from './step';
 import { sceneStartOf } from './subject';
 
-/** Playing times at normal speed. Together, they stay below {@link STEP_MS_MAX}. */
+/** The playing time that each kind of content gets between two stops, at normal speed. The sum stays below {@link STEP_MS_MAX}. */
 const BUDGET_MS = { chain: 5_500, waits: 2_500, traffic: 1_500 };
 export const STEP_MS_MAX = 10_000;
-/** A step's main event counts as this many other frames of its chain. */
+/** A step's main event gets this many times the playing time of another frame in its chain. */
 const MAIN_WEIGHT = 3;
-/** With more frames of other traffic than this, its messages would be a blur. */
+/** With more frames than this outside the chains, they play as a time-lapse, because their messages would be a blur. */
 const TIME_LAPSE_FRAMES = 25;
 
-/** The way to a stop: the frames after `after`, up to and including `to`. */
+/** Shares out the playing time among the frames that lead to a stop: those after `after`, up to and including `to`. */
 export class Passage {
-  /** The frames of the chains, in order. */
+  /** The weight of each frame in a step's chain, which decides its share of the playing time. */
   private readonly weights = new Map<FrameIndex, number>();
   private readonly totalWeight: number;
   private readonly trafficFrames: number;
@@ -59,7 +59,7 @@ export class Passage {
     return ownMs + BUDGET_MS.waits * waitShare;
   }
 
-  /** The first frame of a chain from this one on. */
+  /** The first frame at or after `frame` that belongs to a step's chain. */
   chainFrom(frame: FrameIndex): FrameIndex {
     return [...this.weights.keys()].reduce(
       (first, each) => (each >= frame && each < first ? each : first),

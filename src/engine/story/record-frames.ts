@@ -1,4 +1,4 @@
-/** What became of one record, whether a simulated producer or a hand-made request wrote it. */
+/** Finds the frames that concern one record, whether a simulated producer or a hand-made request wrote it. */
 import type { EventType, SimulationEvent } from '#core/event';
 import type { RecordHarm } from '#core/harms';
 import type { BrokerId, FrameIndex } from '#core/ids';
@@ -34,12 +34,12 @@ export function framesOfRecord(
 function isAbout(event: SimulationEvent, { record: id, values: [value] }: RecordHarm): boolean {
   if ('request' in id) return 'request' in event && event.request === id.request;
   if (event.type === 'RecordsAppended') return event.batch.record === id.record;
-  // With acks=0, the producer never learns of a rejection, so only the broker's event tells of it.
+  // With acks=0, the producer never learns of a rejection, so only the broker's event reports it.
   if (event.type === 'ProduceRejected') return event.acks === '0' && event.values[0] === value;
   return 'record' in event && event.record === id.record;
 }
 
-/** The newest batch that the record was stored in. */
+/** The batch of the last append in these frames, which is the newest batch that their record was stored in. */
 export function batchIn(frames: readonly Frame[]): Batch | undefined {
   return frames
     .flatMap(({ event }) => (event.type === 'RecordsAppended' ? event.batch : []))

@@ -4,7 +4,7 @@ import { capitalized, nodeNamed } from '#i18n/words';
 import t from '#messages/step-names';
 import { keyEventsIn, mainOf, type StoryStep } from './step';
 
-/** A few words for the timeline. The step must concern the `partition`, for which null means the whole cluster. */
+/** A step's short name for the timeline. The step must concern `partition`, where null means the whole cluster. */
 export function nameOfStep(step: StoryStep, partition: PartitionIndex | null = null): string {
   const keyEvents = keyEventsIn(step, partition);
   const main = mainOf(keyEvents);
@@ -26,7 +26,7 @@ export function nameOfStep(step: StoryStep, partition: PartitionIndex | null = n
     case 'failure':
       return nameOfFailure(event);
     case 'fault':
-      // A broker that halts is the larger part of its disk's failure.
+      // If a disk failure halts its broker, name the step after the halt.
       return nameOfFault(keyEvents.find((each) => 'isHalt' in each.event)?.event ?? event, 'Fault');
     case 'repair':
       return nameOfFault(event, 'Repair');

@@ -1,4 +1,4 @@
-/** The caption of a step: a headline that says what happened, and then why. It never looks past the step's last frame. */
+/** Writes the caption of a step: a headline that says what happened, and then why. It never looks past the step's last frame. */
 import { groupBy } from '#core/group-by';
 import type { PartitionIndex } from '#core/ids';
 import { chosen, type Chosen } from '#i18n/messages';
@@ -49,18 +49,18 @@ const TELLERS: Readonly<Record<StepKind, Teller>> = {
 
 export interface StepText {
   readonly headline: string;
-  /** The sentences after the headline; never none. */
+  /** The sentences after the headline; there is at least one. */
   readonly explanation: readonly string[];
   readonly text: string;
 }
 
-/** A growing run asks for the same steps again and again. */
+/** Caches the text of each step, because a growing run asks for the same steps again and again. */
 const known = new WeakMap<
   readonly KeyEvent[],
   { language: Chosen; partition: PartitionIndex | null; text: StepText }
 >();
 
-/** If `track` shows one of several partitions, the step must concern it, and the text leaves the others out. */
+/** A step's caption. If `track` shows one of several partitions, the step must concern that one, and the text omits the others. */
 export function textOfStep(track: TrackHandle, step: StoryStep): StepText {
   const { keyEvents } = step;
   const [language, { partition }] = [chosen(), track];
@@ -75,12 +75,15 @@ export function textOfStep(track: TrackHandle, step: StoryStep): StepText {
   return text;
 }
 
-/** One key event of a step, told as if it were alone. */
+/** The caption of one key event, as if its step had no others. */
 export function textOfKeyEvent(track: TrackHandle, keyEvent: KeyEvent): StepText {
   return compose(track, [keyEvent]);
 }
 
-/** The controller's response says what was proposed, and a zone's failure names its brokers. */
+/**
+ * Whether another key event already covers this one: the controller's response covers a proposal, and a zone's failure its
+ * brokers'.
+ */
 function isImplied({ kind, partition, event }: KeyEvent, all: readonly KeyEvent[]): boolean {
   if (kind === 'proposal')
     return all.some((each) => each.partition === partition && each.kind !== 'proposal');
@@ -100,7 +103,7 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
     names.length === 0 || partition === null || partition === main.partition;
   const beside = others.filter(isBeside).map((each) => {
     const { replicas } = each.after.view.partition;
-    // The fault or the repair that began the step has said why.
+    // Drop this event's reasons, because the fault or the repair that began the step already explains it.
     if (isOfFault && (each.kind === 'twoLeaders' || each.kind === 'truncation'))
       return { ...tell(each), reasons: [] };
     if (each.kind !== 'reassignment') return tell(each);
@@ -129,7 +132,7 @@ function compose(track: TrackHandle, keyEvents: readonly KeyEvent[]): StepText {
   ];
   const isCounted =
     main.count > 1 && main.kind !== 'loss' && (main.rejection?.senders.length ?? 0) < 2;
-  // A fault's consequence says more than the rule for that fault.
+  // For a fault, its consequences come first, because they say more than the rule for that fault.
   const isFactFirst = isOfFault && beside.length > 0;
   const reasons = [
     ...(isFactFirst
@@ -153,7 +156,7 @@ function repeatsOf({ rejection, event, count }: KeyEvent): string {
   return (rejection === undefined ? t().repeats : t().requestsFail)(count);
 }
 
-/** For a step that has no reason of its own, such as a change of a setting. */
+/** The partition's condition after a key event. It serves as the explanation of a step that has none, such as a change of a setting. */
 function conditionAfter(track: TrackHandle, { partition, views, after }: KeyEvent): string {
   const shown = partition ?? track.partition;
   const { sentence } = conditionIn(views[shown ?? 0] ?? after.view);
@@ -161,7 +164,7 @@ function conditionAfter(track: TrackHandle, { partition, views, after }: KeyEven
   return shown === null && first !== undefined ? t().inPartition(first, sentence) : sentence;
 }
 
-/** Null for a kind that has no summary. */
+/** One sentence which says that this kind of event happened in the named partitions; null for a kind without such a sentence. */
 function inPartitions(kind: StepKind, names: readonly string[]): string | null {
   const partitions = namedPartitions(names);
   switch (kind) {

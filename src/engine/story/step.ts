@@ -5,7 +5,7 @@ import type { Situation } from '#core/invariant';
 import type { ClusterView } from '#core/view';
 import { lastUpTo } from '../last-up-to';
 
-/** What a step can be about, the gravest first. */
+/** What a step can be about, the most serious first. */
 export const STEP_KINDS = [
   'loss',
   'duplicate',
@@ -35,25 +35,25 @@ export const STEP_KINDS = [
 
 export type StepKind = (typeof STEP_KINDS)[number];
 
-/** An event that a step has to tell, with its repeats. */
+/** An event that is important enough for a step's caption, together with its repeats. */
 export interface KeyEvent {
   readonly kind: StepKind;
-  /** The same for an event and its repeats. */
+  /** Identifies the event, so that its repeats are recognised by having the same key. */
   readonly key: string;
   readonly frame: FrameIndex;
-  /** 0 in a run with one partition. Null if the event concerns each of several. */
+  /** The event's partition: 0 in a run with one partition, and null if the event concerns all of several. */
   readonly partition: PartitionIndex | null;
   readonly event: SimulationEvent;
-  /** Its partition, or else the first. The views are kept so that wording a step needs no replay. */
+  /** The situation before the event, in its partition or else in the first. It is kept so that writing a caption needs no replay. */
   readonly before: Situation;
   readonly after: Situation;
-  /** Every partition after the event. Like `before`, these can be outlines. */
+  /** The view of every partition after the event. Like `before`, these can be the model's cheaper outlines. */
   readonly views: readonly ClusterView[];
-  /** Only for a rejection. */
+  /** Present only if the event is a rejected request. */
   readonly rejection?: Rejection;
-  /** How often it happened. For a loss, how many records were lost. */
+  /** How often the event happened in its step. For a loss, how many records were lost. */
   readonly count: number;
-  /** Only for a loss: that of the first record. */
+  /** For a loss: the harm to the first lost record. */
   readonly harm?: RecordHarm;
 }
 
@@ -64,25 +64,25 @@ export interface Rejection {
   readonly senders: readonly BrokerId[];
 }
 
-/** One chain of cause and effect. Both ends are inclusive. */
+/** A step of a story: one chain of cause and effect, from frame `from` to frame `to`, both inclusive. */
 export interface StoryStep {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
-  /** Where its first occurrence is complete. Only repeats follow. */
+  /** The frame by which the step has been shown in full once. Its later frames only repeat its events. */
   readonly shownAt: FrameIndex;
-  /** In order, and never empty. */
+  /** The step's key events in order; there is at least one. */
   readonly keyEvents: readonly KeyEvent[];
-  /** The one that the headline tells. */
+  /** The key event that the headline describes. */
   readonly main: KeyEvent;
-  /** Whether a command did this by itself, without the clock. */
+  /** Whether a command caused the step directly, without the clock running. */
   readonly isCommanded: boolean;
-  /** The place in the story of the step before this one; -1 for the first. */
+  /** The index in the story of the previous step's last entry; -1 for the first step. */
   readonly previous: number;
 }
 
-/** What the steps so far have told about a partition. */
+/** What the steps so far have reported about a partition, so that the story does not repeat it. */
 export interface PartitionMemory {
-  /** After `resumed`, a further stall is the same news until something else has happened. */
+  /** The last reported state of the high watermark. After `resumed`, another stall gets no step until something else has happened. */
   readonly watermark: 'moving' | 'stalled' | 'resumed' | 'elected';
   readonly electedMs: Ms;
   readonly hasTwoLeaders: boolean;
@@ -90,16 +90,16 @@ export interface PartitionMemory {
 
 export interface Memory {
   readonly hasCommitted: boolean;
-  /** By partition; a partition without an entry has had no step. */
+  /** The memory of each partition, by index. A partition without an entry has had no step. */
   readonly partitions: readonly (PartitionMemory | undefined)[];
-  /** The keys of the rejections and failures that have been told since the cluster last changed. */
+  /** The keys of the rejections and failures that have been reported since the cluster last changed. */
   readonly failures: readonly string[];
 }
 
-/** A step as it was at frame `to`. */
+/** One version of a step: the step as it was at frame `to`, with what the story remembered then. */
 export interface StoryEntry extends StoryStep {
   readonly memory: Memory;
-  /** The model's state after frame `to`, for Why not. A repeat has none. */
+  /** The model's state after frame `to`, kept so that "Why not" needs no replay. Undefined if that frame added no new key event. */
   readonly state: unknown;
 }
 
@@ -114,7 +114,7 @@ export function stepUpTo(story: Story, frame: FrameIndex): StoryEntry | undefine
   return story[lastUpTo(story, frame, ({ to }) => to)];
 }
 
-/** The last step that begins at or before a frame, with all that it came to. */
+/** The last step that begins at or before a frame, in its final form, including the parts after that frame. */
 export function stepFrom(story: Story, frame: FrameIndex): StoryStep | undefined {
   return story[lastUpTo(story, frame, ({ from }) => from)];
 }
@@ -141,7 +141,7 @@ export function stepsIn(story: Story, after = -1, upTo = Infinity): readonly Sto
   return steps.reverse();
 }
 
-/** What a step tells about a partition. Null stands for the whole cluster. */
+/** A step's key events that concern a partition. With null, which means the whole cluster, all of them. */
 export function keyEventsIn(
   { keyEvents }: StoryStep,
   partition: PartitionIndex | null,
@@ -155,12 +155,15 @@ export function concernsPartition(step: StoryStep, partition: PartitionIndex | n
   return partition === null || keyEventsIn(step, partition).length > 0;
 }
 
-/** Sorts the gravest first. */
+/** A comparator that puts the most serious kind of step first. */
 export function byGravity(one: { kind: StepKind }, other: { kind: StepKind }): number {
   return STEP_KINDS.indexOf(one.kind) - STEP_KINDS.indexOf(other.kind);
 }
 
-/** A fault comes before its consequences. Otherwise the gravest is told first. */
+/**
+ * The key event for a step's headline: a fault or a repair if there is one, because it is the cause, and otherwise the most
+ * serious.
+ */
 export function mainOf(keyEvents: readonly KeyEvent[]): KeyEvent {
   const [gravest] = keyEvents.toSorted(byGravity);
   const [fault, repair] = ['fault', 'repair'].map((one) =>

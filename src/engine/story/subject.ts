@@ -1,4 +1,4 @@
-/** What the picture of a step shows, and which of its frames are its chain. */
+/** Chooses the highlights and messages that the picture of a step shows, and the frames that form its chain of cause and effect. */
 import { firstIndex } from '#core/first-index';
 import { endsOf, errorIn, isFetch, isResponse, type Flight } from '#core/flight';
 import type { FrameIndex } from '#core/ids';
@@ -7,7 +7,7 @@ import type { TrackHandle } from '../track-handle';
 import { SCENE_MS } from './divide';
 import type { Rejection, StepKind, StoryStep } from './step';
 
-/** The first highlight gets the halo. A kind without an entry has the highlights of its event. */
+/** The highlights of each kind of step, of which the first gets the halo. A kind without an entry uses the highlights of its event. */
 const HIGHLIGHTS: Partial<Record<StepKind, readonly Highlight[]>> = {
   commit: ['highWatermark', 'produce', 'fetch', 'fetchResponse'],
   stall: ['highWatermark', 'lag', 'produce', 'fetch', 'fetchResponse', 'network'],
@@ -40,7 +40,10 @@ export function highlightsOfError(error: string): readonly Highlight[] {
   return error.endsWith('_LEADER_EPOCH') ? ['leaderEpoch'] : [];
 }
 
-/** The first frame of the scene that leads to a step's main event. Between a proposal and a late response, other things happen. */
+/**
+ * The first frame of the scene that leads to a step's main event. It can be after the step's start, as when a proposal's response
+ * is late.
+ */
 export function sceneStartOf(track: TrackHandle, { from, main }: StoryStep): FrameIndex {
   const { nowMs } = track.inPartition(null).rows;
   const sinceMs = main.after.view.nowMs - SCENE_MS;
@@ -53,17 +56,17 @@ export function isInChain(track: TrackHandle, step: StoryStep, frame: FrameIndex
   return isKey || (frame >= sceneStartOf(track, step) && frame <= step.shownAt);
 }
 
-/** What a picture may show of its messages. */
+/** A filter for the messages that a picture shows. */
 export interface Focus {
-  /** Of the messages that move, only those on these highlights. Null allows all. */
+  /** A moving message is shown only if its highlight is one of these. Null allows all. */
   readonly highlights: readonly Highlight[] | null;
-  /** The one kind of rejection that may be seen. Without a request, any with that error. */
+  /** The only kind of rejection that is shown; null for none. Without `request`, any request with that error is shown. */
   readonly rejection: (Pick<Rejection, 'error'> & Partial<Rejection>) | null;
-  /** How many requests have been rejected in that way, including those whose responses have arrived. */
+  /** How many requests have been rejected with that error so far, including those whose responses have already arrived. */
   readonly rejected?: number;
 }
 
-/** The flights that are in focus. Like requests become one with a count, so no two rejections are ever seen at once. */
+/** The flights that pass a focus. Similar requests are merged into one with a count, so two rejections are never shown at once. */
 export function focused(
   flights: readonly Flight[],
   { highlights, rejection, rejected = 1 }: Focus,
@@ -83,7 +86,7 @@ export function focused(
     const place = `${message.from} ${message.to} ${state} ${progress}`;
     const pile = isRejected ? 'rejected' : isAlike ? place : key;
     const first = shown.get(pile);
-    // Two equal epochs say nothing about a change of the ISR.
+    // Hide the comparison of an accepted request, because two equal epochs say nothing about an ISR change.
     const quiet =
       check?.error === null ? { ...flight, check: { ...check, comparison: null } } : flight;
     shown.set(pile, first === undefined ? quiet : { ...first, count: (first.count ?? 1) + 1 });

@@ -1,4 +1,4 @@
-/** A fault or a repair has the model's own sentence, and then what the rules make of it. */
+/** Describes a fault or a repair with the model's own sentence, followed by its consequence under Kafka's rules. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { brokerOf, type ClusterView } from '#core/view';
@@ -12,7 +12,7 @@ import { modelTelling, type Teller } from './telling';
 export const tellFault: Teller = (track, keyEvent) => {
   const { headline, reasons } = modelTelling(track, keyEvent);
   const shown = track.partition;
-  // The partition in which the fault matters most speaks for all.
+  // Describe the consequence only for the partition in which the fault matters most.
   const [meaning] = keyEvent.views
     .flatMap((view, partition) => {
       const isShown = partition === (shown ?? partition);
@@ -25,7 +25,7 @@ export const tellFault: Teller = (track, keyEvent) => {
   return { headline, reasons: [...reasons, ...(meaning ? [meaning.sentence] : [])] };
 };
 
-/** The fields by which a fault names processes. */
+/** The event fields in which a fault names the processes that it affects. */
 const NAMING_FIELDS = ['node', 'peer', 'from', 'to', 'broker', 'brokers'];
 
 function brokersIn(event: SimulationEvent, view: ClusterView): readonly BrokerId[] {
@@ -47,7 +47,7 @@ function hasLapsedSessions(event: SimulationEvent, view: ClusterView): boolean {
   );
 }
 
-/** Rank 0 matters most. */
+/** The sentence about a fault's or repair's consequence in one partition, or null. A lower `rank` matters more. */
 function meaningIn(
   track: TrackHandle,
   { kind, event, frame }: KeyEvent,

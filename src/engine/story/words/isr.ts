@@ -1,4 +1,4 @@
-/** ISR changes, and what moves the controller to act. */
+/** Writes the captions of ISR changes, and the reasons why the controller changes a partition. */
 import type { BrokerId, Ms } from '#core/ids';
 import { effectiveMinIsrOf, type ClusterView } from '#core/view';
 import { braces, brokersNamed, capitalized, roundedDuration, paragraph } from '#i18n/words';
@@ -18,7 +18,7 @@ export const tellIsrChange: Teller = (track, keyEvent) => {
   const movers = kind === 'shrink' ? without(was, isr) : without(isr, was);
   const who = capitalized(brokersNamed(movers));
   const headline = (kind === 'shrink' ? t().shrinks : t().expands)(who, movers.length, braces(isr));
-  // MiniKafka's sentence has the conditions that it compared.
+  // MiniKafka's own sentence already lists the conditions that it compared, so use that as the reason.
   if (event.type === 'IsrChanged') {
     const own = modelTelling(track, keyEvent);
     return { headline, reasons: own.reasons.length > 0 ? own.reasons : [own.headline] };
@@ -65,7 +65,7 @@ function lagReasons(
     return [t().reassignment];
   const limitMs = view.settings.replicaLagTimeMaxMs;
   const limit = roundedDuration(limitMs);
-  // Why not speaks of the registered leader, whose followers are not those of a deposed one.
+  // "Why not" answers only for the registered leader, so it cannot explain a deposed leader's proposal.
   const { event } = keyEvent;
   if (event.type === 'IsrChangeProposed' && event.leader !== view.partition.leader)
     return [t().proposerDeposed(event.leader), t().laggedInView(broker, limit)];
@@ -102,17 +102,17 @@ export function controllersReasons(track: TrackHandle, keyEvent: KeyEvent): read
   }
 }
 
-/** A timeout and the obstacle that has gone since are one reason, so that no caller tells the first alone. */
+/** Joins the sentence about a timeout with one about an obstacle that has gone since, so that no caption shows the first alone. */
 function withEarlier(timeout: string, obstacle: string | undefined): string {
   return obstacle === undefined ? timeout : paragraph([timeout, t().earlierObstacle(obstacle)]);
 }
 
-/** How many of the steps before a timeout are asked what was in the way. */
+/** At most this many steps before a timeout are searched for its obstacle. */
 const STEPS_ASKED = 24;
 
 /**
- * What was in a broker's way for most of the time that counted against it, and whether it still is. An obstacle comes
- * and goes with a step, so only the ends of steps are asked.
+ * The obstacle that hindered a broker for longest in the `limitMs` before its timeout, and whether that obstacle still lasts.
+ * Obstacles change only with steps, so only the ends of steps are examined.
  */
 function obstacleBefore(
   track: TrackHandle,

@@ -39,7 +39,7 @@ export const tellElection: Teller = (track, keyEvent) => {
   }
   if (election === 'lastKnown' || election === 'preferred')
     return { headline: elected, facts, reasons: [t()[election], ...cause] };
-  // What an earlier leader has lost already is no longer missed.
+  // Do not blame the new leader for committed records that an earlier leader had already lost.
   const { committed, lastLeader } = before.history;
   if ((own?.log.endOffset ?? 0) < Math.min(committed.end, lastLeader?.log.endOffset ?? Infinity))
     return { headline: elected, facts, reasons: [t().incomplete(leader), ...cause] };

@@ -1,4 +1,4 @@
-/** Truncations, losses and duplicates. */
+/** Writes the captions of truncations, losses and duplicates. */
 import type { RecordHarm } from '#core/harms';
 import type { BrokerId, FrameIndex } from '#core/ids';
 import { isReplicaOffline } from '#core/log-dir-view';
@@ -44,7 +44,7 @@ export const tellLoss: Teller = (track, keyEvent) => {
   };
 };
 
-/** The setting that let a record count as written, and the fault that then took it, in one sentence. */
+/** One sentence on how a record was lost: the setting that let it count as written, and the fault that then removed it. */
 export function mechanismOfLoss(track: TrackHandle, harm: RecordHarm, lostAt: FrameIndex): string {
   const record = quoted(harm.values.slice(0, 1));
   const frames = framesOfRecord(track, harm, lostAt);
@@ -89,7 +89,7 @@ function copiesClause(acknowledgement: Frame | undefined, holders: readonly Brok
   return holders.length < min ? t().byCopies(who) : t().byMinIsr(min, who);
 }
 
-/** `later` are the partition's key events from the append to the loss. */
+/** The clause that names the fault which lost a record. `later` has the partition's key events from the append to the loss. */
 function faultClause(
   later: readonly KeyEvent[],
   { broker, offset, acks }: { broker: BrokerId; offset: number; acks: string },
@@ -110,7 +110,7 @@ function faultClause(
   );
 }
 
-/** Why the controller replaced a leader. */
+/** The clause that says why the controller replaced the leader `id`, such as a crash; null if no fault explains it. */
 function absenceOf({ after: { view }, event }: KeyEvent, id: BrokerId): string | null {
   const broker = brokerOf(view, id);
   const cause = event.type === 'PartitionChanged' ? event.cause : null;

@@ -63,7 +63,7 @@ export const tellFenced: Teller = (track, keyEvent) => {
   const client = parties.request === t().consumerRequest ? t().consumer : t().client;
   const who = senders.length > 0 ? capitalized(brokersNamed(senders.toSorted())) : client;
   const { leader } = keyEvent.after.view.partition;
-  // The same broker can lead in several epochs.
+  // The same broker can lead in several epochs, so a newer epoch does not always mean a new leader.
   const isNewLeader =
     leader !== null && !senders.includes(leader) && leaderIn(track, keyEvent, old) !== leader;
   return {
@@ -76,7 +76,7 @@ export const tellFenced: Teller = (track, keyEvent) => {
   };
 };
 
-/** Who led in an earlier leader epoch, according to the elections of the story. */
+/** The broker that led in an earlier leader epoch, according to the story's key events; null if they do not show it. */
 function leaderIn(track: TrackHandle, { frame, partition }: KeyEvent, epoch: number | string) {
   for (const { keyEvents } of stepsBack(track.story, frame)) {
     const ended = keyEvents
@@ -87,7 +87,7 @@ function leaderIn(track: TrackHandle, { frame, partition }: KeyEvent, epoch: num
   return null;
 }
 
-/** Null for an event that is not the rejection itself, such as the failure of a request that was waiting. */
+/** Who rejected which request. Null for an event that is not the rejection itself, such as the failure of a waiting request. */
 function partiesOf({ event }: KeyEvent): { receiver: EndPoint; request: string } | null {
   switch (event.type) {
     case 'AlterPartitionAnswered':
@@ -114,7 +114,7 @@ function epochsOf({ event, after }: KeyEvent): readonly (number | string | undef
     return [consumer?.lastRejection?.leaderEpoch ?? undefined, event.leaderEpoch];
   }
   const { left, right } = event.why.compared.find(({ holds }) => !holds) ?? {};
-  // MiniKafka rejects a newer epoch with the same error.
+  // Report the epochs only if the request's is older, because MiniKafka rejects a newer epoch with the same error.
   return Number(left?.value) < Number(right?.value) ? [left?.value, right?.value] : [];
 }
 

@@ -3,16 +3,16 @@ import { firstSentence } from '#i18n/words';
 import type { TrackHandle } from '../../track-handle';
 import type { KeyEvent } from '../step';
 
-/** What a key event says, in whole sentences. */
+/** The sentences that describe a key event, from which a step's caption is composed. */
 export interface Telling {
   readonly headline: string;
-  /** What else has changed, which a caption never leaves out. */
+  /** Sentences about what else has changed. A caption always includes them. */
   readonly facts?: readonly string[];
-  /** The most important first. A caption has those that fit. */
+  /** Sentences about why the event happened, the most important first. A caption includes as many as fit. */
   readonly reasons: readonly string[];
 }
 
-/** `track` shows the key event's partition, if that concerns only one. */
+/** Writes the sentences for a key event. `track` shows that event's partition, if it concerns only one. */
 export type Teller = (track: TrackHandle, keyEvent: KeyEvent) => Telling;
 
 /** The model's own sentences for an event, without the name of its partition. */
@@ -30,7 +30,7 @@ function sentencesOf(text: string): readonly string[] {
   return text === '' ? [] : [first, ...sentencesOf(text.slice(first.length).trim())];
 }
 
-/** What is in the way, as a clause. It tells one answer of Why not from another. */
+/** The obstacle in an answer of "Why not", as a clause. Two answers with the same clause have the same obstacle. */
 export function obstacleOf({ obstacle, reason }: WhyNot): string {
   return obstacle ?? reason;
 }

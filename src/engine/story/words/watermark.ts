@@ -8,7 +8,7 @@ import { modelTelling, obstacleOf, type Teller } from './telling';
 
 const NAMED_MAX = 3;
 
-/** A few records by their values, and more by their number. */
+/** Names a few records by their values, and a larger number of records only by their count. */
 export function recordsNamed(values: Parameters<typeof quoted>[0]): string {
   return values.length > NAMED_MAX ? t().records(values.length) : quoted(values);
 }
@@ -27,7 +27,7 @@ export const tellAdvance: Teller = (track, keyEvent) => {
   const records = recordsNamed(values);
   const hasAll = (ids: readonly BrokerId[]): boolean =>
     ids.every((id) => (brokerOf(view, id)?.log.endOffset ?? 0) >= highWatermark);
-  // The picture has the controller's ISR, of which the leader may not have heard yet.
+  // Prefer the controller's ISR, which the picture shows, although the leader may not know of it yet.
   const isr = [view.partition.isr, brokerOf(view, leader)?.internals?.isr ?? []].find(
     (ids) => ids.length > 0 && hasAll(ids),
   );
