@@ -3,12 +3,12 @@ import type { LiveMoment } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 
-/** What playback was doing when an action stopped it. */
+/** The state of playback at the moment when a user's action stopped it. */
 export interface Interrupted {
   readonly wasLive: boolean;
-  /** The cluster time that had passed since the frame at which it has stopped. */
+  /** If playback rested within a wait, the cluster time that had passed since the frame before; otherwise 0. */
   readonly waitedMs: Ms;
-  /** The moment of live play to which the action has to trim the run, if it has offered that with `trims`. */
+  /** The moment of live play to which the action must trim the run. Set only for an action that was queued with `trims`. */
   readonly trimAt?: LiveMoment;
 }
 

@@ -6,7 +6,7 @@ const KEY = 'isrscope.exercise';
 
 /** The exercise that the user is working on, or the lesson whose challenge is open. It survives a reload. */
 export class ActiveExercise {
-  /** Empty or null when there is none. */
+  /** The id of the exercise or lesson; empty or null when there is none. */
   id = $state(readSaved(KEY));
 
   /** How many solutions a tool is still storing. The caption waits for them before it says “Solved”. */
@@ -15,7 +15,7 @@ export class ActiveExercise {
   /** Called whenever a hint or a solution is shown. */
   onhint: (() => void) | null = null;
 
-  /** The task stays visible in its scenario, in branches of that scenario, and in a run of its model that started empty. */
+  /** The active exercise, if the session shows its scenario, a branch of that scenario, or a run of its model that started empty. */
   taskIn({ catalogue, run }: Session): ExerciseSummary | null {
     const isHere = ({ id, modelId, scenarioId }: ExerciseSummary): boolean =>
       id === this.id && run?.modelId === modelId && [scenarioId, null].includes(run.scenarioId);

@@ -2,12 +2,12 @@ import type { FrameIndex } from '#core/ids';
 import type { StepInfo, FrameData, FrameSentence } from '#worker/protocol/index';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 
-/** Whether a frame only says where the clock stopped: what happened stands before it. */
+/** Whether a frame only marks where the clock stopped, so that anything that happened is in earlier frames. */
 export function endsClock({ event }: FrameData): boolean {
   return event.type === 'ClockAdvanced' || event.type === 'RunEnded';
 }
 
-/** The first frame of the step, if `frame` ends a clock advance in which something happened; otherwise null. */
+/** The first frame of `step`, if `frame` ends an advance of the clock and is not that step's only frame; otherwise null. */
 export function clockStepFrom(frame: FrameData, step: StepInfo | null): FrameIndex | null {
   return step !== null && endsClock(frame) && step.firstFrame < frame.index
     ? step.firstFrame

@@ -21,9 +21,9 @@ const SETTING_CHANGES: ReadonlySet<CommandType> = new Set([
 ]);
 const AUTOPLAY_KEY = 'isrscope.playsAfterAction';
 
-/** The sandbox: the user's actions on the open run, with their previews and announcements. */
+/** Performs the user's actions on the open run in the sandbox, with their previews and announcements. */
 export class Commands {
-  /** The frame after which a command would run: the playhead, or the last frame during a replay. */
+  /** The frame after which a command would run: the playhead's, or the last frame during a replay. */
   readonly frame: number = $derived.by(() =>
     this.player.replaying
       ? this.session.lastFrame
@@ -41,7 +41,7 @@ export class Commands {
   insert = $state.raw<((command: Command) => Promise<void>) | null>(null);
   /** While a challenge is open, the clock waits until the learner runs it. */
   isInChallenge = $state(false);
-  /** How many runs of a challenge's clock are queued. */
+  /** How many calls of `runUntilSettled` are queued or running. */
   private unsettled = $state(0);
   private queued = $state(0);
   readonly isSettling: boolean = $derived(this.unsettled > 0);
@@ -64,12 +64,12 @@ export class Commands {
     };
   }
 
-  /** Whether an action has been asked for, and its picture is still to come. */
+  /** Whether a user's action is queued or running, so that its result is not on screen yet. */
   get isPending(): boolean {
     return this.queued > 0;
   }
 
-  /** Whether an action in a paused run starts the clock, so that its effects show. The browser remembers it. */
+  /** Whether an action in a paused run starts the clock, so that its effects show. The browser remembers this setting. */
   get playsAfterAction(): boolean {
     return this.autoplay;
   }
@@ -96,14 +96,14 @@ export class Commands {
     });
   };
 
-  /** Runs a command if it has no inputs, and otherwise opens its form. Null opens the list. */
+  /** Runs a command if it has no inputs, and otherwise opens its form. With null, it opens the list of all commands. */
   readonly choose = (
     type: CommandType | null,
     values: Readonly<Record<string, string>> = {},
   ): void => {
     if (type === 'fetchFollowers' || type === 'refreshIsr') this.perform({ type });
     else {
-      // Open the form now, or typing would trigger shortcuts. The playhead moves in the queue.
+      // Open the form at once, or the user's typing would trigger shortcuts. The empty action stops playback in its turn.
       this.ui.dialogs.open({ kind: 'command', type, values });
       if (this.player.waitedMs === null) void this.enqueue(() => undefined);
     }
@@ -114,7 +114,8 @@ export class Commands {
     const trims = this.insert === null && this.debriefing.experimentPhase === null;
     void this.enqueue(
       async (playback) => {
-        // A setting that is changed from a debrief on is meant for the next experiment, which needs this one's faults repaired.
+        // A setting changed at or after a debrief is meant for the next experiment, so apply it after this one's faults are
+        // repaired.
         const isForNext =
           this.debriefing.experimentPhase === 'fromDebrief' && SETTING_CHANGES.has(command.type);
         if (isForNext) await this.session.seek(this.session.lastFrame);
@@ -131,7 +132,7 @@ export class Commands {
       this.runUntilSettled();
   };
 
-  /** Lets the moves of a challenge take effect. */
+  /** Runs the clock in a challenge, so that the learner's moves take effect. */
   readonly runUntilSettled = (): void => {
     if (this.isSettling && this.session.run?.capabilities.network === true) return;
     this.unsettled += 1;
@@ -147,7 +148,7 @@ export class Commands {
     });
   };
 
-  /** Gives the commands of an experiment at the frame shown, or after one that is under way, and plays them up to its debrief. */
+  /** Starts an experiment at the frame shown, or after an experiment that is under way, and plays it up to its debrief. */
   readonly runExperiment = (experiment: Experiment, broker?: BrokerId): void => {
     void this.enqueue(async () => {
       const { index, lastFrame } = this.session;
@@ -158,7 +159,7 @@ export class Commands {
     });
   };
 
-  /** A command that is given while a partition is open concerns that one. */
+  /** Directs a command at the open partition. Without an open partition, the command is returned unchanged. */
   private aimed(command: Command): Command {
     const { run, partition } = this.session;
     if (run === null || partition === null) return command;
@@ -186,7 +187,7 @@ export class Commands {
     // Otherwise Why would keep explaining the old message instead of the new step.
     if (isGone) void this.session.select({ kind: 'frame' });
     await this.announceSolved(async () => {
-      // The step is shown from its first frame to its last.
+      // Once the command's first frame is on screen, play the rest of its frames.
       const onshown = (): void => {
         const goesLive = this.player.canGoLive && (wasLive || this.startsClock(command));
         if (goesLive) this.player.continueLive();
@@ -205,7 +206,7 @@ export class Commands {
     });
   }
 
-  /** What a command would do now, or after frame `at`. */
+  /** Previews what a command would do now, or after frame `at`. */
   readonly preview = async (command: Command, at?: number): Promise<Preview> => {
     await Promise.resolve();
     const conclusion = this.session.run?.conclusion;
@@ -215,7 +216,7 @@ export class Commands {
       after: at ?? this.frame,
       ...(this.isInChallenge && conclusion ? { withinMs: conclusion.waitMs } : {}),
     });
-    // In live play, that frame will have passed by the time the command is given.
+    // In live play, the preview's `notBefore` frame will have passed by the time the command is given.
     return this.player.isLive ? { ...preview, notBefore: null } : preview;
   };
 

@@ -22,7 +22,7 @@ import { DiagramSetting } from './diagram-setting.svelte';
 
 /** The state of one run on screen. Components read the nearest one, so two subtrees can show two runs. */
 export interface RunContext {
-  /** The worker, for a second session beside this one. */
+  /** The connection to the worker, with which a component can start a second session. */
   readonly simulator: Simulator;
   readonly session: Session;
   readonly player: RunPlayer;
@@ -40,9 +40,9 @@ export interface RunContext {
   readonly diagram: DiagramSetting;
   readonly detail: Detail;
   readonly runs: RunActions;
-  /** Shows a toast. A rejection of earlier input is out of date by then, so it is cleared. */
+  /** Shows a toast, and clears any error about earlier input, which is out of date by then. */
   readonly notify: (text: string, action?: ToastAction | null) => void;
-  /** The same for a result that needs a dialog. */
+  /** Shows a result in a dialog, and clears any error about earlier input. */
   readonly report: (report: Report) => void;
   readonly clearInputFailure: () => void;
 }
@@ -55,9 +55,9 @@ export interface RunOptions {
   readonly reducedMotion: () => boolean;
   /** Whether prediction questions can be answered here. If so, playback stops at them and their answers stay hidden. */
   readonly asksQuestions: () => boolean;
-  /** Whether a Try it shows only what its slider has visited. By default it shows everything. */
+  /** Whether a Try it's chart shows only the values that its slider has visited. By default it shows all of them. */
   readonly discovers?: () => boolean;
-  /** Called when the user selects something on the stage or in the space-time view. */
+  /** Called when the user selects something on the stage or in the space-time diagram. */
   readonly onselect?: () => void;
   /** Called when the user opens another run. */
   readonly onopen?: () => void;

@@ -5,29 +5,29 @@ import { dependOn } from '../ui/depend-on';
 import type { Commands } from './commands.svelte';
 import type { Session } from './session.svelte';
 
-/** What a request that is made by hand is sent with. A simulated producer has settings of its own. */
+/** The settings of the next hand-made produce request. A simulated producer has settings of its own. */
 export interface NextRequest {
   readonly acks: string;
-  /** In MiniKafka, how far its leader epoch is behind the partition's. */
+  /** In MiniKafka, how many epochs the request's leader epoch is behind the partition's. */
   readonly epochsBehind: number;
 }
 
-/** What the controls on the stage show besides the state of the run. */
+/** The state of the controls on the stage that is not a part of the run, such as which of them are open. */
 export class Controls {
-  /** The thing that was tapped, where the stage has no room for its controls. */
+  /** The thing whose controls the user has opened with a tap, because the stage has no room to show them all the time. */
   opened = $state<ControlledThing | null>(null);
   /** The things whose controls appear only on a tap. The layer of controls keeps this up to date. */
   hidden: readonly ControlledThing[] = [];
-  /** The command whose control is pointed at, just before a demonstration gives it. */
+  /** The command that a demonstration is about to give. The stage points at its control. */
   pointsAt = $state.raw<Command | null>(null);
 
-  /** It starts afresh with each scenario, and in the sandbox of another model. */
+  /** The settings of the next hand-made request. They are reset when another scenario, or another model's sandbox, opens. */
   nextRequest: NextRequest = $derived.by(() => {
     dependOn(this.scenarioOrModel);
     return { acks: 'all', epochsBehind: 0 };
   });
 
-  /** A challenge can allow only some. */
+  /** The kinds of control that the stage offers. A challenge can allow only some of them. */
   readonly kinds: readonly ControlKind[] = $derived.by(
     () =>
       (this.commands.isInChallenge ? this.session.run?.conclusion?.controls : null) ??
@@ -44,13 +44,13 @@ export class Controls {
     private readonly commands: Commands,
   ) {}
 
-  /** Sets the producer's controls to what a request is about to be sent with. */
+  /** Sets the producer's controls to the acks and the leader epoch of a produce command that is about to be given. */
   prepare({ acks, leaderEpoch }: CommandOf<'produce'>): void {
     const newest = this.session.moment?.frame.view.partition.leaderEpoch ?? 0;
     this.nextRequest = { acks, epochsBehind: newest - (leaderEpoch ?? newest) };
   }
 
-  /** Shows or hides the controls of what was clicked. False if they are on the stage anyway, or it has none. */
+  /** Opens or closes the hidden controls of the clicked thing. Returns false if that thing has no hidden controls. */
   toggleFor(selection: Selection): boolean {
     const thing = this.hidden.find((each) => each === selectedThing(selection)) ?? null;
     this.opened = this.opened === thing ? null : thing;

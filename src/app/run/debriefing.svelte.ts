@@ -6,7 +6,7 @@ import type { Session } from './session.svelte';
 
 interface FoundDebrief {
   readonly debrief: Debrief;
-  /** What its causes are requested with. */
+  /** The query that found this debrief, with which its causes are requested later. */
   readonly query: DebriefQuery;
 }
 
@@ -14,11 +14,11 @@ export interface ShownDebrief extends FoundDebrief {
   readonly runId: string;
   /** The number of the run's commands. Another command or an undo outdates the debrief. */
   readonly commandCount: number;
-  /** Where Keep playing continues. */
+  /** The frame at which the "Keep playing" button continues. */
   readonly resumesAt: number;
 }
 
-/** The frames of an experiment. It goes on beyond its debrief, to the repair of its faults. */
+/** The frames of an experiment. They go on after its debrief, up to the repair of its faults. */
 interface ExperimentSpan {
   readonly runId: string;
   readonly from: number;
@@ -26,17 +26,17 @@ interface ExperimentSpan {
   readonly end: number;
 }
 
-/** How many records before the affected one stay in view. */
+/** How many records before the affected one stay visible in the logs during a debrief. */
 const RECORDS_BEFORE = 2;
 
-/** The debrief of an experiment or of a count on the scoreboard: when it opens and closes, and what the stage shows with it. */
+/** Opens and closes the debrief of an experiment or of a count on the scoreboard, and moves the stage to its moment. */
 export class Debriefing {
   shown = $state.raw<ShownDebrief | null>(null);
-  /** That of an experiment which is still playing. */
+  /** The debrief of an experiment that is still playing. It opens when playback reaches its frame. */
   private awaited = $state.raw<ShownDebrief | null>(null);
   /** The newest experiment, until it has been played to its end. */
   private experiment = $state.raw<ExperimentSpan | null>(null);
-  /** Whether the debrief has taken the user out of the cluster view. */
+  /** Whether the debrief has switched from the cluster view to one partition, which "Keep playing" undoes. */
   private hasOpenedPartition = false;
 
   constructor(
@@ -53,7 +53,7 @@ export class Debriefing {
     return index > experiment.from ? 'beforeDebrief' : null;
   }
 
-  /** Has playback pause at the moment that matters in an experiment, which the run holds from frame `from` to its end. */
+  /** Finds the debrief of the experiment that runs from frame `from` to the end, and makes playback pause at its frame. */
   async expect(from: number): Promise<void> {
     const { run, partition, lastFrame: end } = this.session;
     const found = await this.request({ of: { from }, upTo: end, partition });
@@ -63,20 +63,23 @@ export class Debriefing {
     this.player.pauseAt(frame);
   }
 
-  /** Explains the newest outcome of a kind, up to the frame on screen or that at which the open debrief began. False if there is none. */
+  /**
+   * Opens the debrief of the newest harm of a kind, up to the frame on screen or the one from which the open debrief was opened.
+   * Resolves with false if there is no such harm.
+   */
   async openNewest(kind: Harm['kind']): Promise<boolean> {
     const { session, player } = this;
     player.stop();
     await session.settled();
     const upTo = Math.max(Math.ceil(session.wanted), this.shown?.resumesAt ?? 0);
-    // The partition that a debrief has opened is not one that the user has chosen.
+    // If a debrief opened the current partition, the user did not choose it, so search all partitions.
     const partition = this.shown !== null && this.hasOpenedPartition ? null : session.partition;
     const found = await this.request({ of: { kind }, upTo, partition });
     if (found !== null) this.show(this.shownOf(found, upTo));
     return found !== null;
   }
 
-  /** Explains the case before the one that is shown. */
+  /** Opens the debrief of the previous harm of the same kind as the one that is shown. */
   readonly openEarlier = async (): Promise<void> => {
     const { shown } = this;
     const beforeMs = shown?.debrief.earlierMs ?? null;
@@ -91,7 +94,7 @@ export class Debriefing {
     if (this.hasOpenedPartition) void this.session.openPartition(null);
     this.hasOpenedPartition = false;
     if (shown !== null) player.seek(shown.resumesAt);
-    // At its end, a lesson would start over.
+    // In a lesson, use `playOn`, because `toggle` would start over at the end.
     if (this.session.run?.scenarioId === null) player.toggle();
     else player.playOn();
   };
@@ -105,7 +108,7 @@ export class Debriefing {
     if (session.selection.kind === 'record') void session.select({ kind: 'frame' });
   }
 
-  /** Attach this to the layout that shows debriefs. */
+  /** Opens and closes debriefs as playback moves. Attach this to the layout that shows them. */
   readonly follow = (): void => {
     const { shown, awaited, experiment, session, player } = this;
     const { run, index } = session;
@@ -146,7 +149,7 @@ export class Debriefing {
     return { ...found, runId, commandCount, resumesAt };
   }
 
-  /** Goes to the moment, with the affected record in view and ringed. */
+  /** Shows a debrief: seeks to its frame, and scrolls to and selects the affected record. */
   private show(shown: ShownDebrief): void {
     const { session, player } = this;
     const { frame, place, partition } = shown.debrief;

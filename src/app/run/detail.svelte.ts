@@ -6,12 +6,12 @@ export type DetailLevel = 'basic' | 'internals';
 
 const STORAGE_KEY = 'isrscope.detail';
 
-/** How much the stage and the timeline show. The browser remembers the level. */
+/** The level of detail on the stage and the timeline. The browser remembers it. */
 export class Detail {
   private chosen = $state<DetailLevel>(
     readSaved(STORAGE_KEY) === 'internals' ? 'internals' : 'basic',
   );
-  /** What the stage draws: everything, or at the Basic level only what the scenario is about. */
+  /** The internals that the stage draws: all of them, or at the Basic level only those that the scenario is about. */
   readonly internals: readonly Internal[] = $derived.by(() =>
     this.chosen === 'internals' ? INTERNALS : (this.session.run?.internals ?? []),
   );

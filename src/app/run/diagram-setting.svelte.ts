@@ -1,7 +1,7 @@
 import type { Display, Diagram } from '../ui/routes/route';
 import type { Session } from './session.svelte';
 
-/** The zoom levels of the space-time view, in unscaled px per frame. */
+/** The zoom levels of the space-time diagram, in unscaled px per frame. */
 const FRAME_SIZES = [8, 14, 22, 32, 44, 60, 84] as const;
 
 /** Whether a run is drawn as the stage or as a space-time diagram, and the diagram's zoom. */
@@ -12,7 +12,7 @@ export class DiagramSetting {
 
   constructor(private readonly session: Session) {}
 
-  /** What a link to this picture has to say besides the frame. */
+  /** The diagram and the partition, which a link to this picture needs besides the frame. */
   get display(): Display {
     return { view: this.current, partition: this.session.partition };
   }
@@ -21,7 +21,7 @@ export class DiagramSetting {
     this.current = this.current === 'stage' ? 'space-time' : 'stage';
   };
 
-  /** 1 zooms in, -1 zooms out. */
+  /** Whether there is another zoom level in this direction: 1 is in, and -1 is out. */
   canZoom(by: -1 | 1): boolean {
     return FRAME_SIZES[this.zoomLevel + by] !== undefined;
   }

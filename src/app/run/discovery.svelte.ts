@@ -6,13 +6,13 @@ import type { Session } from './session.svelte';
 
 type Position = Pick<TryItInfo, 'key' | 'option' | 'value'>;
 
-/** What the learner has found of the Try it on screen: the values that the slider has passed, their regions, and last the rule. */
+/** Tracks what the learner has discovered in a Try it: the values that the slider has passed, their regions, and finally the rule. */
 export class Discovery {
   /** The whole chart, as far as it is computed. The slider's controls provide it. */
   chart = $state.raw<TryChart | null>(null);
-  /** For each visited point, the place that the slider was moving to when it first passed there. */
+  /** Maps each visited point to the point that the slider was moving to when it first passed there. */
   private readonly visited = new SvelteMap<string, string>();
-  /** The keys of the Try its that are shown whole. */
+  /** The keys of the Try its whose whole chart the learner has revealed with "Show all". */
   private readonly revealed = new SvelteSet<string>();
   private last: Position | null = null;
 
@@ -26,7 +26,7 @@ export class Discovery {
     this.seriesWith((place) => this.isRevealed || this.visited.has(place)),
   );
 
-  /** The points that were visited before the slider moved to where it is. */
+  /** The chart with only the points that were visited before the slider's latest move. */
   readonly earlierSeries: TryChart['series'] = $derived.by(() =>
     this.seriesWith((place) => (this.visited.get(place) ?? this.place) !== this.place),
   );
@@ -37,7 +37,7 @@ export class Discovery {
       (this.chart !== null && this.series.every(({ points }) => !points.includes(null))),
   );
 
-  /** For each point in a region that has not been entered, the option of the switch under which it lies. */
+  /** One entry for each point in a region that the learner has not entered yet: the switch option that this point belongs to. */
   private readonly unfound: readonly (string | null)[] = $derived.by(() => {
     const found = this.series.flatMap(({ points }) => points.map((point) => point?.region));
     return (this.chart?.series ?? []).flatMap(({ option, points }) =>
@@ -45,14 +45,14 @@ export class Discovery {
     );
   });
 
-  /** A chart with one region still takes one move. */
+  /** Whether the rule is shown: the learner has revealed the chart, or has entered every region and moved the slider at least once. */
   readonly hasRule: boolean = $derived(
     this.isRevealed ||
       (this.unfound.length === 0 &&
         this.series.flatMap(({ points }) => points.filter(Boolean)).length > 1),
   );
 
-  /** What to try next; null once the rule is found. */
+  /** The hint on what the learner should try next; null once the rule is found. */
   readonly hint: string | null = $derived.by(() => {
     const tryIt = this.session.run?.tryIt ?? null;
     if (tryIt === null || this.hasRule) return null;
@@ -71,7 +71,7 @@ export class Discovery {
     return this.hint === null ? null : paragraph([headline, this.hint]);
   }
 
-  /** Notes the position on screen, and those that the slider has passed on its way there. */
+  /** Marks the slider's current value as visited, along with the values that it passed on its way there. */
   visit(): void {
     const { last } = this;
     const tryIt = this.session.run?.tryIt ?? null;
@@ -102,7 +102,7 @@ export class Discovery {
     }));
   }
 
-  /** Hides again what has been found, for an audience that has not seen it. */
+  /** Hides everything that has been discovered again, for an audience that has not seen it. */
   forget(): void {
     this.visited.clear();
     this.revealed.clear();

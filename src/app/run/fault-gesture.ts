@@ -1,15 +1,15 @@
 import type { FaultBar, FaultSpan } from '#worker/protocol/index';
 import type { Session } from './session.svelte';
 
-/** One change of a fault: any number of drafts, and then one branch or none. */
+/** One gesture that edits a fault, such as dragging its bar. It shows any number of drafts, and ends in at most one new branch. */
 export class FaultGesture {
   private readonly runId: string;
   private readonly shownMs: number;
-  /** The newest position that has not been requested. It replaces an older one, so a slow replay builds no queue. */
+  /** The newest span that has not been sent to the worker yet. It replaces an older one, so a slow replay builds no queue. */
   private waiting: FaultSpan | null = null;
   private isReplaying = false;
   private hasDrafts = false;
-  /** The session's count after this gesture's last request. */
+  /** The value of `session.departures` after this gesture's last request. A different value means that another run was requested. */
   private departures: number;
 
   constructor(
@@ -27,7 +27,7 @@ export class FaultGesture {
     this.shownMs = session.moment?.frame.view.nowMs ?? 0;
   }
 
-  /** False once the user has asked for an unrelated run. */
+  /** Whether the edited run or one of its drafts is still shown. False once the user has asked for an unrelated run. */
   private get isShown(): boolean {
     const { run, departures } = this.session;
     return departures === this.departures && (run?.draftOf ?? run?.runId) === this.runId;
@@ -42,7 +42,7 @@ export class FaultGesture {
     this.isReplaying = false;
   }
 
-  /** Null deletes the fault. Returns whether the run has changed. */
+  /** Ends the gesture with the fault's final span, or with null to delete the fault. Resolves with whether the run has changed. */
   async commit(span: FaultSpan | null): Promise<boolean> {
     this.waiting = null;
     const isSame = span?.fromMs === this.bar.fromMs && span.toMs === this.bar.toMs;

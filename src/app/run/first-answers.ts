@@ -16,13 +16,13 @@ const firstAnswer = v.object({
 
 export type FirstAnswer = v.InferOutput<typeof firstAnswer>;
 
-/** The first answer to each prediction. */
+/** Saves and reads the learner's first answer to each prediction. */
 export class FirstAnswers {
   of(scenarioId: string, commandNumber: CommandNumber): FirstAnswer | null {
     return answerIn(savedWork.readSettled(ANSWERS_KEY), keyOf(scenarioId, commandNumber));
   }
 
-  /** Does nothing if the question was answered before, because a second answer is no prediction. */
+  /** Saves an answer, unless the question was answered before, because a second answer is no prediction. */
   remember(
     scenarioId: string,
     { commandNumber, choices, right, askedAt }: QuestionInfo,
@@ -44,7 +44,7 @@ function keyOf(scenarioId: string, commandNumber: CommandNumber): string {
   return `${scenarioId} ${commandNumber}`;
 }
 
-/** A damaged entry is left out, and the others are kept. */
+/** One saved answer from the stored JSON; null if it is missing or damaged. A damaged entry does not affect the others. */
 function answerIn(text: string | null, key: string): FirstAnswer | null {
   const answer = fieldsOf(text)[key];
   return v.is(firstAnswer, answer) ? answer : null;

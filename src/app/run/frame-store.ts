@@ -2,20 +2,19 @@ import type { FrameIndex, Offset } from '#core/ids';
 import type { FrameData } from '#worker/protocol/index';
 import type { RequestState } from './request-state.svelte';
 
-/** Frames by their index. */
 type Frames = ReadonlyMap<FrameIndex, FrameData>;
 
 export const NO_FRAMES: Frames = new Map();
 
-/** Frames fetched on each side of the requested one. */
+/** How many frames are fetched on each side of the requested one. */
 const NEIGHBOURS = 12;
-/** Frames cached on each side of it. */
+/** How many frames stay cached on each side of the requested one. */
 const CACHED = 8 * NEIGHBOURS;
 
 /** The frames that the page caches: those near the playhead, or all of a lesson. All show the same window of offsets. */
 export class FrameStore {
   frames = NO_FRAMES;
-  /** Offsets in the window. */
+  /** How many offsets of each log the window shows. */
   columns = 8;
   /** The window's first offset; undefined if it follows the end of the logs. */
   heldAt: Offset | undefined;
@@ -35,7 +34,7 @@ export class FrameStore {
     return [this.requests.partition, this.columns, this.heldAt, ...this.pinnedMetrics].join(' ');
   }
 
-  /** Whether a frame can be drawn, which also takes the frame before it. */
+  /** Whether a frame can be drawn, which needs both that frame and the one before it in the cache. */
   has(index: FrameIndex): boolean {
     return this.frames.has(index) && (index === 0 || this.frames.has(index - 1));
   }
@@ -84,7 +83,7 @@ export class FrameStore {
     const { replacements, contents } = this;
     for (let index = 0; index < count; index += 1) {
       if (replacements !== this.replacements || contents !== this.contents) return;
-      // Whoever needs a frame that has failed asks again, and reports the failure.
+      // Ignore a failure here. The code that needs the frame later asks again, and reports the failure.
       if (!this.frames.has(index)) await this.load(index + NEIGHBOURS).catch(() => undefined);
       if (!this.frames.has(index)) return;
     }
@@ -96,7 +95,7 @@ export class FrameStore {
     this.frames = new Map([...fresh, ...kept]);
   }
 
-  /** Starts over with these frames of a run. */
+  /** Discards the whole cache, and fills it with these frames of a run. */
   replace(runId: string, frames: Frames): void {
     this.replacements += 1;
     this.keptCount = 0;

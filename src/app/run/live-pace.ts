@@ -6,17 +6,20 @@ import type { Transition } from '#engine/playback/transition';
  * much cluster time passes for each ms on screen.
  */
 const LEAST_PACE = 0.5;
-/** How far playback can get ahead of its schedule. This lets a burst that follows a wait play in full slow motion. */
+/** How far playback can get ahead of its schedule, in cluster time. This lets a burst after a wait play in full slow motion. */
 const LEAD_MAX_MS = 1_500;
-/** Playback gains once its normal speed for each such lag. */
+/** Each time that playback falls this much further behind its schedule, its speed grows by another multiple of the chosen speed. */
 const HURRY_MS = 400;
 /** Beyond this lag, messages would be too fast to follow, so playback skips frames until it lags by SKIP_TO_MS. */
 const SKIP_AT_MS = 1_200;
 const SKIP_TO_MS = 700;
-/** A machine that cannot keep up loses time beyond this lag, at normal speed. */
+/**
+ * The most that playback can lag behind its schedule, in cluster time. On a machine that cannot keep up, the schedule slips
+ * instead.
+ */
 const LAG_MAX_MS = 2_000;
 
-/** Thins out live play, so that it keeps up with a busy cluster. Lags are cluster times. */
+/** Speeds up or skips live play so that it keeps up with a busy cluster. All lags are in cluster time. */
 export class LivePace {
   /** The cluster time that should be on screen by now. */
   private dueMs: Ms;
@@ -25,7 +28,7 @@ export class LivePace {
     this.dueMs = shownMs - LEAD_MAX_MS;
   }
 
-  /** Notes that `playedMs` have passed at normal speed, and which cluster time is on screen. */
+  /** Advances the schedule by `playedMs` of playing time at normal speed, and notes the cluster time that is on screen. */
   advance(playedMs: number, shownMs: Ms): void {
     this.shownMs = shownMs;
     const dueMs = Math.max(this.dueMs + playedMs * LEAST_PACE, shownMs - LEAD_MAX_MS);

@@ -7,7 +7,7 @@ import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS } from './pacing';
 import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';
 
-/** The clock runs at least this far ahead of the playhead at normal speed, in cluster time, or else by these frames. */
+/** How far the worker runs the clock ahead of the playhead at normal speed, in cluster time. `AHEAD_FRAMES` frames also suffice. */
 const AHEAD_MS = 2_500;
 const AHEAD_FRAMES = 400;
 /** A pause keeps the frame that is being animated to, unless it is further off than this in cluster time. */
@@ -16,7 +16,7 @@ export const NEAR_MS = 50;
 /** Live play rests this long on a step at which it does not stop, so that its headline can be read. */
 const STEP_REST_MS = 1_200;
 
-/** The steps at which live play waits for the user. */
+/** Decides at which steps live play stops, and is notified when it has stopped to wait for the user. */
 export interface Discoveries {
   stopsAt(step: StepInfo): boolean;
   waitAt(step: StepInfo): void;
@@ -26,20 +26,20 @@ interface World extends Pick<Discoveries, 'stopsAt'> {
   readonly rate: () => number;
   readonly reducedMotion: () => boolean;
   readonly isCancelled: () => boolean;
-  /** False for a run that is only played to its end, such as a full one. */
+  /** Whether live play may extend the run. False if the run is only played to its end, as when it has reached its limits. */
   readonly canGrow: () => boolean;
   /** The frame at which playback ends, even if the run goes on. */
   readonly until: FrameIndex;
-  /** Called when playback has reached the end that the run had. */
+  /** Called on each paint once playback has reached the frame at which the run ended when this live play began. */
   readonly onedge: () => void;
 }
 
 /**
- * One stretch of live play, from Play to a pause. It has the worker run the clock ahead of the playhead, so that the
- * next frames are always there, and has it trim the rest afterwards. Only paints drive it, so a hidden tab does no work.
+ * One period of live play, from Play to a pause. It makes the worker run the clock ahead of the playhead, so that the next frames
+ * are always ready, and trim the unplayed part afterwards. Only paints drive it, so a hidden tab does no work.
  */
 export class LivePlayback {
-  /** The frame that is being animated to, and the playing time of its transition that has passed. */
+  /** The frame that is being animated to. `playedMs` is the playing time of its transition that has passed. */
   private index: FrameIndex;
   private playedMs = 0;
   private frame: FrameData | null = null;
@@ -48,7 +48,7 @@ export class LivePlayback {
   private hasTicked = false;
   private hasFailed = false;
   private discovery: StepInfo | null = null;
-  /** The run and its end before this stretch. Nothing before that end is trimmed. */
+  /** The run, its end and the playhead's position when this live play began. Nothing before that end is trimmed. */
   private readonly start: {
     readonly runId: string;
     readonly endMs: Ms;
@@ -65,7 +65,10 @@ export class LivePlayback {
     this.index = Math.ceil(session.wanted);
   }
 
-  /** Plays until it is cancelled, a tick fails, or a full run has ended. Resolves with the discovery at which it stopped, if any. */
+  /**
+   * Plays until it is cancelled, a tick fails or the run cannot grow. Resolves with the step at which it stopped for the user, if
+   * any.
+   */
   async play(): Promise<StepInfo | null> {
     const { session, world } = this;
     const share = session.wanted - (this.index - 1);
@@ -75,7 +78,7 @@ export class LivePlayback {
     let paintedAt = performance.now();
     while (!world.isCancelled() && !this.hasFailed) {
       const skipToMs = pace.skipToMs;
-      // A skip restarts a transition, so the last one would never end.
+      // Never skip at the final frame: a skip restarts the transition, which would then never end.
       if (skipToMs !== null && this.index < world.until && !this.isInChain)
         await this.skipTo(skipToMs);
       if (!(await this.findFrame())) break;
@@ -85,9 +88,9 @@ export class LivePlayback {
       const now = await nextPaint();
       const passedMs = now - paintedAt > PAINT_MAX_MS ? 0 : Math.max(0, now - paintedAt);
       paintedAt = now;
-      // Only now, so that the tick does not delay the first picture.
+      // Run ahead only after the paint, so that the tick does not delay the first picture.
       if (!world.isCancelled()) this.runAhead();
-      // A step plays at a lesson's pace, and its time is not made up for.
+      // The frames of a step play at a lesson's pace, and the schedule waits for them.
       const { isInChain } = this;
       pace.advance(isInChain ? 0 : passedMs * world.rate(), this.nowMs);
       this.playedMs += passedMs * world.rate() * (isInChain ? this.chainSpeed : pace.hurry);
@@ -130,7 +133,7 @@ export class LivePlayback {
     return isMoving ? transition.durationMs / playingMs(transition, hurry) : 1;
   }
 
-  /** The consequence that is complete at the frame that is being animated to, unless playback began there. */
+  /** The story's step that is complete at the frame being animated to, unless a command caused it directly or playback began there. */
   private get arrivingStep(): StepInfo | undefined {
     const { index, start } = this;
     if (index <= start.position || this.frame?.summary?.isStep !== true) return undefined;
@@ -151,7 +154,7 @@ export class LivePlayback {
     return durationMs === 0 ? 1 : Math.min(1, this.playedMs / durationMs);
   }
 
-  /** Starts a tick if the playhead is getting near the end of the run. */
+  /** Asks the worker to run the clock further if the playhead is getting near the end of the run. */
   private runAhead(): void {
     const { session } = this;
     const live = session.run?.live;
@@ -166,7 +169,7 @@ export class LivePlayback {
     });
   }
 
-  /** Moves on to the frame that the playing time has reached. False at the end of a full run, or without frames. */
+  /** Moves on to the frame that the playing time has reached. Resolves with false if playback must stop or a frame cannot be loaded. */
   private async findFrame(): Promise<boolean> {
     const { session } = this;
     for (;;) {
@@ -214,7 +217,10 @@ export class LivePlayback {
     });
   }
 
-  /** With reduced motion, it shows only whole frames and the time of a wait, and each for long enough to be seen. */
+  /**
+   * Shows the current position. With reduced motion, it shows only whole frames and the time of a wait, each for long enough to be
+   * seen.
+   */
   private show(now: number): void {
     const { session, frame, index, share } = this;
     const position = index - 1 + Math.max(JUST_STARTED, share);

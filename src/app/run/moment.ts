@@ -1,15 +1,14 @@
 import type { FrameData } from '#worker/protocol/index';
 
 /**
- * What the screen shows: `frame` as it is reached from `before`. `progress` runs from 0 (the frame before) to 1
- * (this frame at rest). It is the share of the transition's playing time that has passed, and `motionOf` tells what
- * that shows. With reduced motion it is 1.
+ * One instant on screen, in the transition from `before` to `frame`. `progress` is the share of the transition's playing time that
+ * has passed, from 0 (the frame before) to 1 (this frame at rest). `motionOf` gives the cluster time and the pace at that point.
  */
 export interface Moment {
   /** The frame before, null for the first. */
   readonly before: FrameData | null;
   readonly frame: FrameData;
   readonly progress: number;
-  /** What `phaseOf` gives. The playhead's moment has it, so that a component can follow the phase without every paint. */
+  /** The index of the current phase, as `phaseOf` returns it. It lets a component react to phases without running on every paint. */
   readonly phase?: number;
 }

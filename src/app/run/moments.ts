@@ -2,21 +2,21 @@ import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from './moment';
 import type { Session } from './session.svelte';
 
-/** Frames that are asked for at once. */
+/** How many frames are requested from the worker at once. */
 const AT_ONCE = 24;
 
-/** The frames of the open run as a picture needs them; the page's own playhead stays where it is. */
+/** Loads the moment at any position of a run, for drawing a picture without moving the page's own playhead. */
 export class Moments {
   private frames: ReadonlyMap<number, FrameData> = new Map();
 
-  /** `columns`: offsets that fit the picture's stage. `runId` names another open run than the session's. */
+  /** `columns` is how many offsets fit the picture's stage. `runId` selects an open run other than the session's. */
   constructor(
     private readonly session: Session,
     private readonly columns: number,
     private readonly runId?: string,
   ) {}
 
-  /** The state at a fractional frame position. Throws if the worker rejects the request or has no such frame. */
+  /** The moment at a fractional frame position. Throws if the worker rejects the request or has no such frame. */
   async at(position: number): Promise<Moment> {
     const index = Math.ceil(position);
     if (!this.frames.has(index) || (index > 0 && !this.frames.has(index - 1))) {

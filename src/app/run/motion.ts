@@ -3,14 +3,14 @@ import type { Phase } from '#engine/playback/transition';
 import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from './moment';
 
-/** How the cluster's clock runs on screen. It is still at a frame. */
+/** How fast the cluster's clock runs on screen. It is `still` while the playhead rests at a frame. */
 export type Pace = Phase['pace'] | 'still';
 
-/** What moves at a moment. */
+/** The cluster's clock and the progress of the current phase at one moment on screen. */
 export interface Motion {
   /** The cluster time shown, between the times of the two frames. It can be fractional. */
   readonly nowMs: Ms;
-  /** The same time, counted from the start of the run. */
+  /** The cluster time shown, counted from the start of the run. */
   readonly elapsedMs: Ms;
   readonly pace: Pace;
   /** How much of the phase has passed, from 0 to 1. */
@@ -39,7 +39,7 @@ export function shownFrame(moment: Moment): FrameData {
   return before === null || phaseOf(moment) >= frame.transition.phases.length - 1 ? frame : before;
 }
 
-/** What moves at a moment. Pure, so that playing, scrubbing and video show the same pictures. */
+/** The clock and the phase's progress at a moment. It is pure, so that playing, scrubbing and video show the same pictures. */
 export function motionOf(moment: Moment): Motion {
   const { transition, startMs, view } = moment.frame;
   const { index, share } = placeOf(moment);
@@ -62,12 +62,13 @@ export function motionOf(moment: Moment): Motion {
   };
 }
 
-/** The share of a change from which it is plain to see. */
+/** The share of the change phase after which the viewer can clearly see the change. */
 const PLAIN_TO_SEE = 0.5;
 
 /**
- * The progress from which to play the first frame of a command that was just given, so that the picture answers at
- * once. It skips the pause for reading the caption. A change that moves no record and no crown starts where it is plain to see.
+ * The progress at which to start playing the first frame of a command that was just given, so that the picture responds at once.
+ * It skips an opening pause. If only the change phase remains, the model has a network and the leader stays the same, it also
+ * skips to where the change is plain to see.
  */
 export function answeringProgress({ before, frame: { transition, view } }: Moment): number {
   const { phases, durationMs } = transition;
@@ -75,13 +76,13 @@ export function answeringProgress({ before, frame: { transition, view } }: Momen
   const isOnlyChange = phases.length === (pauseMs > 0 ? 2 : 1);
   const isInPlace =
     view.capabilities.network && before?.view.partition.leader === view.partition.leader;
-  // One more ms, so that rounding cannot end before that point.
+  // Add one ms, so that rounding cannot put the position before that point.
   const skippedMs =
     pauseMs + (isOnlyChange && isInPlace ? (durationMs - pauseMs) * PLAIN_TO_SEE : 0) + 1;
   return Math.min(1, skippedMs / durationMs);
 }
 
-/** The frame that a caption may tell: the one before, until the change to the next is plain to see. */
+/** The frame that a caption may describe: the one before, until the change to the next is plain to see. */
 export function reachedFrame(moment: Moment): FrameData {
   const shown = shownFrame(moment);
   return shown === moment.frame && placeOf(moment).share < PLAIN_TO_SEE

@@ -7,7 +7,7 @@ import t from '#messages/run';
 import type { Session } from './session.svelte';
 import { violationsIn } from '#engine/violations-in';
 
-/** What the lesson says at the playhead. */
+/** The step, narration, violations and losses at the playhead, which the caption and the panels show. */
 export class Narrative {
   /** The frame that the caption and the panels describe. */
   readonly index: number = $derived.by(() => this.session.moment?.frame.index ?? 0);
@@ -16,7 +16,7 @@ export class Narrative {
     const { run, index } = this.session;
     return run?.steps[reachedStep(run.steps, index) ?? -1] ?? null;
   });
-  /** The step that contains the frame. */
+  /** The step that contains the current frame; null between steps. */
   readonly step: StepInfo | null = $derived.by(() => {
     const steps = this.session.run?.steps ?? [];
     const step = steps[lastUpTo(steps, this.index, ({ firstFrame }) => firstFrame)] ?? null;
@@ -46,7 +46,7 @@ export class Narrative {
         ({ broken }) => broken !== null && broken.frame <= this.index,
       ) ?? [],
   );
-  /** What has been lost so far: hand-made records by their values, and a producer's by their number. Null if nothing. */
+  /** The notice about the records lost so far: by value for a few hand-made ones, and otherwise by count. Null if none is lost. */
   readonly lossNotice: string | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
     if (frame === undefined) return null;
@@ -59,7 +59,7 @@ export class Narrative {
 
   constructor(private readonly session: Session) {}
 
-  /** What the run shows about an invariant's violation in one partition. */
+  /** The details of an invariant's violation in one partition, as the current frame has them. */
   accountOf(id: string, at: { readonly partition?: string } | null): ViolationAccount | undefined {
     return this.session.moment?.frame.violations.find(
       ({ invariant, partition }) => invariant === id && partition === at?.partition,

@@ -8,24 +8,24 @@ import type { Session } from './session.svelte';
 const REWIND_MS = 1_400;
 
 /**
- * A lesson opens on the moment that shows its problem, and then rewinds. Only the picture does: the session stays at
- * frame 0, so links, steps and stored positions know nothing of it.
+ * A lesson's opening, which shows the moment of its problem and then rewinds to the start. Only the picture moves: the session
+ * stays at frame 0, so links, steps and stored positions are not affected.
  */
 export class Opening {
   isRewinding = $state(false);
-  /** Whether the view shows openings. */
+  /** Whether a component that shows openings is on screen. */
   isEnabled = $state(false);
   private endedIn = $state<number | null>(null);
   private drawn = $state.raw<{ run: RunInfo; position: number; moment: Moment } | null>(null);
 
-  /** Differs each time that a run with an opening is opened, but not when its language changes. Null in other runs. */
+  /** An id for each time that a run with an opening is opened, which a change of language keeps. Null in a run without an opening. */
   private readonly visit: number | null = $derived.by(() => {
     const { run } = this.session;
     return run === null || run.symptomAt === null ? null : untrack(() => this.session.departures);
   });
   private readonly isAtFirstFrame: boolean = $derived.by(() => this.session.restsAt === 0);
 
-  /** Whether the playhead is at the start of a lesson that opens in this way. */
+  /** Whether the playhead is at the start of a lesson that has an opening, and openings are enabled. */
   readonly isAtStart: boolean = $derived(
     this.isEnabled && this.isAtFirstFrame && this.visit !== null,
   );
@@ -37,22 +37,25 @@ export class Opening {
     private readonly reducedMotion: () => boolean,
   ) {}
 
-  /** What the stage, the clock and the playhead show: the opening, or else the session. */
+  /**
+   * The position and moment that the stage, the clock and the playhead show: the opening's while it is shown, or else the
+   * session's.
+   */
   get picture(): Pick<Session, 'position' | 'moment'> {
-    // Read first, so that a stage without an opening depends on nothing else here.
+    // `drawn` is tested first, so that a stage without an opening depends on no other state of this class.
     const { drawn, session } = this;
     return drawn !== null && this.isShown && drawn.run === session.run ? drawn : session;
   }
 
-  /** Attach this to a view that shows openings. */
+  /** Enables openings. Attach this to a component that shows them. */
   readonly show = (): (() => void) => this.follow({ returns: false });
 
-  /** The same for a talk, which shows the problem again whenever it comes back to the start. */
+  /** Like `show`, for a talk: the opening is shown again whenever the playhead returns to the start. */
   readonly showEachTime = (): (() => void) => this.follow({ returns: true });
 
   private follow({ returns }: { returns: boolean }): () => void {
     const { visit, isAtFirstFrame, isRewinding } = this;
-    // Frames are fetched anew when the stage changes its size.
+    // Redraw when the moment changes, because frames are fetched again when the stage changes its size.
     if (isAtFirstFrame) dependOn(this.session.moment);
     untrack(() => {
       this.isEnabled = true;
@@ -72,7 +75,7 @@ export class Opening {
     void this.draw(this.session.run?.symptomAt ?? 0);
   }
 
-  /** Called again on the way, it ends at once. */
+  /** Rewinds the picture from the problem to frame 0. A second call during the rewind ends it at once. */
   async rewind(): Promise<void> {
     const { run } = this.session;
     const { visit } = this;

@@ -3,29 +3,29 @@ import { CAPTION_MS, nextPaint } from './pacing';
 /** How soon a caption that is still true is checked again. */
 const RECHECK_MS = 200;
 
-/** What is being played. Frames count as in a `Playable`. */
+/** The playback for which a `PacedCaption` shows captions. Frames are numbered as in a `Playable`. */
 interface Playback<Caption> {
   isPlaying(): boolean;
   /** The last frame whose event is in the picture. */
   reached(): number;
-  /** Changes when the frames are replaced. */
+  /** A number that changes when the frames are replaced. */
   generation(): number;
   /** The caption of a lesson's step, which needs no pacing; null in free play. */
   narration(): Caption | null;
-  /** Whether the picture shows a step that this caption does not tell, which cannot wait for a reader. */
+  /** Whether the picture shows a step that this caption does not describe, so that the caption must change at once. */
   isOvertaken?(caption: Caption | null): boolean;
   /** The caption after the frames `from` to `to` (exclusive); null keeps the current one. */
   highlight(range: { from: number; to: number }): Promise<Caption | null>;
 }
 
 /**
- * The caption of free play. Events come faster than anyone reads, so each caption stays for `CAPTION_MS`, and the next
- * one tells what the picture has come to. Only a step does not wait.
+ * Paces the captions of free play. Events come faster than anyone reads, so each caption stays for `CAPTION_MS`, and the next one
+ * describes the picture as it is by then. Only a new step replaces a caption sooner.
  *
  * When playback ends by itself, the last caption stays for its time. When the user takes over, it ends at once.
  */
 export class PacedCaption<Caption> {
-  /** Null while the frame on screen should speak for itself. */
+  /** The paced caption; null while the caption of the frame on screen should be shown instead. */
   current = $state.raw<Caption | null>(null);
   /** Numbers the calls of `follow`, so that a response to an earlier one is dropped. */
   private turn = 0;
@@ -52,7 +52,7 @@ export class PacedCaption<Caption> {
     let generation = playback.generation();
     for (await nextPaint(); turn === this.turn; await nextPaint()) {
       const reached = playback.reached();
-      // Play at the end starts over.
+      // Playback can jump back, because Play at the end starts over.
       covered = Math.min(covered, reached);
       const narration = playback.narration();
       const isPlaying = playback.isPlaying();

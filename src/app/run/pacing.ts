@@ -6,11 +6,11 @@ export const STILL_MS = 500;
 export const CAPTION_MS = 2_000;
 /** A longer time between two paints means that the tab was hidden. Playback does not make up for it. */
 export const PAINT_MAX_MS = 1_000;
-/** The fraction at which a transition starts. At 0 the position would still belong to the frame before. */
+/** The fraction of a position at which a transition starts. At exactly 0, the position would still belong to the frame before. */
 export const JUST_STARTED = 1e-6;
 
 const LEAST_HOLD_MS = 700;
-/** For each letter of a caption: on screen in all, and at most while nothing moves. */
+/** The reading time for each letter of a caption: `shown` in total, and at most `held` while playback waits for the reader. */
 const LETTER_MS = { shown: 60, held: 28 };
 
 /** How long playback stays at a step whose caption has been on screen for `shownMs`. */

@@ -10,24 +10,24 @@ import type { WorkKind } from './work-kind';
 
 /** What a tool adds to the page. A lesson's first frame loads this object, so its large parts are loaded on request. */
 export interface PageTool extends Tool {
-  /** The page of each of its routes. */
+  /** The page component for each of the tool's routes. */
   readonly pages: Readonly<Record<string, Chunk<{ default: Component<ToolPageProps> }>>>;
-  /** Shown under the top bar while a run is open. */
+  /** A component that is shown under the top bar while a run is open. */
   readonly Banner?: Component<{ exercise: ActiveExercise }>;
-  /** Shown directly above the stage. */
+  /** A component that is shown directly above the stage. */
   readonly StageNotice?: Component;
-  /** What it lists in a section of the site, apart from its main page. */
+  /** The links that the tool adds to the sections of the site, apart from its main page. */
   readonly listings?: () => readonly Listing[];
   readonly search?: Chunk<ToolSearch>;
   readonly loadOpener?: () => Promise<ToolOpener>;
   readonly loadTalkEnding?: () => Promise<TalkEnding>;
-  /** What it keeps in `savedWork`, for the file with all of a person's work. */
+  /** Loads the kinds of data that the tool keeps in `savedWork`, so that they are included in the user's work file. */
   readonly loadWorkKinds?: () => Promise<readonly WorkKind[]>;
   /** Loads the root of an embed of this route; null if the tool has none. */
   readonly loadEmbed?: (
     route: ContentRoute,
   ) => Promise<{ default: Component<{ route: ContentRoute }> }> | null;
-  /** The tool's page from which the user opened this one; null if they came another way. */
+  /** The tool's page from which the user opened this route; null if they came another way. */
   readonly originOf?: (route: ContentRoute) => ContentRoute | null;
 }
 
@@ -36,7 +36,7 @@ interface Listing {
   readonly href: string;
   readonly title: string;
   readonly summary: string;
-  /** The label of its button, where it gets one. */
+  /** The label of the listing's button, in places that show one. */
   readonly action?: string;
   readonly related?: { readonly href: string; readonly title: string };
 }
@@ -47,21 +47,21 @@ export interface ToolPageProps {
   readonly exercise: ActiveExercise;
 }
 
-/** A tool's entries in the search. Its answer comes before all other results. */
+/** A tool's contribution to the search. If it has an `Answer` for a query, that comes before all other results. */
 export interface ToolSearch {
   readonly hasAnswer: (query: string) => boolean;
   readonly Answer: Component<{ query: string }>;
-  /** Its pages, which are ranked with everything else unless it has an answer. */
+  /** The tool's pages, which are ranked with all other results unless the tool has an answer for the query. */
   readonly pages: () => readonly AdvicePage[];
-  /** The page that lists all of its entries. */
+  /** The page that lists all of the tool's entries. */
   readonly index: () => { readonly href: string; readonly title: string };
 }
 
 export interface AdvicePage {
   readonly href: string;
-  /** What kind of page it is. */
+  /** The label that names the kind of page in a search result. */
   readonly label: string;
-  /** In English. */
+  /** The page's title, in English. */
   readonly title: string;
   readonly summary: string;
   readonly advice: string;
@@ -71,7 +71,7 @@ export interface ToolOpener {
   /** Whether these inputs, which are not isrscope's own files, are all for this tool. */
   readonly accepts: (inputs: readonly Input[]) => Promise<boolean>;
   readonly openInputs: (inputs: readonly Input[]) => Promise<void>;
-  /** How it opens each of its `fileKinds`. Each may throw FileError. */
+  /** A function that opens a file, for each of the tool's `fileKinds`. Each may throw FileError. */
   readonly files: Readonly<Record<string, (source: Source) => void>>;
 }
 

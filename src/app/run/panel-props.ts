@@ -1,7 +1,7 @@
 import type { RunInfo } from '#worker/protocol/index';
 import type { Moment } from './moment';
 
-/** What every panel receives. Anything else comes from the run context. */
+/** The props that every panel receives. Anything else comes from the run context. */
 export interface PanelProps {
   readonly run: RunInfo;
   readonly moment: Moment;

@@ -9,12 +9,12 @@ const STORAGE_PREFIX = 'isrscope.pins/';
  * scenario and one for the branches of each scenario, so that the sandbox's pins stay out of a lesson's challenge.
  */
 export class PinnedMetrics {
-  /** False in an embed and while a video is recorded. */
+  /** Whether metrics can be pinned. False in an embed and while a video is recorded. */
   isEnabled = false;
-  /** The lists that were changed in this tab, which also work if the browser refuses to keep them. */
+  /** The lists that were changed in this tab. They are kept in memory too, so that pins work even if the browser cannot save them. */
   private changed = $state.raw<Readonly<Record<string, readonly string[]>>>({});
 
-  /** Null if nothing can be pinned in this run. */
+  /** The JMX names of the metrics that are pinned in a run; null if nothing can be pinned in that run. */
   of(run: RunInfo | null): readonly string[] | null {
     if (!this.isEnabled || run?.isOwn !== true) return null;
     const key = keyOf(run);

@@ -5,7 +5,7 @@ import type { Playable } from './playable';
 import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';
 
-/** A session's run. Its stops are the steps of its lesson and of its story, and the lesson's questions. */
+/** Makes a session's run playable. Its stops are the steps of its lesson and of its story, and the lesson's questions. */
 export class PlayableRun implements Playable {
   readonly leastHoldMs = CAPTION_MS;
 
@@ -57,7 +57,7 @@ export class PlayableRun implements Playable {
     if (this.questions.includes(frame)) return Infinity;
     const step = this.session.run?.steps.find((step) => step.frame === frame);
     if (step === undefined || step.text === null) return 0;
-    // A caption that waits for its event has not been read on the way, unless it stays on the way to the next.
+    // A caption that appears only with its event gets its full reading time here, unless the previous caption stayed up until then.
     const isUnread = step.eventAt !== undefined && step.keepsPrevious !== true;
     return readingHoldMs(step.text, isUnread ? 0 : playedMs);
   }

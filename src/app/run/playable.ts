@@ -10,7 +10,7 @@ export interface Playable {
   readonly position: number;
   /** The position that was requested last. `position` follows once it is loaded. */
   readonly wanted: number;
-  /** Changes when the frames are replaced, which ends a move through the old ones. */
+  /** A number that changes when the frames are replaced, which ends any move through the old ones. */
   readonly generation?: number;
   /** The frames that Next and Back go to. */
   readonly stops: readonly number[];
@@ -18,17 +18,17 @@ export interface Playable {
   readonly holds: readonly number[];
   /** Whether a pause completes the current transition. Otherwise it leaves messages where they are. */
   readonly pausesOnFrames?: boolean;
-  /** The real time below which no speed shortens a hold together with the way to it. */
+  /** The least real time that a hold and the playback leading to it take together, at any speed. */
   readonly leastHoldMs?: number;
   /** Shows a position, clamped to the frames. Resolves once it is on screen, or has failed to load. */
   seek(position: number): Promise<void>;
-  /** The playing time of the transition to a frame; null if the frame cannot be loaded. Only playing is hurried. */
+  /** The playing time of the transition to a frame; null if the frame cannot be loaded. A `Hurry` applies only with `isPlaying`. */
   transitionMs(frame: number, isPlaying?: boolean): Promise<number | null>;
-  /** Undefined where playing keeps a frame's own pace. */
+  /** The speed-up for the transition to a frame; undefined if it plays at its own pace. */
   hurryAt?(frame: number): Promise<Hurry | undefined>;
-  /** How long Play stays at one of `holds`, or at the start when it starts over. The way there took `playedMs`. Infinity pauses there. */
+  /** How long Play waits at one of `holds`, or at frame 0 when it starts over, after playing there for `playedMs`. Infinity pauses. */
   holdMs(frame: number, playedMs: number): number;
-  /** The frames that a step passes at once with this one, both inclusive; undefined if it is alone. */
+  /** The group of frames that `Player.step` passes together with this one, both ends inclusive; undefined if there is no group. */
   groupOf?(frame: number): { readonly first: number; readonly last: number } | undefined;
   /** With reduced motion, how long the frame on screen stays, if that is longer than `STILL_MS`. */
   stillMs?(): number;

@@ -1,7 +1,7 @@
 import type { KeyAction } from '../ui/keys';
 import type { Player } from './player.svelte';
 
-/** Performs a keyboard shortcut if it is one of playback, and returns whether it is. */
+/** Performs a keyboard shortcut if it controls playback, and returns whether it does. */
 export function performPlayerKey(player: Player, action: KeyAction): boolean {
   if (action.do === 'frame') player.step(action.direction);
   else if (action.do === 'step') player.jump(action.direction);

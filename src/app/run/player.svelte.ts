@@ -1,10 +1,10 @@
 import { JUST_STARTED, nextPaint, PAINT_MAX_MS, STILL_MS, wait } from './pacing';
 import { nearestFrame, type Playable } from './playable';
 
-/** Playing speeds by number key. */
+/** The playing speeds that the keys 1 to 5 select, as multiples of normal speed. */
 const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
-/** Of a longer fast-forward, the beginning is skipped, because loading its frames would take too long. */
+/** A fast-forward plays at most this many frames and skips the earlier ones, because loading them would take too long. */
 const FAST_FORWARD_FRAMES = 300;
 
 /** Number of a speed, as on the keys: 1 to 5. */
@@ -12,15 +12,15 @@ export type SpeedNumber = 1 | 2 | 3 | 4 | 5;
 
 export interface PlayerOptions {
   readonly reducedMotion: () => boolean;
-  /** Called when a move begins, but not as it goes on. */
+  /** Called once at the start of each move, such as a seek or Play. */
   readonly onmove?: () => void;
   /** Called when playing begins. */
   readonly onplay?: () => void;
   /** Called when the user pauses, steps or seeks. */
   readonly ontakeover?: () => void;
-  /** Asked before a move to another stop. True if this stop had something else to show first. */
+  /** Called before a move to another stop. Returns true if the current stop showed another prompt instead, which cancels the move. */
   readonly turn?: (direction: -1 | 1) => boolean;
-  /** What playing has to wait for, if anything. */
+  /** Returns a promise if playing must wait for something first, such as the rewind of a lesson's opening. */
   readonly beforePlaying?: () => Promise<void> | undefined;
 }
 
@@ -34,11 +34,14 @@ export class Player {
   /** Whether the last move was a pause, or a seek to a position between two frames. */
   isPaused = $state(false);
   speed = $state<SpeedNumber>(2);
-  /** Whether a transition is being animated, by playing or by a step. */
+  /** Whether a transition is being animated, by playing or by `step`. */
   moving = $state(false);
   /** Whether the playhead is being dragged. Most presses never become a drag. */
   dragging = $state(false);
-  /** The frames that the last move stepped to, and away from if a step had led there too. */
+  /**
+   * The targets of the last two calls of `step` in a row, at which the caption describes the single event. Any other move clears
+   * them.
+   */
   private steppedTo = $state.raw<readonly number[]>([]);
   /** Numbers the moves, so that an animation or timer of an earlier move cannot set the position after a later one. */
   protected request = 0;
@@ -46,7 +49,7 @@ export class Player {
   protected generation = 0;
   /** The frame that `playToNextStop` or `playTowards` is playing to. */
   private destination: number | null = null;
-  /** Seeks since the pointer was pressed; null while it is not pressed. */
+  /** How many seeks there have been since the pointer pressed the playhead; null while it is not pressed. */
   private pressSeeks: number | null = null;
 
   constructor(
@@ -70,7 +73,7 @@ export class Player {
     return (this.isOutdated ? null : this.destination) ?? this.playable.wanted;
   }
 
-  /** One frame, or one group of frames, on (with motion) or back (at once). */
+  /** Moves by one frame, or one group of frames: forwards with an animation, and backwards at once. */
   step(direction: -1 | 1): void {
     this.options.ontakeover?.();
     const earlier = this.steppedTo.slice(-1);
@@ -92,7 +95,7 @@ export class Player {
     return this.steppedTo.includes(frame) && !this.isOutdated;
   }
 
-  /** Plays to the next stop, or to the end. Called again on the way, it jumps there. */
+  /** Plays to the next stop, or to the end. A second call during that playback jumps there. */
   readonly playToNextStop = (): void => {
     const { destination } = this;
     this.beginMove();
@@ -118,13 +121,13 @@ export class Player {
     if (!isReduced) this.playTowards(frame, () => this.animate(frame));
   };
 
-  /** Makes a frame the `target` for as long as `play` is on its way there. */
+  /** Runs `play`, and reports `frame` as the player's `target` until that has finished. */
   protected playTowards(frame: number, play: () => Promise<void>): void {
     this.destination = frame;
     void this.whilePlaying(play);
   }
 
-  /** Jumps to the next or previous stop, or else to that end. */
+  /** Jumps to the next or previous stop, or to the last or first frame if there is no such stop. */
   readonly jump = (direction: -1 | 1): void => {
     const { wanted } = this.playable;
     const from = this.moving ? Math.ceil(wanted) : wanted;
@@ -134,14 +137,14 @@ export class Player {
     void this.playable.seek(this.stopFrom(from, direction));
   };
 
-  /** To the first or the last frame. */
+  /** Jumps to the first or the last frame. */
   readonly end = (which: 'start' | 'end'): void => {
     this.stop();
     this.options.ontakeover?.();
     void this.playable.seek(which === 'start' ? 0 : this.lastFrame);
   };
 
-  /** To a position, at once. A fraction shows the picture that playing shows there. */
+  /** Jumps to a position. A fractional position shows the same picture as playing does there. */
   readonly seek = (frame: number): void => {
     this.beginMove();
     this.options.ontakeover?.();
@@ -163,7 +166,7 @@ export class Player {
     if (!playing) void this.whilePlaying(() => this.play());
   };
 
-  /** Plays what comes after this position; nothing at the end. */
+  /** Plays on from the current position. Unlike `toggle`, it does not start over at the end. */
   readonly playOn = (): void => {
     this.beginMove();
     if (this.playable.wanted < this.lastFrame) void this.whilePlaying(() => this.play());
@@ -267,7 +270,7 @@ export class Player {
     this.moving = true;
     show(first, progress);
     let paintedAt = performance.now();
-    // Carried over from one transition to the next, so that short ones cost no extra paint.
+    // The leftover time carries over from one transition to the next, so that short transitions cost no extra paint.
     let playedMs = 0;
     for (let index = first; index <= target; index += 1) {
       const { chainAt = 0 } = (this.playing ? await playable.hurryAt?.(index) : null) ?? {};
@@ -295,7 +298,7 @@ export class Player {
   private async playTo(target: number): Promise<void> {
     const { request, playable } = this;
     if (!this.options.reducedMotion()) return this.animate(target);
-    // A still can stay longer than a hurried frame may, so later frames are left out to make up for it.
+    // A still picture can stay longer than its frame's `Hurry` allows, so later frames are skipped to make up the time.
     let lateMs = 0;
     for (let index = Math.floor(playable.wanted) + 1; index <= target; index += 1) {
       index = Math.min(target, (await playable.hurryAt?.(index))?.chainAt ?? index);

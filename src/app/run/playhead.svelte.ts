@@ -7,7 +7,7 @@ import type { RequestState } from './request-state.svelte';
 
 /** How long the playhead must rest after a jump before the neighbouring frames are fetched, in ms. */
 const PREFETCH_DELAY_MS = 80;
-/** Playback fetches more frames when it gets this close to the last one that it has. */
+/** Playback fetches more frames when it gets this close to the last cached one. */
 const PREFETCH_FRAMES = 6;
 
 interface Owner {
@@ -17,8 +17,8 @@ interface Owner {
 }
 
 /**
- * The position in a run. It counts frames, and its fraction is the progress of an animation. It changes only once its
- * frames have arrived, so there is always something to draw.
+ * The position in a run. It counts frames, and its fraction is the progress of a transition. It changes only once its frames have
+ * arrived, so there is always something to draw.
  */
 export class Playhead {
   /**
@@ -27,17 +27,17 @@ export class Playhead {
    */
   wanted = 0;
   /**
-   * Only `position` changes with every paint. The others are states of their own, not derived from it, because Svelte
-   * visits everything that depends on a state whenever that changes, which would be most of the page.
+   * The position on screen, and the only state that changes with every paint. `index` and the others are not derived from it,
+   * because Svelte visits everything that depends on a state whenever that changes, which would be most of the page.
    */
   position = $state(0);
   /** The frame that is shown or being animated to. */
   index = $state(0);
-  /** The same, but null on the way to it. */
+  /** The frame at which the playhead rests; null while it is between two frames. */
   restsAt = $state<number | null>(0);
   moment = $state.raw<Moment | null>(null);
   private phase = $state(0);
-  /** The one request that seeks have under way. A drag makes many more seeks than a long run can answer. */
+  /** The pending request for a seek's frames. There is only one at a time, because a drag seeks faster than a long run can respond. */
   private loading: Promise<unknown> | null = null;
 
   constructor(
@@ -46,7 +46,7 @@ export class Playhead {
     private readonly owner: Owner,
   ) {}
 
-  /** Draws a position whose frames the store has just been given. */
+  /** Jumps to a position without loading anything. Its frames must already be in the store. */
   reset(position: number): void {
     this.draw(position);
     this.wanted = position;
@@ -96,7 +96,7 @@ export class Playhead {
         .attempt(() => frameStore.load(index, 1))
         .finally(() => (this.loading = null));
       await this.loading;
-      // While a newer position has no frames yet, this one is the nearest that can be shown.
+      // Draw this position even after a newer seek, unless the frames of that seek are already there.
       const isOvertaken = this.wanted !== target && frameStore.has(Math.ceil(this.wanted));
       if (isOvertaken || !frameStore.has(index)) return;
       // A drag jumps many times, and only the last jump needs its neighbours.
@@ -119,7 +119,7 @@ export class Playhead {
     while (!frameStore.has(index) && untrack(() => this.owner.run) !== null) {
       const { contents } = frameStore;
       await this.requests.attempt(() => frameStore.load(index));
-      // Frames are dropped if their contents changed while they were on their way.
+      // Try again only if the store dropped the frames, because the requested contents changed while they were loading.
       if (contents === frameStore.contents) break;
     }
     return frameStore.frames.get(index) ?? null;

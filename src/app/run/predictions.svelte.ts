@@ -10,9 +10,9 @@ import type { Session } from './session.svelte';
 
 export interface Guess {
   readonly question: QuestionInfo;
-  /** On the stage, it can be a value that no choice offers. */
+  /** The learner's answer. One that was given on the stage can be a value that no choice offers. */
   readonly answer: ProbeValue;
-  /** The index of the choice with that value, or -1. */
+  /** The index of the choice that matches `answer`, or -1. */
   readonly choice: number;
   /** How often the question has been answered in this visit. */
   readonly attempts: number;
@@ -27,12 +27,12 @@ export class Predictions {
   latest = $state.raw<Guess | null>(null);
   private readonly guesses = new SvelteMap<string, Guess>();
 
-  /** A question waits for its picture to be complete. */
+  /** The question that is asked at the current frame; null until the playhead rests at that frame. */
   readonly question: QuestionInfo | null = $derived.by(
     () =>
       this.session.run?.questions.find(({ askedAt }) => askedAt === this.session.restsAt) ?? null,
   );
-  /** The guess whose answer is being played, or has just been. */
+  /** The learner's guess for the question whose outcome is being played, or has just been played. */
   readonly played: Guess | null = $derived.by(() => {
     const { run, index } = this.session;
     const question = run?.questions.find(
@@ -59,7 +59,7 @@ export class Predictions {
     const shown = moment === null ? 0 : shownFrame(moment).index;
     return this.unanswered.find(({ answeredAt }) => answeredAt > shown)?.askedAt ?? null;
   });
-  /** That question and the unanswered ones after it. The timeline hides what would answer them. */
+  /** The unanswered questions from `nextUnansweredAt` on. The timeline hides what would answer them. */
   readonly open: readonly QuestionInfo[] = $derived.by(() =>
     this.unanswered.filter(({ askedAt }) => askedAt >= (this.nextUnansweredAt ?? Infinity)),
   );
@@ -74,7 +74,7 @@ export class Predictions {
     private readonly asksQuestions: () => boolean,
   ) {}
 
-  /** Answers {@link question}. */
+  /** Records the learner's answer to the question at the playhead. */
   guess(answer: ProbeValue): void {
     const { question } = this;
     const { run } = this.session;
@@ -90,7 +90,7 @@ export class Predictions {
     if (run.scenarioId !== null) this.firstAnswers.remember(run.scenarioId, question, answer);
   }
 
-  /** The language may have changed since the guess, so it gets the question as it is now. */
+  /** The learner's guess for a question, or null. It gets the current `question`, because the language may have changed since. */
   private guessAt(question: QuestionInfo): Guess | null {
     const { run } = this.session;
     const guess = run === null ? undefined : this.guesses.get(keyOf(run, question));

@@ -2,7 +2,7 @@ import type { Attachment } from 'svelte/attachments';
 import { nextPaint } from './pacing';
 import type { Session } from './session.svelte';
 
-/** For anything that drags through a run: loads each lesson whole, once its first picture is there. */
+/** Preloads all frames of a run with a playing axis after its first paint. Attach this to a component that drags through a run. */
 export function preloading(session: Session): Attachment {
   return () => {
     if (session.overview?.playing !== undefined) void nextPaint().then(() => session.preload());

@@ -8,7 +8,8 @@ import type { Session } from './session.svelte';
 type Prompt = 'problem' | 'question' | 'guess' | 'verdict';
 
 /**
- * What takes the place of a step's caption. One frame can have several things to say, and Next goes through them before it plays on:
+ * Chooses the prompt that takes the place of a step's caption. One frame can have several texts, and Next goes through them before
+ * it plays on:
  *
  *     frame 0          a later frame      on the way   the answer's frame
  *     problem, step    step, question     guess        verdict, step, question
@@ -16,7 +17,10 @@ type Prompt = 'problem' | 'question' | 'guess' | 'verdict';
 export class Prompts {
   private hasProblems = $state(false);
   private hasQuestions = $state(false);
-  /** The commands whose question has replaced the step before it, and whose verdict has not been left yet. */
+  /**
+   * The command number of the question that is shown in place of its step. `unread` is that of the verdict that is still to be
+   * read.
+   */
   private posed = $state<number | null>(null);
   private unread = $state<number | null>(null);
 
@@ -31,7 +35,7 @@ export class Prompts {
       : null;
   });
 
-  /** The questions whose answers the timeline hides. While one is played, it hides what the playhead has not passed. */
+  /** The questions whose answers the timeline hides. While a guess is played, the frames ahead of the playhead stay hidden too. */
   readonly unrevealed: Predictions['open'] = $derived.by(() => {
     const { open, played } = this.predictions;
     return this.current === 'guess' && played !== null
@@ -51,12 +55,12 @@ export class Prompts {
     private readonly opening: Opening,
   ) {}
 
-  /** Whether the problem is a prompt of its own, before the first step. */
+  /** Whether the lesson's problem is shown as a prompt of its own, before the first step. */
   get separatesProblem(): boolean {
     return this.hasProblems && (this.session.run?.symptomAt ?? null) !== null;
   }
 
-  /** Attach these to a view that shows such prompts. */
+  /** Enables the prompt for a lesson's problem. Attach it, like `showQuestions`, to a component that shows such prompts. */
   readonly showProblems = (): (() => void) => {
     this.hasProblems = true;
     return () => (this.hasProblems = false);
@@ -85,14 +89,14 @@ export class Prompts {
     return true;
   };
 
-  /** Goes to the next or the previous thing to read. Returns false if the playhead has to move for that. */
+  /** Shows the next or previous text of the current frame. Returns false if there is none, so that the playhead has to move. */
   turn(direction: -1 | 1): boolean {
     // A key can be pressed again before the frame of the last press has arrived.
     if (this.session.wanted !== this.session.restsAt) return false;
     return direction === 1 ? this.forward() : this.back();
   }
 
-  /** Call this when the playhead has moved, so that a frame begins with its step again. */
+  /** Resets the prompts, so that a frame begins with its step's caption again. Call this when the playhead has moved. */
   onFrameChanged(): void {
     const { question, played } = this.predictions;
     if (question?.commandNumber !== this.posed) this.posed = null;

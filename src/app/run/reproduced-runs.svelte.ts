@@ -1,9 +1,9 @@
 export interface Reproduced {
-  /** How the run relates to the evidence. Functions, so that the sentences follow the language. */
+  /** Says how the run relates to the logs that it was made from. The texts are functions, so that they follow the language. */
   readonly label: () => string;
   readonly explanation: () => string;
   readonly caveats: () => readonly string[];
-  /** Whether the run differs from the evidence in a way that the user must not miss. */
+  /** Whether the run differs from the real logs in a way that the user must not miss. */
   readonly departs: boolean;
   /** The URL hash of the page that the run was made from. */
   readonly origin: string;
@@ -21,5 +21,5 @@ class ReproducedRuns {
   }
 }
 
-/** The runs that this visit made from logs. Like the logs themselves, this is never stored. */
+/** The runs that were made from real logs during this visit. Like the logs themselves, this list is never stored. */
 export const reproducedRuns = new ReproducedRuns();

@@ -40,7 +40,10 @@ const OF_SHOWN_RUN: ReadonlySet<RequestType> = new Set([
   'trimLive',
 ] as const);
 
-/** Ends the action that made an outdated request. {@link RequestState.attempt} shows nothing for it. */
+/**
+ * Thrown for a request about a run that is no longer shown, to end its action. {@link RequestState.attempt} shows no failure for
+ * it.
+ */
 class OutdatedRequest extends RejectedRequest {
   constructor() {
     super({ kind: 'cancelled', field: null, reason: t().runReplaced, advice: '' });
@@ -54,9 +57,9 @@ export class RequestState {
   isBusy = $state(false);
   /** The name of the partition that requests are about unless they say otherwise; null for the whole run. */
   partition: string | null = null;
-  /** Not reactive, so that only the first request and the last response update the page. */
+  /** How many requests are in flight. It is not reactive, so that only the first request and the last response update the page. */
   private pending = 0;
-  /** The run on screen as the worker described it last, which is ahead of the screen while its frames load. */
+  /** The worker's latest description of the run on screen. It is ahead of the screen while the run's frames load. */
   private current: RunInfo | null = null;
 
   constructor(private readonly simulator: Simulator) {}
@@ -72,8 +75,8 @@ export class RequestState {
   }
 
   /**
-   * Sends a request that was made while `seen` was on screen, and drops it if it is outdated: another run has taken
-   * that one's place, or the request fails after an undo or a pause has shortened the run.
+   * Sends a request that was made while the run `seen` was on screen. Throws OutdatedRequest if another run has replaced that one,
+   * or if the request fails after an undo or a pause has shortened the run.
    */
   async sendAbout<Type extends RequestType>(
     seen: RunInfo | null,
@@ -89,7 +92,7 @@ export class RequestState {
     };
     if (isOfShownRun) dropIfOutdated();
     const response = await this.send<Type>(request).catch((error: unknown) => {
-      // This also covers the requests of tools, which the list cannot name.
+      // `isRunClosed` also covers the requests of tools, which `OF_SHOWN_RUN` cannot list.
       const isRunClosed = error instanceof RejectedRequest && error.failure.isRunClosed === true;
       if (isOfShownRun || isRunClosed) dropIfOutdated({ hasFailed: true });
       throw error;
@@ -98,7 +101,7 @@ export class RequestState {
     return response;
   }
 
-  /** Rejects with RejectedRequest, and leaves it to the caller to show the failure. */
+  /** Sends a request to the worker. A failure rejects with RejectedRequest, and the caller has to show it. */
   async send<Type extends RequestType>(
     request: Request & { type: Type },
   ): Promise<ResponseTo<Type>> {

@@ -4,7 +4,7 @@ import type { RunPlayer } from './run-player.svelte';
 import { deleteRun, exportRun } from './run-files';
 import type { Session } from './session.svelte';
 
-/** What the user does with whole runs. Every action that replaces the open run stops playback first. */
+/** The user's actions on whole runs, such as opening, importing and deleting. Any that replaces the open run stops playback first. */
 export class RunActions {
   constructor(
     private readonly session: Session,
@@ -13,7 +13,7 @@ export class RunActions {
     private readonly onopen?: () => void,
   ) {}
 
-  /** Opens a scenario at its first frame, at a label, or with `at` null at its `opensAt` step. */
+  /** Opens a scenario at its first frame (0), at the step with a label, or with null at its `opensAt` step. */
   readonly openScenario = (scenarioId: string, at: 0 | string | null = 0): void => {
     this.leave();
     void this.session.open({ type: 'openScenario', scenarioId, at });
@@ -59,7 +59,7 @@ export class RunActions {
     await this.session.open({ type: 'keepRun', frame: this.session.index });
   };
 
-  /** Null exports the open run. */
+  /** Downloads a run as a file; null means the open run. */
   readonly exportRun = (runId: string | null): void => {
     void exportRun(this.session, runId);
   };

@@ -14,18 +14,18 @@ import type { Session } from './session.svelte';
 
 interface Words {
   readonly text: string;
-  /** The step whose narration this is; null for the sentence of an event. */
+  /** The step that this text narrates; null for any other text, such as the sentence of an event. */
   readonly step: StepInfo | null;
-  /** For a summary, the frame whose event it tells. */
+  /** If the text is a summary, the frame whose event it describes. */
   readonly tells?: number | null;
 }
 
 /**
- * The words under the stage.
+ * Chooses the caption under the stage.
  *
  * - A lesson that plays, or is dragged through, announces the step that it is heading for. A user's caption waits for its event.
- * - Any other run shows the summary of its picture: a step of its story, or what is in the way. In motion, that changes at a reader's pace.
- * - Stepping names an event before its movement begins, and a jump once it is in the picture. A step's narration replaces its last event.
+ * - Any other run shows a summary: a step of its story, or the cluster's state. In motion, that changes at a reader's pace.
+ * - Stepping names an event before its movement, and a jump once it is in the picture. A step's narration replaces its last event.
  * - A selected message is the subject of the picture, and so of the caption.
  */
 export class RunCaption {
@@ -38,14 +38,14 @@ export class RunCaption {
     const isReached = this.player().hasSteppedTo(moment.frame.index) || isInLongWait(moment);
     return isReached ? moment.frame : reachedFrame(moment);
   });
-  /** Null at a frame that speaks for itself. */
+  /** The summary of the pictured frame; null if it has none, or if the user stepped to it and so sees its own event. */
   readonly summary: Summary | null = $derived.by(() => {
     const { pictured } = this;
     return pictured === null || this.player().hasSteppedTo(pictured.index)
       ? null
       : pictured.summary;
   });
-  /** A lead-in belongs to the lesson's first words. */
+  /** Whether the lesson's lead-in is playing, during which the first step's caption stays. */
   private readonly isLeadingIn: boolean = $derived.by(() => {
     const { moment } = this.session;
     return moment?.frame.transition.phases[phaseOf(moment)]?.kind === 'lead-in';
@@ -56,7 +56,7 @@ export class RunCaption {
     const { playing, isPaused } = this.player();
     if (run === null) return null;
     const isBetweenFrames = isPaused && this.session.restsAt === null;
-    // A drag passes a question without asking it, and the next narration is its answer.
+    // A drag passes a question without asking it. Show the question, because the next narration would give away its answer.
     const passed = isBetweenFrames
       ? this.lesson.predictions.open.find(({ askedAt }) => askedAt < index)
       : undefined;
@@ -72,7 +72,7 @@ export class RunCaption {
     const isInFlight = this.pictured?.view.messages.some(({ id }) => id === highlighted.message);
     return isInFlight === true ? { text: answer.sentence, step: null } : null;
   });
-  /** Null within a built-in scenario's command, which has only its events. */
+  /** The pictured frame's summary as a caption; null without one, as inside a command of a built-in scenario. */
   private readonly ofPicture: Words | null = $derived.by(() => {
     const { summary } = this;
     return summary && { text: summary.sentence, step: null, tells: summary.frame };
@@ -91,17 +91,17 @@ export class RunCaption {
     if (step.frame > 0 || !opening.isEnabled || this.session.run?.symptomAt === null)
       return discovery.caption ?? text;
     const problem = firstSentence(text);
-    // The problem stands only over the picture that shows it.
+    // The first sentence states the problem, so it is shown only with the opening's picture of that problem.
     if (!opening.isShown) return text.slice(problem.length).trim();
     return prompts.current === 'problem' ? problem : text;
   });
   /** The step whose narration is shown, or null. */
   readonly step: StepInfo | null = $derived(this.words.step);
-  /** Whether it tells the state of the cluster, which could give away the answer to a question. */
+  /** Whether the caption describes the state of the cluster, which could give away the answer to a question. */
   readonly isState: boolean = $derived.by(
     () => this.step === null && this.session.moment?.frame.summary?.frame === null,
   );
-  /** What Why says about the frame that the playhead is at or heading for; null if that is a state. */
+  /** The explanation in Why for the frame that the playhead is at or heading for; null if its caption describes the cluster's state. */
   readonly answer: Answer | null = $derived.by(() => {
     const frame = this.session.moment?.frame;
     if (frame === undefined) return null;
@@ -130,7 +130,7 @@ export class RunCaption {
       narration: () => this.narrationToPace(),
       isOvertaken: (words) => {
         const { isStep, frame, sentence } = this.pictured?.summary ?? {};
-        // The repeats of a step change its text, and can wait until playback rests.
+        // A repeat within a step changes its text, but that change can wait until playback stops.
         const isRepeat = words?.tells === frame && player().playing;
         return isStep === true && this.narration === null && !isRepeat && words?.text !== sentence;
       },
@@ -149,7 +149,7 @@ export class RunCaption {
     this.paced.release();
   };
 
-  /** Playback that has come to rest within a lesson, such as at a question, has no events left to tell. */
+  /** The narration that the paced caption follows. While playback rests at a question, the current caption stays. */
   private narrationToPace(): Words | null {
     const { run, index } = this.session;
     if (run === null) return null;
@@ -157,7 +157,7 @@ export class RunCaption {
     return isAsking && !this.player().playing ? this.words : this.wordsOnTheWay(run, index);
   }
 
-  /** The narration while playing to a frame; null if its step has none yet. A question that comes first has its own. */
+  /** The narration while playing to a frame; null if its step shows none yet. Before a question, it is that question's lead-up. */
   private wordsOnTheWay({ steps, questions }: RunInfo, index: number): Words | null {
     const next = steps.find(({ frame }) => frame >= index);
     const question = questions.find(
@@ -172,13 +172,13 @@ export class RunCaption {
   }
 }
 
-/** An automatic step is told by the summaries of its frames, which know the open partition and how far it has come. */
+/** The author's narration of a step. Null for an automatic step, whose caption comes from the summaries of its frames. */
 function narrationOf(step: StepInfo | undefined): Words | null {
   if (step === undefined || step.automatic !== undefined) return null;
   return step.text === null ? null : { text: step.text, step };
 }
 
-/** Whether only time has passed for so long that the frame before is no news. */
+/** Whether a wait in free play has lasted so long that the caption of the frame before it is out of date. */
 function isInLongWait(moment: Moment): boolean {
   const { before, frame } = moment;
   const isState = frame.event.type === 'ClockAdvanced' && frame.summary?.frame === null;

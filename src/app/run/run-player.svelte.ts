@@ -8,25 +8,25 @@ import { Player, type PlayerOptions } from './player.svelte';
 import type { Prompts } from './prompts.svelte';
 import type { Session } from './session.svelte';
 
-/** The longest replay of a user's command at normal speed. With more frames than can be animated in it, it shows stills. */
+/** The most time that the replay of a user's command takes at normal speed. From `REPLAY_FRAMES` frames on, it shows still pictures. */
 const REPLAY_MS = 5_000;
 const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
 
-/** One part of the way to a frame. Its times are at normal speed. */
+/** One part of a playback, which ends at `frame` and has its own pace. Its times are at normal speed. */
 export interface Segment {
   readonly frame: number;
   readonly pace: 'normal' | 'fast-forward' | 'rewind';
-  /** If the movement is shorter, its last picture stays for the rest of this time. */
+  /** The segment's least duration. If its movement is shorter, the last picture stays for the rest of this time. */
   readonly leastMs: number;
-  /** A longer movement is sped up to take this time. */
+  /** The segment's greatest duration. A longer movement is sped up to fit. */
   readonly mostMs: number;
 }
 
 interface RunPlayerOptions extends PlayerOptions {
   /** Whether playing and stepping through a lesson stop at questions. */
   readonly asks: () => boolean;
-  /** What a frame has to show besides its step. */
+  /** The prompts that a frame can show besides its step's caption, such as a question. */
   readonly prompts?: Pick<Prompts, 'current' | 'turn' | 'pose'>;
   readonly story?: Discoveries;
 }
@@ -44,7 +44,7 @@ export class RunPlayer extends Player {
   hasPausedLive = $state(false);
   /** The pace of the segment that is playing. */
   pace = $state<Segment['pace']>('normal');
-  /** False in an embed, which only shows a run. */
+  /** Whether live play is allowed. False in an embed, which only shows a run. */
   allowsLive = true;
   /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
   readonly canGoLive: boolean = $derived.by(() => {
@@ -87,14 +87,14 @@ export class RunPlayer extends Player {
     return isWaiting ? Math.floor(nowMs - moment.before.view.nowMs) : null;
   }
 
-  /** Has Play stop at a frame, until the run changes or playback has passed it. */
+  /** Makes Play stop at a frame. The stop is dropped once the run changes or playback has passed that frame. */
   pauseAt(frame: number | null): void {
     this.plannedPause = frame === null ? null : { frame, generation: this.session.generation };
   }
 
   /**
-   * Holds the picture of live play for a command, and returns the moment to which the command must trim the run. The
-   * player still counts as playing, so that nothing is drawn before the result. Null if there is nothing to trim.
+   * Freezes the picture of live play for a command, and returns the moment to which the command must trim the run; null if there
+   * is nothing to trim. The player still counts as playing, so that nothing is drawn before the command's result.
    */
   holdLive(): LiveMoment | null {
     const at = this.isLive ? (this.livePlayback?.shownMoment(false) ?? null) : null;
@@ -113,7 +113,7 @@ export class RunPlayer extends Player {
     void this.whilePlaying(() => this.playLive());
   }
 
-  /** Plays the command that was just given, whose first frame is on screen. The more it does, the faster. */
+  /** Plays the command that was just given, whose first frame is on screen. A long command is sped up to fit `REPLAY_MS`. */
   replay(): void {
     this.stop();
     const { index, lastFrame } = this.session;
@@ -179,7 +179,7 @@ export class RunPlayer extends Player {
     super.cancel();
   }
 
-  /** At the end, a user's run goes on live instead of starting over. */
+  /** Plays from the current position. At the end, a user's run goes on live instead of starting over. */
   protected override async play(): Promise<void> {
     const { request, session } = this;
     await session.settled();
@@ -230,7 +230,7 @@ export class RunPlayer extends Player {
     this.livePlayback = null;
   }
 
-  /** The frame that is being animated to may lie in the future that is trimmed, so it is not shown before. */
+  /** Stops live play, and completes the transition only after the trim, because the frame being animated to may be trimmed away. */
   private async stopAfterTrim(): Promise<void> {
     this.beginMove();
     const { request, session } = this;
@@ -238,7 +238,7 @@ export class RunPlayer extends Player {
     if (!this.isCancelled(request)) await session.seek(Math.ceil(session.wanted));
   }
 
-  /** The position from which playback is that of live play; Infinity if it never is. */
+  /** The position from which Play switches to live play; Infinity if it never does. */
   private get liveFrom(): number {
     const { run, lastFrame } = this.session;
     const from = run?.live.from ?? null;
@@ -249,7 +249,7 @@ export class RunPlayer extends Player {
 
   private async playLive(until = Infinity): Promise<void> {
     const { request, session } = this;
-    // Undone commands stay with their run, so the clock goes on in another.
+    // Undone commands stay in their run, so live play continues in a copy or a branch.
     if (
       this.canGoLive &&
       session.run?.redo !== null &&

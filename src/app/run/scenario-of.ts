@@ -5,7 +5,7 @@ export function knownScenarios(catalogue: Catalogue | null): readonly ScenarioSu
   return [...catalogue.chapters.flatMap(({ scenarios }) => scenarios), ...catalogue.unlisted];
 }
 
-/** A scenario by its id; null for one that this version does not have. */
+/** A scenario by its id; null if the catalogue does not have it. */
 export function scenarioOf(catalogue: Catalogue | null, id: string): ScenarioSummary | null {
   return knownScenarios(catalogue).find((scenario) => scenario.id === id) ?? null;
 }

@@ -8,7 +8,10 @@ const FRAME: Selection = { kind: 'frame' };
 /** What is selected on the stage, and the worker's explanation of it. */
 export class SelectionState {
   current = $state.raw<Selection>(FRAME);
-  /** The explanation at the current frame. It is null if there is none, and undefined until one has been asked for and has arrived. */
+  /**
+   * The selection's explanation at the current frame; null if there is none, and undefined until it has been requested and has
+   * arrived.
+   */
   answer = $state.raw<Answer | null>();
   /** Numbers the explanations, so that a late one for an earlier selection, frame or run is discarded. */
   private latest = 0;

@@ -17,7 +17,7 @@ const HAS_MENU: ReadonlySet<Selection['kind']> = new Set([
 
 /** Selects what the user clicks or opens its menu, and stops playback where that is needed. */
 export class Selector {
-  /** What the action menu is open for, and where. */
+  /** The thing whose action menu is open, and where the menu is anchored; null while no menu is open. */
   menuTarget = $state.raw<{ selection: Selection; anchor: Anchor } | null>(null);
   private menuAnswer = $state.raw<Answer | null>(null);
 
@@ -31,7 +31,7 @@ export class Selector {
     private readonly onselect?: () => void,
   ) {}
 
-  /** What the stage marks as selected. */
+  /** The thing that the stage marks as selected: the open menu's target, or else the session's selection. */
   get highlighted(): Selection {
     return this.menuTarget?.selection ?? this.session.selection;
   }
@@ -44,7 +44,7 @@ export class Selector {
   /** Handles a click on a stage that has an ActionMenu: shows the thing's hidden controls, or its menu, or else selects it. */
   readonly activate = (selection: Selection, anchor?: Anchor): void => {
     const { session } = this;
-    // A challenge needs the producer's controls or its menu, and its requests cover most of that card.
+    // In a challenge, a click on a request counts as one on the producer, because requests cover most of the producer's card.
     if (
       selection.kind === 'request' &&
       anchor !== undefined &&
@@ -53,7 +53,7 @@ export class Selector {
       this.activate({ kind: 'client', role: 'producer' }, anchor);
       return;
     }
-    // The same goes for a broker, whose records cover the middle of its row on a phone.
+    // In a challenge, a click on a record counts as one on its broker, because records cover the middle of its row on a phone.
     if (
       selection.kind === 'record' &&
       anchor !== undefined &&
@@ -90,7 +90,7 @@ export class Selector {
 
   /** Selects something in the current frame, or deselects it if it is already selected. */
   readonly select = (selection: Selection): void => {
-    // A message would soon be gone.
+    // Stop even live play or a replay for a message, because it would soon be gone.
     if (!this.keepsPlaying || selection.kind === 'message') this.player.stop();
     this.onselect?.();
     void this.session.select(selection);
@@ -113,14 +113,14 @@ export class Selector {
     this.menuAnswer = null;
     await session.settled();
     const frame = Math.ceil(session.wanted) - Number(this.player.waitedMs !== null);
-    // The menu works without its explanation.
+    // Ignore a failure, because the menu works without its explanation.
     const response = await session
       .request({ type: 'explain', frame, selection: target.selection })
       .catch(() => null);
     if (this.menuTarget === target) this.menuAnswer = response?.answer ?? null;
   }
 
-  /** A replay and live play continue under a menu, whose commands run after the replay or at the moment shown. */
+  /** Whether playback continues under a menu. A replay and live play do, and the menu's commands run after the replay or at once. */
   private get keepsPlaying(): boolean {
     return this.player.replaying || this.player.isLive;
   }
@@ -130,8 +130,8 @@ export class Selector {
   }
 
   /**
-   * Stops at a frame that has the message in flight. Between two frames, that is the one whose state is drawn if possible.
-   * False if neither has it. Live play always does, because it ends in a new frame at the moment shown.
+   * Stops at a frame that has the message in flight, preferring the one whose state is drawn. Returns false if neither frame
+   * around the playhead has it. In live play it always returns true, because stopping makes a new frame at the moment shown.
    */
   private catchMessage(id: number): boolean {
     const { isLive } = this.player;

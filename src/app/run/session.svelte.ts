@@ -24,10 +24,13 @@ import { SelectionState } from './selection-state.svelte';
 import { ShownRun, type ShowOptions } from './shown-run.svelte';
 import type { Simulator, SimulatorNotice } from './simulator';
 
-/** One run on screen, and the requests that open and change it, in order. Any number of sessions can share a worker. */
+/**
+ * The page's connection to one run on screen. It sends the requests that open and change the run, in order. Sessions can share a
+ * worker.
+ */
 export class Session {
   catalogue = $state.raw<Catalogue | null>(null);
-  /** The run as a file, offered after the worker hit a bug. */
+  /** The text of a run file, which the user can download after the worker has hit a bug. */
   rescued = $state.raw<string | null>(null);
   /** Whether the position follows the tab that writes the run. The windows of a presentation sync it themselves. */
   followsWriter = true;
@@ -82,7 +85,7 @@ export class Session {
     return this.shown.overview;
   }
 
-  /** The one of several partitions that is open; null in the cluster view and in a run with one. */
+  /** The name of the open partition; null in the cluster view and in a run with one partition. */
   get partition(): string | null {
     return this.shown.partition;
   }
@@ -107,7 +110,7 @@ export class Session {
     return this.shown.playhead.index;
   }
 
-  /** The frame that is shown; null on the way to one. */
+  /** The frame at which the playhead rests; null while it is between two frames. */
   get restsAt(): number | null {
     return this.shown.playhead.restsAt;
   }
@@ -133,7 +136,7 @@ export class Session {
     return this.selected.current;
   }
 
-  /** The explanation of the selection at the current frame; undefined until it arrives, and for the frame itself. */
+  /** The explanation of the selection at the current frame; undefined until it arrives, and while nothing but the frame is selected. */
   get selectedAnswer(): Answer | null | undefined {
     return this.selected.answer;
   }
@@ -207,7 +210,7 @@ export class Session {
       });
       onshown?.();
     });
-    // A Try it or a draft adds nothing to the catalogue, and dragging must not wait for that.
+    // A Try it or a draft adds nothing to the catalogue, so a drag through them must not wait for its refresh.
     const isListed = !this.run?.tryIt && !this.run?.draftOf;
     const needsCatalogue =
       request.type !== 'previewScenario' && (isListed || this.catalogue === null);
@@ -256,7 +259,7 @@ export class Session {
     return await this.open({ type: 'branch', after: this.index, copiesIfUndone });
   }
 
-  /** Creates a run: an empty one, or the commands of a scenario or (`copyAt`) of this run with another configuration. */
+  /** Creates a run with this configuration. It is empty, or has the commands of a scenario or, with `copyAt`, those of the open run. */
   async create(
     modelId: string,
     config: ClusterConfig,
@@ -265,7 +268,7 @@ export class Session {
     return await this.open({ type: 'createRun', modelId, config, ...of });
   }
 
-  /** Runs the clock at the end of the run towards a cluster time. The position stays. */
+  /** Runs the clock at the end of the run towards a cluster time. The playhead does not move. */
   async advanceLive(untilMs: Ms): Promise<boolean> {
     const seen = this.run;
     const runId = seen?.runId ?? '';
@@ -310,7 +313,7 @@ export class Session {
     return this.shown.frameStore.preload(this.overview?.playing?.times.length ?? 0);
   }
 
-  /** The frames that stepping passes together with a frame; undefined if there are none, or it is not loaded. */
+  /** The group of frames that stepping passes together with this one; undefined if there is none, or the frame is not loaded. */
   groupOf(index: number): FrameData['group'] {
     return this.shown.frameStore.frames.get(index)?.group;
   }
@@ -340,7 +343,10 @@ export class Session {
     await this.refetchFrames();
   }
 
-  /** Holds the log window at an offset until a run is shown again. Without an offset it follows the end of the logs. */
+  /**
+   * Fixes the window of the logs at an offset, until a run is shown again. Without an offset, the window follows the end of the
+   * logs.
+   */
   readonly holdWindow = (offset?: Offset): void => {
     if (offset === this.shown.frameStore.heldAt) return;
     this.shown.frameStore.heldAt = offset;
@@ -392,7 +398,7 @@ export class Session {
 
   /** Runs a change after all earlier ones, and shows its failure. */
   private async change(action: () => Promise<void>): Promise<boolean> {
-    // Saved first, so that the old playhead cannot overwrite the one that the change sets.
+    // Save the playhead first, so that its old position cannot overwrite the one that the change sets.
     this.playheadSaver.flush();
     const done = this.changes.then(() => this.attempt(action));
     this.changes = done;
@@ -400,8 +406,8 @@ export class Session {
   }
 
   /**
-   * Shows a run that the worker opened, so that the session again holds exactly one reference. The previous run is
-   * released last, because the page sends requests about it for as long as it is on screen.
+   * Shows a run that the worker has opened, and releases the previous one, so that the session holds exactly one run open. The
+   * previous run is released last, because the page sends requests about it for as long as it is on screen.
    */
   private async adopt(opened: Opened, options: ShowOptions = {}): Promise<void> {
     const previous = this.run;
@@ -441,7 +447,7 @@ export class Session {
     await this.change(async () => {
       // Checked in the queue, because the notice can be about a run that this session is still opening.
       if (notice.run.runId !== this.run?.runId || notice.revision <= this.shown.revision) return;
-      // The writer reports every move of its playhead. Showing the same run anew would interrupt playback.
+      // The tab that writes the run reports every move of its playhead. Showing the same run again would interrupt playback.
       if (!this.followsWriter && JSON.stringify(notice.run) === JSON.stringify(this.run)) return;
       await this.shown.show(notice, frame);
     });

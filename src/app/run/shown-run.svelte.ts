@@ -5,22 +5,22 @@ import { PinnedMetrics } from './pinned-metrics.svelte';
 import { Playhead } from './playhead.svelte';
 import type { RequestState } from './request-state.svelte';
 
-/** Samples of the timeline: about one for each of its pixels. */
+/** How many columns the timeline's overview has: about one for each of its pixels. */
 export const OVERVIEW_COLUMNS = 1200;
 /** An overview reads every frame, so a live run gets a new one only when it has grown by this share: a few pixels. */
 const OVERVIEW_GROWTH = 1 / 300;
 
 interface Listeners {
-  /** The run on screen is about to give way to another one, or to none. */
+  /** Called just before the run on screen is replaced by another one, or closed. */
   onLeave(): void;
   onFrameChanged(): void;
 }
 
 export interface ShowOptions {
   readonly keepFailure?: boolean;
-  /** The run continues the one on screen, whatever its id, so the open partition stays open. */
+  /** Whether the new run continues the one on screen, even under another id, so that the open partition stays open. */
   readonly isContinuation?: boolean;
-  /** Called before the run is drawn, so that what it changes is drawn together with the run. */
+  /** Called before the new run is painted, so that the callback's changes are painted together with it. */
   readonly onshown?: (() => void) | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface ShowOptions {
 export class ShownRun {
   run = $state.raw<RunInfo | null>(null);
   overview = $state.raw<Overview | null>(null);
-  /** The one of several partitions that is open; null in the cluster view and in a run with one. */
+  /** The name of the open partition; null in the cluster view and in a run with one partition. */
   partition = $state<string | null>(null);
   /**
    * Increases whenever a run is shown or shown again. It keeps an animation that began before an undo or a change of
@@ -43,7 +43,7 @@ export class ShownRun {
    * 3. The command's result is shown, and then replaced by the older state from the notice.
    */
   revision = 0;
-  /** How many offsets fit on the stage. */
+  /** How many offsets of each log fit on the stage with these brokers. */
   columnsFor: (brokers: readonly BrokerId[]) => number = () => 8;
   readonly pins = new PinnedMetrics();
   readonly frameStore: FrameStore;
@@ -89,7 +89,8 @@ export class ShownRun {
     frameStore.columns = this.columnsFor(run.config.brokers);
     frameStore.pinnedMetrics = this.pins.of(run) ?? [];
     const [frames, { overview }] = await Promise.all([
-      // Dragging passes many runs, of which it shows one frame each, and a command should be seen at once.
+      // Fetch no neighbours for a Try it or a draft, of which a drag shows one frame each, or for a command, which should show at
+      // once.
       frameStore.fetch(target, {
         runId,
         ...((isContinuation || (run.tryIt ?? run.draftOf) !== null) && { reach: 1 }),
@@ -113,7 +114,7 @@ export class ShownRun {
     if (laterSeek !== null) await this.playhead.seek(laterSeek);
   }
 
-  /** Shows the partition that the requests are now about, without interrupting playback. */
+  /** Shows the partition that `requests.partition` now names, without interrupting playback. */
   async showPartition(): Promise<void> {
     const { run, frameStore, playhead } = this;
     // Another run may have opened since the partition was chosen.
@@ -131,7 +132,7 @@ export class ShownRun {
     await playhead.seek(playhead.wanted);
   }
 
-  /** Shows a longer or shorter end of the same run, without interrupting playback. */
+  /** Shows the same run after live play has extended or trimmed it, without interrupting playback. */
   async showLive({ run, revision }: RunSnapshot, isTrimmed: boolean): Promise<void> {
     this.requests.noteSnapshot(run);
     const { frameStore } = this;
@@ -147,7 +148,7 @@ export class ShownRun {
     this.run = run;
     if (overview !== null) this.overview = overview.overview;
     frameStore.replaceFrom(changedFrom, frames);
-    // Playback continues in a replaced frame by itself, from the same cluster time.
+    // After an extension there is no need to seek, because live playback continues from the same cluster time by itself.
     if (!isTrimmed) return;
     const { wanted } = this.playhead;
     // The seek may wait for its frames, and a removed frame must not stay on screen until then.
@@ -158,7 +159,7 @@ export class ShownRun {
 
   private overviewOf(run: RunInfo): Promise<{ overview: Overview }> {
     const { runId, tryIt, draftOf, isOwn, live, scenarioId, capabilities } = run;
-    // These are drawn in cluster time or keep growing, and change too often to time all their frames.
+    // Sandboxes, Try its and drafts get no playing axis, because they change too often to time all their frames.
     const isSandbox =
       isOwn && (live.from !== null || (scenarioId === null && capabilities.network));
     const hasPlayingAxis = !isSandbox && tryIt === null && draftOf === null;

@@ -1,7 +1,7 @@
 import type { StepInfo } from '#worker/protocol/index';
 import type { Session } from './session.svelte';
 
-/** The steps that concern the open partition, under their names there, or else the whole cluster. */
+/** The steps that concern the open partition, with their names in that partition. If none is open, all steps. */
 export function shownSteps({
   run,
   partition,

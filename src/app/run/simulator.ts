@@ -11,11 +11,11 @@ import type {
 
 /** A request that takes long enough to report its progress. */
 export interface LongTask extends Progress {
-  /** The same for all reports of one request. */
+  /** Cancels the request. All progress reports of one request have the same controller. */
   readonly controller: AbortController;
 }
 
-/** A null `progress` means that the long task has ended. */
+/** A message that the worker sends without being asked. A null `progress` means that the long task has ended. */
 export type SimulatorNotice =
   | RunChanged
   | Crashed
@@ -24,11 +24,11 @@ export type SimulatorNotice =
 /** The worker as the page sees it: one response to each request, and notices. */
 export interface Simulator {
   ask(request: Request): Promise<WorkerResponse>;
-  /** Returns a function that unsubscribes. */
+  /** Subscribes to notices. Returns a function that unsubscribes. */
   onNotice(listener: (notice: SimulatorNotice) => void): () => void;
 }
 
-/** A request that the worker rejected, with what to show. */
+/** The error for a request that the worker rejected. `failure` is what the page shows about it. */
 export class RejectedRequest extends Error {
   constructor(readonly failure: Failure) {
     super(failure.reason);

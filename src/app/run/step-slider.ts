@@ -3,7 +3,7 @@ import { positionAt, timeAt, type FrameTimes } from '#engine/frame-times';
 /** The value of a step's slider at its right end. A browser's arrow keys move it by 1. */
 export const SLIDER_MAX = 100;
 
-/** Maps the way between two frames to a slider: by playing time, or evenly if the run has no playing axis. */
+/** Converts between a slider's value and the positions between two frames: by playing time, or evenly without a playing axis. */
 export function stepSlider(
   { from, to }: { from: number; to: number },
   times: FrameTimes = [from, to].map((frame) => ({ frame, ms: frame })),

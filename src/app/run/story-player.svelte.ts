@@ -6,7 +6,7 @@ import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';
 
 const STOPS_KEY = 'isrscope.stopsAtDiscoveries';
-/** Longer than it takes to remove a follower from the ISR with Kafka's defaults. */
+/** How much cluster time a skip searches for the next step. It is longer than an ISR shrink takes with Kafka's defaults. */
 const LOOK_AHEAD_MS = 60_000;
 const TICK_MS = 5_000;
 
@@ -20,9 +20,9 @@ interface Stop {
   readonly isRevisited?: boolean;
 }
 
-/** Where live play waits for the user: at the first consequence of each kind, and after a skip. */
+/** Makes live play wait for the user at the first step of each kind, and after a skip to the next step. */
 export class StoryPlayer {
-  /** False in a live recording, whose script decides when to pause. */
+  /** Whether live play may stop at steps. False in a live recording, whose script decides when to pause. */
   mayStop = true;
   private isOn = $state(readSaved(STOPS_KEY) !== 'off');
   private stop = $state.raw<Stop | null>(null);
@@ -33,13 +33,13 @@ export class StoryPlayer {
     const step = session.run?.steps.find(({ label }) => label === stop?.label);
     if (step === undefined || stop?.generation !== session.generation) return null;
     if (stop.commandedAt !== this.commandedAt) return null;
-    // On the way there, Next has to lead to the step, and not past it.
+    // Until playback has arrived, the step is not awaited, so that Next leads to the step and not past it.
     if (!stop.hasArrived && (this.player().playing || session.index < (step.eventAt ?? 0)))
       return null;
     return session.index >= step.firstFrame - 1 && session.index <= step.frame ? step : null;
   });
 
-  /** Whether the next step has yet to be computed, by running the clock. */
+  /** Whether the user can skip to the next step, which has yet to be computed by running the clock. */
   readonly canSkip: boolean = $derived.by(() => {
     const { run, index } = this.session;
     const { canGoLive, isLive } = this.player();
@@ -54,7 +54,7 @@ export class StoryPlayer {
     private readonly say: (message: string) => void,
   ) {}
 
-  /** The browser remembers it. */
+  /** Whether live play stops at the first step of each kind. The browser remembers this setting. */
   get stopsAtDiscoveries(): boolean {
     return this.isOn;
   }
@@ -86,7 +86,7 @@ export class StoryPlayer {
     this.player().stop();
     await session.settled();
     const step = session.run?.steps.find((each) => each.firstFrame <= frame && frame <= each.frame);
-    // Only the newest steps are listed.
+    // The run lists only its newest steps, so an older frame may have none.
     if (step === undefined) {
       this.player().seek(frame);
       return;
@@ -106,7 +106,7 @@ export class StoryPlayer {
     player.toggle();
   };
 
-  /** Runs the clock to the next step, and plays that step. Called again on the way, it jumps there. */
+  /** Runs the clock to the next step, and plays that step. A second call during that playback jumps to its end. */
   readonly skip = async (): Promise<void> => {
     const { session } = this;
     const { playing, target } = this.player();
@@ -118,7 +118,7 @@ export class StoryPlayer {
     this.stop = null;
     this.player().stop();
     await session.settled();
-    // Undone commands stay with their run, so the clock goes on in another.
+    // Undone commands stay in their run, so the clock continues in a copy or a branch.
     if (session.run?.redo !== null && !(await session.branch({ copiesIfUndone: true }))) return;
     const { run, generation, index } = session;
     if (run === null) return;

@@ -1,12 +1,12 @@
-/** A kind of text in `savedWork` of which a browser has one for each key, and how it travels in a work file. */
+/** One kind of entry in `savedWork`, with the rules for validating and merging it when a work file is imported. */
 export interface WorkKind {
-  /** The first kind that fits a key applies. */
+  /** Matches the keys of this kind's entries. If several kinds match a key, the first applies. */
   readonly keys: RegExp;
   readonly isValid: (text: string) => boolean;
-  /** Joins two valid texts that have both changed. Without it, the browser's text stays, and the page says so. */
+  /** Merges two valid texts that have both changed. Without this function, the browser's text stays, and the page says so. */
   readonly combine?: (ours: string, theirs: string) => string;
-  /** Only for a list that never loses an item. Such a list is always combined, and may name lessons by their ids. */
+  /** The items of a text that is a list which never loses one. Such a list is always combined, and may name lessons by their ids. */
   readonly itemsOf?: (text: string) => readonly string[];
-  /** Names so many things of this kind. */
+  /** The words for `count` entries of this kind, as shown to the user. */
   readonly label: (count: number) => string;
 }

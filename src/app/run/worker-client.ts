@@ -20,15 +20,16 @@ import type { Simulator, SimulatorNotice } from './simulator';
 export class SimulatorClient implements Simulator {
   private readonly worker: WorkerClient<SimulatorCalls, Notice>;
   private readonly listeners = new Set<(notice: SimulatorNotice) => void>();
-  /** The long task that was reported last. */
+  /** The controller of the long task that reported its progress last. */
   private reported: AbortController | null = null;
   private pendingRequests = 0;
-  /** Runs that were opened and not closed. A run counts once for each session that shows it. */
+  /** How many runs were opened and not closed. A run counts once for each session that shows it. */
   private openRuns = 0;
 
   constructor(port: WorkerPort) {
     this.worker = new WorkerClient(port, {
-      // The worker holds the open runs, and a cancelled request responds with what became of it.
+      // Cancel with a signal instead of ending the worker, because it holds the open runs. A cancelled request still gets a
+      // response.
       cancel: 'signal',
       onNotice: (notice) => {
         if (notice.type === 'promoted') void this.ask({ type: 'takeOver', runId: notice.runId });
@@ -40,12 +41,11 @@ export class SimulatorClient implements Simulator {
     });
   }
 
-  /** Whether the worker has an open run or a request to answer. */
+  /** Whether the worker has an open run or a pending request. */
   get isInUse(): boolean {
     return this.openRuns > 0 || this.pendingRequests > 0;
   }
 
-  /** Sends a request and resolves with its response. */
   async ask(request: Request): Promise<WorkerResponse> {
     const controller = new AbortController();
     this.pendingRequests += 1;
@@ -72,7 +72,6 @@ export class SimulatorClient implements Simulator {
     }
   }
 
-  /** Subscribes to notices. Returns a function that unsubscribes. */
   onNotice(listener: (notice: SimulatorNotice) => void): () => void {
     this.listeners.add(listener);
     return () => {
@@ -94,10 +93,10 @@ function failureOf(error: unknown): Failure {
 
 /** Starts the worker of this page. With `stores` false it keeps runs in memory only and ignores other tabs. */
 export function startSimulator(stores = true): SimulatorClient {
-  // Written literally, so that the bundler finds the worker.
+  // The URL is written inline, so that the bundler finds the worker.
   const worker = new Worker(new URL('../../worker/simulator.worker.ts', import.meta.url), {
     type: 'module',
-    // Passed as the name, because the worker opens its store before the first request.
+    // The name tells the worker whether to store runs, because it opens its store before the first request.
     name: stores ? 'simulator' : NO_STORE,
   });
   const client = new SimulatorClient(browserPort(worker));
