@@ -9,7 +9,6 @@ import {
   type SimulatorCalls,
   type WorkerResponse,
 } from '#worker/protocol/index';
-import { endWhenCached } from './back-forward-cache';
 import t from '#messages/run';
 import type { Simulator, SimulatorNotice } from './simulator';
 
@@ -102,4 +101,18 @@ export function startSimulator(stores = true): SimulatorClient {
   const client = new SimulatorClient(browserPort(worker));
   if (stores) endWhenCached(worker, () => client.isInUse);
   return client;
+}
+
+/**
+ * Ends a worker that is in use when its page enters the back/forward cache, and reloads the page when it comes back.
+ * WebKit would freeze the worker with its Web Lock and its IndexedDB transaction, and other tabs would wait for them.
+ */
+export function endWhenCached(worker: Pick<Worker, 'terminate'>, isInUse: () => boolean): void {
+  window.addEventListener('pagehide', ({ persisted }) => {
+    if (!persisted || !isInUse()) return;
+    worker.terminate();
+    window.addEventListener('pageshow', () => {
+      location.reload();
+    });
+  });
 }

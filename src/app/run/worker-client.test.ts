@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { endWhenCached } from './back-forward-cache';
+import { endWhenCached } from './worker-client';
 
 afterEach(() => {
   vi.unstubAllGlobals();
