@@ -1,4 +1,4 @@
-/** What a request's handler is, and the ways in which one waits for its turn. */
+/** The type of a request's handler, and the wrappers that decide when a handler runs. */
 import { partitionNamed } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Exercise } from '#lessons/exercise';
@@ -10,7 +10,6 @@ import type { RunManagement } from './runs/run-management';
 import type { Caller } from './tasks/long-task';
 import type { RequestQueue } from './tasks/request-queue';
 
-/** The parts of the worker that request handlers use. */
 export interface WorkerContext extends RunContext {
   readonly queue: RequestQueue;
   readonly exercises: readonly Exercise[];
@@ -45,14 +44,14 @@ export function query<Params, Response>(
   return queued(({ runs }, params) => read(runs.get(params.runId).open.track, params));
 }
 
-/** A queued handler whose code is loaded when it is first needed. */
+/** A queued handler whose code is loaded when it is first needed. Later requests wait during that load. */
 export function lazy<Params, Response>(
   load: () => Promise<(context: WorkerContext, params: Params) => Response | Promise<Response>>,
 ): Handler<Params, Response> {
   return queued(async (context, params: Params) => await (await load())(context, params));
 }
 
-/** A query that can be about one partition. */
+/** A `query` that reads the partition which the request names, or else the whole run. */
 export function partitionQuery<Params, Response>(
   read: (track: TrackHandle, params: Params) => Response | Promise<Response>,
 ): Handler<OfPartition & Params, Response> {
@@ -73,7 +72,7 @@ export async function opened(context: WorkerContext, active: ActiveRun): Promise
   try {
     return { type: 'opened', ...(await context.snapshot(active)), frame: active.open.playhead };
   } catch (error) {
-    // The page gets no reference that it could release.
+    // The request fails, so the page would never release this reference.
     context.runs.release(active);
     throw error;
   }

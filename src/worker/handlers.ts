@@ -32,7 +32,7 @@ import { sharedCommands } from './scenarios/lesson';
 import { checkFrame } from './validation/check-frame';
 import { loaded } from './validation/rejection';
 
-// A lesson's first frame needs none of these.
+// These chunks are loaded on demand, because a lesson's first frame needs none of them.
 const lessons = () => loaded(import('./lessons/requests'));
 const faultEdits = () => loaded(import('./runs/edit-fault'));
 const home = () => loaded(import('./home/requests'));
@@ -50,7 +50,7 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
     return DONE;
   }),
   catalogue: async ({ queue, scenarios, exercises, repository }) => {
-    // Outside the queue, so that frames do not wait for the network.
+    // The scenarios are loaded outside the queue, so that frames do not wait for the network.
     const [found, { catalogueOf }] = await Promise.all([
       scenarios.loadAll(),
       loaded(import('./learn/catalogue')),
@@ -214,7 +214,10 @@ export const handlers: Handlers<keyof SimulatorRequests> = {
 
 let investigate: typeof Investigate | undefined;
 
-/** Waits for its code outside the queue, so that playback goes on. Once the code is here, it keeps its place in the queue. */
+/**
+ * Wraps a handler whose code is in investigate.ts. That chunk is loaded outside the queue, so that playback goes on. Once the
+ * chunk is loaded, requests are queued in their order of arrival.
+ */
 function investigating<Params, Response>(
   handlerOf: (code: typeof Investigate) => Handler<Params, Response>,
 ): Handler<Params, Response> {
@@ -224,13 +227,13 @@ function investigating<Params, Response>(
   };
 }
 
-/** An open run's track, after the scenario that it comes from. */
+/** The scenario that an open run comes from (null if none), and the run's track. */
 function lessonRun({ runs, scenarios }: WorkerContext, runId: string) {
   const { run, track } = runs.get(runId).open;
   return [scenarios.cached(run.scenarioId), track] as const;
 }
 
-/** A query about one partition that depends on what the run's lesson says about its pictures. */
+/** A query about one partition that also gets the run's script, which decides the subject and pace of each picture. */
 function scriptedQuery<Params, Response>(
   read: (track: TrackHandle, params: Params, script: Script) => Response,
 ): Handler<OfPartition & Params, Response> {

@@ -1,4 +1,4 @@
-/** The requests that investigate a run. It plays without them, so this module is fetched after the first frame. */
+/** The requests that investigate a run, such as Why and debriefs. Playback needs none, so they load after the first frame. */
 import type { FrameIndex } from '#core/ids';
 import type { Selection } from '#core/model';
 import { spaceTimeOf } from '#engine/space-time';
@@ -41,11 +41,11 @@ export function explainResponse(
   return { type: 'explained', answer } as const;
 }
 
-/** Why the cluster stays as it is at a frame. */
+/** Explains what keeps the cluster in its state at a frame, or else the frame's event. */
 export function explainStateResponse(track: TrackHandle, { frame }: { frame: FrameIndex }) {
   const state = clusterStateAt(track, checkFrame(track, frame, 'frame'));
   const found = explainSelection(explainerOf(state.track), frame, state.selection);
-  // The fields of a broker and the opening of the cluster explain nothing about a step.
+  // A broker's list of fields and the run's opening frame do not explain a state, so both are left out.
   const answer =
     found === null
       ? frameAnswer(track, track.frame(frame))

@@ -3,7 +3,7 @@ import rejections from '#messages/rejections';
 import { PROTOCOL_VERSION, type Failure, type SimulatorCalls } from './protocol';
 import type { Simulation } from './simulation';
 
-/** The simulation handles the known requests of this protocol version, and all else gets `failed`. */
+/** Passes each message from the page to the simulation. An unknown request or another protocol version gets `failed`. */
 export function simulatorHandlers(simulation: Simulation): Handlers<SimulatorCalls> {
   return {
     request(envelope, caller) {

@@ -30,7 +30,7 @@ export interface SimulationOptions {
   openStore(): Promise<KeyValue>;
   readonly tabs: TabCoordinator;
   notify(notice: Notice): void;
-  /** How long a task computes before it reports its progress and can be cancelled. By default it never does. */
+  /** How long a task computes between pauses, in which it reports progress and can be cancelled. Absent: tasks never pause. */
   readonly pauseEveryMs?: number;
   /** Random hexadecimal digits for the id of a new run. */
   newId(): string;
@@ -111,7 +111,7 @@ export class Simulation {
     }
   }
 
-  /** Comparisons are a chunk of their own, like their routes and the dozen scenarios that they import. */
+  /** Loads the code of comparisons on first use. It is a separate chunk, because it imports many scenarios. */
   private async loadComparisons(): Promise<ComparisonRunner> {
     this.comparisons ??= new (await loaded(import('./compare/comparison-runner'))).ComparisonRunner(
       this.context,
@@ -119,7 +119,7 @@ export class Simulation {
     return this.comparisons;
   }
 
-  /** Queues work that another tab caused. */
+  /** Queues work that another tab's broadcast caused, and that no request waits for. */
   private runInBackground(runId: string, task: () => Promise<void>): void {
     this.context.queue.run(task).catch((error: unknown) => this.fail(error, runId));
   }

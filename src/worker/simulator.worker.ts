@@ -13,7 +13,7 @@ import { WORKER_TOOLS } from './tools';
 
 declare const self: DedicatedWorkerGlobalScope;
 
-/** An embedded page stores nothing unless it asks to. */
+/** Whether this worker uses IndexedDB. An embedded page stores nothing unless it asks to. */
 const stores = self.name !== NO_STORE;
 
 const simulation = new Simulation({

@@ -27,7 +27,7 @@ export function changeNames(track: TrackHandle, changes: SettingChanges): Pair<s
   ];
 }
 
-/** The values of a setting that the configuration form does not show. Those of clients are taken at the run's end. */
+/** A run's values of a setting that the configuration form does not show. A client's values are read at the run's end. */
 function valuesIn({ commands, config, end }: TrackHandle, name: string): readonly string[] {
   if (name === 'acks') {
     return commands.flatMap((command) => (command.type === 'produce' ? command.acks : []));

@@ -42,11 +42,10 @@ interface ComparedTexts {
   readonly steps?: ComparisonInfo['steps'];
 }
 
-/** Two runs, replayed and aligned. */
 export interface ComparedRuns {
   readonly tracks: Pair<TrackHandle>;
   readonly instants: readonly Instant[];
-  /** In the language that is chosen when it is called. */
+  /** Returns the comparison's texts in the language that is chosen at the time of the call. */
   readonly texts: () => ComparedTexts;
   readonly internals: readonly Internal[];
   readonly focus?: Difference['kind'];
@@ -55,7 +54,7 @@ export interface ComparedRuns {
   readonly hitsOtherMessages?: boolean;
 }
 
-/** Replays what a source names. Rejects with a Rejection if it does not exist or cannot be compared. */
+/** Replays and aligns the two runs of a comparison. Rejects with a Rejection if they do not exist or cannot be compared. */
 export function comparedRuns(context: Context, source: ComparisonSource): Promise<ComparedRuns> {
   switch (source.kind) {
     case 'kips':
@@ -163,7 +162,7 @@ async function twoConfigurations(
   };
 }
 
-/** The kind and the ends of the message that each command on a single message has found. */
+/** The kind, sender and receiver of each message that a command targeted by id, as one text for comparing two runs. */
 function messagesHit(track: TrackHandle): string {
   const hits = track.commands.flatMap((command, index) => {
     if (!namesMessage(command)) return [];

@@ -23,17 +23,17 @@ import t from '#messages/worker';
 import { mostImportant } from '#engine/importance';
 import { shownTransition } from '../frames/whole-cluster';
 
-/** Instants per response. */
+/** The most instants (positions of the shared playhead) in one response. */
 const INSTANTS_MAX = 200;
 
 interface Current {
   readonly key: string;
   readonly runs: ComparedRuns;
-  /** Where the runs differ, once that has been searched for. */
+  /** The instants at which the runs differ, and the one to open at; absent until the search has run. */
   found?: { readonly stops: ComparisonInfo['differences']; readonly opensAt: number };
 }
 
-/** Handles the requests about comparisons. It keeps the runs of the newest one, which the user steps through. */
+/** Handles the requests about comparisons. The runs of the newest comparison stay in memory while the user steps through them. */
 export class ComparisonRunner {
   private current: Current | null = null;
 
@@ -44,7 +44,7 @@ export class ComparisonRunner {
     return { type: 'comparisons', comparisons: comparisons.map(summaryOf) } as const;
   }
 
-  /** Replays unless asked not to, because a run may have changed. */
+  /** Describes a comparison. Both runs are replayed again unless `reusesRuns` is set, because a run may have changed. */
   async open({ source, reusesRuns = false }: Requests['openComparison']['params']) {
     if (!reusesRuns) this.current = null;
     const current = await this.comparisonOf(source);
@@ -79,7 +79,7 @@ export class ComparisonRunner {
     return { type: 'comparison', comparison } as const;
   }
 
-  /** A range of instants, and the frames that each run needs to draw them and the motion into them. */
+  /** A range of a comparison's instants, with the frames that each run needs to draw those instants and the transitions to them. */
   async frames({ source, from, to, columns, heldAt }: ComparedFramesParams) {
     const { tracks, instants: all } = (await this.comparisonOf(source)).runs;
     const first = Math.max(0, Math.floor(from));

@@ -4,14 +4,14 @@ import { mapPair, type Pair } from '#engine/comparison/axis';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 
-/** How long a waiting producer is followed, in cluster time. */
+/** How long to look ahead for paused writes to resume, in cluster time. */
 const PAUSE_MS_MAX = 30_000;
-/** Time for the records that queued up behind the first one. */
+/** Extra time after writes resume, in which the producer sends the records that had queued up. */
 const CATCH_UP_MS = 1_000;
 
 /**
- * If writes wait at the end of only one run, copies of both whose clock runs until they go on. Otherwise the safer setting
- * would seem to have acknowledged less, only because the run ends while it retries.
+ * If writes are paused at the end of only one run, returns copies of both runs whose clocks go on until the writes resume.
+ * Otherwise the safer setting would seem to acknowledge less, only because its run ends during the retries.
  */
 export function withLastPause(tracks: Pair<TrackHandle>): Pair<TrackHandle> {
   const [waiting, ...others] = tracks.filter((track) => pausedPartitions(track).length > 0);
@@ -35,7 +35,7 @@ function pausedPartitions(track: TrackHandle): readonly TrackHandle[] {
   return eachPartition(track).filter(({ end }) => isPaused(end.view));
 }
 
-/** When writes go on; Infinity if that is not in sight. */
+/** The cluster time at which paused writes resume; Infinity if they do not within the look-ahead. */
 function resumedAt(track: TrackHandle): number {
   const events = track.preview(track.commands.length, { type: 'advanceClock', ms: PAUSE_MS_MAX });
   return events.find(({ after }) => !isPaused(after))?.after.nowMs ?? Infinity;

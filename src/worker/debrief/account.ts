@@ -28,7 +28,7 @@ function directCauseOf(run: TrackHandle, { causes }: Verdict): string | null {
   return cause === undefined ? null : faultStep(run, cause.fault, 'cause').text;
 }
 
-/** What the replays could not show. */
+/** Notes on the limits of the search for causes: which faults were not tried, and why no cause is named. */
 function notesOf(run: TrackHandle, verdict: Verdict): readonly string[] {
   const { causes, counts, messageMs } = verdict;
   const { all, combined: tried } = counts;

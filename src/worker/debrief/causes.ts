@@ -1,13 +1,13 @@
 /**
- * Finds the causes of outcomes by replay. A fault is a cause if adding it to some subset of the others produces the
- * outcome, or lengthens it by more than a second. That names both faults of a pair that only does harm together, and
- * both of two that would each do it alone.
+ * Finds the causes of outcomes by replay. A fault is a cause if adding it to some subset of the other faults produces the
+ * outcome, or lengthens it by more than a second. That names both faults of a pair that only does harm together, and both of
+ * two faults that would each do the harm alone. A fault that comes after an outcome is never its cause.
  *
- * The subsets double with each fault, so only four are combined for an outcome, and the others stay in those replays.
- * Those that last into the outcome come first, and then those that were repaired last. The next eight are each left
- * out once, which finds any that the outcome needs. A fault that comes after an outcome is never its cause.
+ * The subsets double with each fault, so only four faults are combined for an outcome, and the others stay in those replays.
+ * Faults that last into the outcome are chosen first, and then those that were repaired last. The next eight faults are each
+ * left out once, which finds any that the outcome needs.
  *
- * One pair of replays proves a cause, so the other subsets are replayed only while some fault may still be a bystander.
+ * One pair of replays proves a cause, so further subsets are replayed only while some fault is not yet proven to be one.
  */
 import type { Ms } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
@@ -22,35 +22,34 @@ const LENGTHENS_BY_MS = 1_000;
 
 export interface Cause {
   readonly fault: Fault;
-  /** The length of the outcome without this fault alone; null if it then does not happen. */
+  /** The length of the outcome if only this fault is left out; null if the outcome then does not happen. */
   readonly withoutMs: Ms | null;
-  /** Its length with this fault and none of the others that were tried; null unless a replay has shown that it then happens. */
+  /** The outcome's length with this fault but none of the other tried faults; null unless replays show that it suffices alone. */
   readonly aloneMs: Ms | null;
 }
 
 export interface Verdict {
   readonly outcome: Outcome;
-  /** In the order of the run. */
+  /** The faults that caused the outcome, in the order of the run. */
   readonly causes: readonly Cause[];
   /** The faults before the end of the outcome that were tried in every combination, and are no causes. */
   readonly bystanders: readonly Fault[];
   /** How many faults came before the end of the outcome, and how many of them were tried in every combination. */
   readonly counts: { readonly all: number; readonly combined: number };
-  /** When the last command on a single message was given; null if the run has none. Nothing before it can be varied. */
+  /** When the last command that targets one message by its id was given; null if there is none. No earlier fault can be left out. */
   readonly messageMs: Ms | null;
 }
 
-/** The search for one outcome's causes. */
 interface Search {
   readonly outcome: Outcome;
-  /** The faults that are combined, and those that are only left out one at a time. */
+  /** The faults that are left out in every combination. `singles` are left out only one at a time. */
   readonly tried: readonly Fault[];
   readonly singles: readonly Fault[];
-  /** The outcome's length in the replays so far, by the faults that were left out. */
+  /** The outcome's length in each replay so far, keyed by the faults that were left out. */
   readonly lengths: Map<string, Ms | null>;
 }
 
-/** One verdict for each outcome. */
+/** Finds the faults that caused each outcome by replaying the run without them. Returns one verdict for each outcome. */
 export function* findCauses(
   run: TrackHandle,
   outcomes: readonly Outcome[],
@@ -98,7 +97,7 @@ export function* findCauses(
   });
 }
 
-/** The empty one first. Each keeps the order of the faults. */
+/** All subsets of some faults, the empty subset first. Each subset keeps the order of the faults. */
 export function subsetsOf(faults: readonly Fault[]): readonly (readonly Fault[])[] {
   return faults.reduce<Fault[][]>(
     (all, fault) => all.flatMap((one) => [one, [...one, fault]]),
@@ -113,7 +112,7 @@ function keyOf(faults: readonly Fault[]): string {
     .join();
 }
 
-/** Without a network, an outcome can come in the same millisecond as its cause. */
+/** Whether a fault began by the end of an outcome. Without a network, an outcome can come in the same millisecond as its cause. */
 function isBefore(fault: Fault, { toMs }: Outcome): boolean {
   return fault.fromMs <= toMs;
 }
@@ -154,7 +153,7 @@ function* replayEach(
   }
 }
 
-/** The sets of several faults to leave out. Without a fault that the outcome needs, a replay rarely shows anything, so those come last. */
+/** The sets of two or more faults to leave out. A set with a fault that the outcome needs rarely shows anything, so it comes last. */
 function combinationsOf(search: Search): readonly (readonly Fault[])[] {
   const rankOf = (left: readonly Fault[]): number =>
     Number(left.some((fault) => isNeeded(search, fault)));
@@ -163,7 +162,10 @@ function combinationsOf(search: Search): readonly (readonly Fault[])[] {
     .sort((one, other) => rankOf(one) - rankOf(other));
 }
 
-/** Where the outcome needs no single fault, a debrief also says what each would do alone, which takes every replay. */
+/**
+ * Whether the search can stop: every tried fault is a proven cause, and the outcome needs at least one of them. If it needs
+ * none, the debrief says what each fault would do alone, which takes every replay.
+ */
 function isComplete(search: Search): boolean {
   const earlier = search.tried.filter((fault) => isBefore(fault, search.outcome));
   return (
@@ -172,7 +174,7 @@ function isComplete(search: Search): boolean {
   );
 }
 
-/** Null if the outcome then does not happen, and undefined until that is replayed. */
+/** The outcome's length without the faults in `left`; null if the outcome then does not happen, and undefined before that replay. */
 function without({ lengths }: Search, left: readonly Fault[]): Ms | null | undefined {
   return lengths.get(keyOf(left));
 }
@@ -188,7 +190,7 @@ function isProven(search: Search, fault: Fault): boolean {
   });
 }
 
-/** Compares two lengths of an outcome, where null means that it does not happen. */
+/** Whether an outcome of length `ms` is noticeably worse than one of `thanMs`. Null means that the outcome does not happen. */
 export function isWorse(ms: Ms | null, thanMs: Ms | null): boolean {
   return ms !== null && (thanMs === null || ms > thanMs + LENGTHENS_BY_MS);
 }

@@ -1,4 +1,4 @@
-/** The steps of a run's story that changed a partition: who came to lead it, who left its ISR, and what failed by itself. */
+/** Finds the steps of a run's story that changed a partition: elections, ISR changes, and failures that no command caused. */
 import type { Ms } from '#core/ids';
 import { frameAt, type Span } from '#engine/frame-at-time';
 import { without } from '#engine/story/key-events';
@@ -8,7 +8,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
 import type { Step } from './step';
 
-/** A flapping ISR changes again and again in the same way, so later changes add nothing. */
+/** The most changes to list. A flapping ISR repeats the same changes, so later ones add nothing. */
 const CHANGES_MAX = 24;
 
 const ROLES: Partial<Record<StepKind, Step['role']>> = {
@@ -19,7 +19,7 @@ const ROLES: Partial<Record<StepKind, Step['role']>> = {
   fault: 'change',
 };
 
-/** Of what happened before `heldAtMs`, only what still held then is told. `track` shows one partition. */
+/** The changes to `track`'s partition within a span. A change before `heldAtMs` is listed only if it still held at that time. */
 export function changesIn(track: TrackHandle, span: Span, heldAtMs: Ms): readonly Step[] {
   const held = frameAt(track, heldAtMs);
   const own = track.partition ?? 0;
@@ -31,7 +31,7 @@ export function changesIn(track: TrackHandle, span: Span, heldAtMs: Ms): readonl
     const keyEvent = step.keyEvents.find(
       ({ kind, partition }) => kind in ROLES && (partition ?? own) === own,
     );
-    // The faults that were commanded are for the caller to tell.
+    // The caller describes the faults that were commanded.
     return keyEvent === undefined || (keyEvent.kind === 'fault' && step.isCommanded)
       ? []
       : keyEvent;

@@ -9,7 +9,7 @@ import { checkFrame } from '../validation/check-frame';
 import { frameOfOutcome } from './headline';
 import { outcomesOf, overlap, recordsOf, type Outcome, type OutcomeKind } from './outcomes';
 
-/** An experiment is judged by the first of these that it has. */
+/** The kinds of outcome, the worst first. An experiment is judged by the first kind that it has. */
 const WORST_FIRST: readonly OutcomeKind[] = [
   'lost',
   'duplicated',
@@ -20,14 +20,14 @@ const WORST_FIRST: readonly OutcomeKind[] = [
 ];
 
 export interface Chosen {
-  /** A copy of the run that ends where the query does, so that it stays as it is while replays go on. */
+  /** A copy of the run up to the query's frame. The copy stays unchanged while the debrief's replays go on. */
   readonly run: TrackHandle;
-  /** The last frame that the copy has in common with the run. */
+  /** The last frame that the copy shares with the original run. */
   readonly lastFrame: FrameIndex;
-  /** When the experiment began; -Infinity if the query is about none. */
+  /** When the experiment began; -Infinity if the query is not about an experiment. */
   readonly sinceMs: Ms;
   readonly outcome: Outcome | null;
-  /** The other partitions that have such an outcome at the same time. */
+  /** The names of the other partitions that have the same kind of outcome at the same time. */
   readonly alsoIn: readonly string[];
   readonly earlierMs: Ms | null;
   readonly among: Debrief['among'];
@@ -51,11 +51,11 @@ export function choose(
     'kind' in of ? of.kind : WORST_FIRST.find((each) => all.some((one) => one.kind === each));
   const alike = all.filter((one) => one.kind === kind);
   const newest = alike.toSorted((one, other) => other.toMs - one.toMs)[0];
-  // What happens in several partitions at once is one case.
+  // Simultaneous outcomes in several partitions count as one case.
   const atOnce = alike.filter(
     (one) => 'from' in of || (newest !== undefined && overlap(one, newest)),
   );
-  // An experiment is aimed at the open partition or else the first, though another can fare worse.
+  // An experiment is aimed at the open partition or else the first. That one is preferred, even if another fared worse.
   const aimedAt = atOnce.filter((one) => 'from' in of && one.partition === Math.max(0, only));
   const outcome = mostTelling(run, aimedAt.length > 0 ? aimedAt : atOnce);
   const others = new Set(
@@ -77,7 +77,7 @@ export function choose(
   };
 }
 
-/** How many cases one passes by going back from the newest. */
+/** How many separate cases the outcomes form. Outcomes that overlap in time count as one case. */
 function caseCount(outcomes: readonly Outcome[]): number {
   let left = outcomes.toSorted((one, other) => other.toMs - one.toMs);
   for (let count = 0; ; count += 1) {
@@ -91,14 +91,14 @@ function caseCount(outcomes: readonly Outcome[]): number {
   }
 }
 
-/** Without a network, an experiment can do its harm while the clock stands still. */
+/** Whether an outcome follows an experiment's start within the same millisecond, which can happen in a model without a network. */
 function isAfter(outcome: Outcome, of: DebriefQuery['of'], run: TrackHandle): boolean {
   return (
     'from' in of && outcome.toMs === timeOf(run, of.from) && frameOfOutcome(run, outcome) > of.from
   );
 }
 
-/** The largest, but rather one that does not just wait behind another partition's request. */
+/** The largest outcome, or preferably a simultaneous one whose writes do not merely wait behind another partition's request. */
 function mostTelling(run: TrackHandle, outcomes: readonly Outcome[]): Outcome | null {
   const sizeOf = (one: Outcome): number =>
     one.harms.some(isOfRecords) ? recordsOf(one).length : one.ms;

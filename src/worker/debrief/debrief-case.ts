@@ -15,7 +15,7 @@ import { remedyOf, RemedySearch, type Trial } from './remedy';
 import { endMsOf, type Work } from './replays';
 import { harmlessSteps, linesOf, stepsOf } from './story';
 
-/** One debrief of the page. It keeps what its replays have shown, so that another language only needs new words. */
+/** Computes one debrief. It keeps the results of its replays, so that a change of language only needs new texts. */
 export class DebriefCase {
   private readonly chosen: Chosen;
   private verdict: Verdict | undefined;
@@ -29,7 +29,7 @@ export class DebriefCase {
     this.chosen = choose(track, query);
   }
 
-  /** Null if the run has no outcome of the kind that was asked for. */
+  /** The part of the debrief that needs no replay; null if the run has no outcome of the kind that was asked for. */
   debrief(): Debrief | null {
     const { run, outcome, lastFrame, earlierMs, among } = this.chosen;
     const partition = run.partitionNames[outcome?.partition ?? 0] ?? null;

@@ -13,7 +13,7 @@ import { stepsOf } from './story';
 export interface Explained extends Account {
   readonly outcome: Outcome;
   readonly headline: string;
-  /** Positions in the run's commands, from 0. */
+  /** The indexes of the causing faults in the run's commands, from 0. */
   readonly causes: readonly number[];
   readonly remedy: Remedy | null;
 }

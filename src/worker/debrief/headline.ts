@@ -1,4 +1,4 @@
-/** What a debrief can say and show at once, before any replay. */
+/** The headline, frame and record of an outcome, which a debrief can show before any replay. */
 import { isOfRecords } from '#core/harms';
 import type { FrameIndex } from '#core/ids';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
@@ -25,7 +25,7 @@ export function headlineOfOutcome(run: TrackHandle, outcome: Outcome): string {
   return t()[first.kind === 'lost' && isOnlySent ? 'sentAndLost' : first.kind](value, count - 1);
 }
 
-/** The producer's card calls a request unknown, and not failed, if its records may have been stored. */
+/** Whether a failed outcome has a request whose records may have been stored. The producer's card calls such a request unknown. */
 function hasUnknown(run: TrackHandle, { kind, harms, partition }: Outcome): boolean {
   if (kind !== 'failed') return false;
   const requests = harms
@@ -66,7 +66,10 @@ function waitHeadline(run: TrackHandle, outcome: Outcome): string {
   ]);
 }
 
-/** The frame at which the count rose for the last time, or the last frame of a wait before it ended or anything was repaired. */
+/**
+ * The frame that shows an outcome. For harm to records, it is the frame of the last harm. For a wait, it is the last frame
+ * before the wait ended or a fault was repaired.
+ */
 export function frameOfOutcome(run: TrackHandle, outcome: Outcome): FrameIndex {
   const { kind, fromMs, toMs, isOpen } = outcome;
   const upTo = frameAt(run, toMs);
@@ -87,7 +90,7 @@ export function frameOfOutcome(run: TrackHandle, outcome: Outcome): FrameIndex {
   return Math.max(frameAt(run, fromMs), Math.min(beforeRepair, frameAt(run, toMs - 1)));
 }
 
-/** Where the first record of an outcome is best seen at a frame: on the leader, or else on any broker that has it. */
+/** The broker and offset at which to show an outcome's first record: on the leader, or else on any broker that has the record. */
 export function placeOf(run: TrackHandle, outcome: Outcome, frame: FrameIndex): Debrief['place'] {
   const [first] = outcome.harms;
   if (first === undefined || !isOfRecords(first)) return null;

@@ -14,7 +14,7 @@ import t from '#messages/debrief-steps';
 import type { Outcome } from './outcomes';
 import { longestOf, stretchesOfWaits, type Stretch } from './waits';
 
-/** Null if the model knows of nothing that was in the way. */
+/** The sentence on what directly produced an outcome; null if the model knows of no obstacle. */
 export function mechanismOf(run: TrackHandle, outcome: Outcome): string | null {
   const track = run.inPartition(outcome.partition);
   const harm = outcome.harms.find(isOfRecords);
@@ -41,7 +41,7 @@ function errorOf(track: TrackHandle, harm: RecordHarm): string | null {
   return error ? t().attemptFails(error) : null;
 }
 
-/** Why not names either the setting or the fault where the other lies further back. */
+/** The obstacle that Why not found. Why not may name only a setting or only a fault, so the missing one is added where it is known. */
 function obstacleWithSetting(track: TrackHandle, { whyNot, frame }: Stretch): string {
   const obstacle = obstacleOf(whyNot);
   const other = whyNot.holdUp === undefined ? furtherClause(track, frame) : null;

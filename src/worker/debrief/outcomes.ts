@@ -13,20 +13,20 @@ export type OutcomeKind = Harm['kind'];
 
 export interface Outcome {
   readonly kind: OutcomeKind;
-  /** 0 in a run with one. */
+  /** The index of the outcome's partition; 0 in a run with one partition. */
   readonly partition: PartitionIndex;
-  /** On the model's clock. An outcome of records begins when the first of them was sent. */
+  /** When the outcome began, on the model's clock. Harm to records begins when the first of those records was sent. */
   readonly fromMs: Ms;
   readonly toMs: Ms;
-  /** Its length: the time spent waiting, or the time in which its records were sent. */
+  /** The outcome's length: the time spent waiting, or the time over which the harmed records were sent. */
   readonly ms: Ms;
-  /** Whether a wait goes on at the end of the run. */
+  /** Whether the outcome is a wait that still lasts at the end of the run. */
   readonly isOpen: boolean;
-  /** Never empty, and in the order of their beginnings. */
+  /** The harms that make up the outcome, sorted by their start. Never empty. */
   readonly harms: readonly Harm[];
 }
 
-/** The outcomes in one partition of a run, or `only` those of one kind, in the order of their beginnings. */
+/** The outcomes in one partition of a run, sorted by their start. `only` limits them to one kind. */
 export function outcomesIn(
   track: TrackHandle,
   partition: PartitionIndex,
@@ -50,7 +50,7 @@ export function outcomesIn(
       newest.set(harm.kind, group);
     }
     group.harms.push(harm);
-    // A producer and a hand-made request can wait at the same time.
+    // A producer and a hand-made request can wait at the same time, and the overlap counts once.
     group.waitedMs += Math.max(0, harm.toMs - Math.max(harm.fromMs, group.toMs));
     group.toMs = Math.max(group.toMs, harm.toMs);
   }
@@ -64,7 +64,7 @@ export function outcomesIn(
   });
 }
 
-/** The outcomes in all partitions, in the order of their beginnings. Harm that ended before `sinceMs` is left out. */
+/** The outcomes in all partitions, sorted by their start. Harm that ended before `sinceMs` is left out. */
 export function outcomesOf(track: TrackHandle, sinceMs?: Ms): readonly Outcome[] {
   return Array.from({ length: Math.max(1, track.partitionNames.length) })
     .flatMap((_, partition) => outcomesIn(track, partition, undefined, sinceMs))
@@ -85,7 +85,7 @@ export function overlap(one: Pick<Outcome, 'fromMs' | 'toMs'>, other: typeof one
   return one.fromMs <= other.toMs && other.fromMs <= one.toMs;
 }
 
-/** What an outcome is in another run: those of its kind in its partition whose times overlap with it. */
+/** The outcomes of another run that correspond to `outcome`: they have its kind and partition, and overlap it in time. */
 export function counterpartsAmong(
   others: readonly Outcome[],
   outcome: Outcome,
@@ -102,7 +102,7 @@ export function counterpartsIn(track: TrackHandle, outcome: Outcome): readonly O
   return counterpartsAmong(outcomesIn(track, outcome.partition, outcome.kind), outcome);
 }
 
-/** The length of an outcome's counterparts; null if it has none. */
+/** The total length of the outcomes that correspond to one outcome in another run; null if there are none. */
 export function lengthOf(counterparts: readonly Outcome[]): Ms | null {
   return counterparts.length === 0 ? null : counterparts.reduce((sum, { ms }) => sum + ms, 0);
 }

@@ -1,4 +1,4 @@
-/** What became of the first record of an outcome, whether a simulated producer or a hand-made request wrote it. */
+/** Describes what became of an outcome's first record, whether a simulated producer or a hand-made request wrote it. */
 import type { EventType, SimulationEvent } from '#core/event';
 import type { RecordHarm } from '#core/harms';
 import type { Frame } from '#engine/frame';
@@ -50,8 +50,8 @@ export function recordSteps(track: TrackHandle, harm: RecordHarm): readonly Step
 }
 
 /**
- * The step in which a later record of an idempotent producer is acknowledged on the connection on which this one waits.
- * TCP prevents that, so only a run without `orderedConnections` has it.
+ * The step in which a later record of an idempotent producer overtakes the harmed record on the same connection, if any. TCP
+ * prevents that, so it happens only in a run without `orderedConnections`.
  */
 export function overtakingOf(track: TrackHandle, harm: RecordHarm): readonly Step[] {
   const frames = framesOfRecord(track, harm);
@@ -71,7 +71,7 @@ export function overtakingOf(track: TrackHandle, harm: RecordHarm): readonly Ste
   return [];
 }
 
-/** Under which promise a record was acknowledged, and who had it then. With acks=1, the leader decides as it appends. */
+/** The step that says with which acks a record was acknowledged, and which brokers had it. With acks=1, its frame is the append. */
 function acknowledgement(frames: readonly Frame[], value: string): readonly Step[] {
   const ack = frames.findLast(({ event }) => ACKNOWLEDGEMENTS.includes(event.type));
   if (ack === undefined || !('acks' in ack.event) || !('broker' in ack.event)) return [];
@@ -82,7 +82,7 @@ function acknowledgement(frames: readonly Frame[], value: string): readonly Step
     const append = frames.findLast(({ event }) => event.type === 'RecordsAppended') ?? ack;
     return [{ frame: append.index, role: 'record', text: t().acknowledgedAtOnce(broker, value) }];
   }
-  // A fault can take a copy away while the response is in flight.
+  // The leader always counts as a holder, because a fault can take its copy away while the response is in flight.
   const { view } = ack.after;
   const holders = [...new Set([broker, ...holdersOf(view, batchIn(frames))])].sort((a, b) => a - b);
   const { minInsyncReplicas } = view.settings;

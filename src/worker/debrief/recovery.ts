@@ -1,4 +1,4 @@
-/** How to end a wait that still lasts. Each answer is tried on a copy of the run. */
+/** Finds how to end a wait that still lasts. Each possible repair is tried on a copy of the run. */
 import type { Command } from '#core/command';
 import { isOfRecords } from '#core/harms';
 import type { Ms } from '#core/ids';
@@ -13,31 +13,34 @@ import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';
 import { counterpartsIn, outcomesIn, RECURS_WITHIN_MS, type Outcome } from './outcomes';
 import { endMsOf, play, type Work } from './replays';
 
-/** Longer than it takes a leader to remove a follower, and a producer to notice a new leader, under the defaults. */
+/** How long a trial waits for recovery. By default, an ISR shrink and a producer's discovery of a new leader take less. */
 const PATIENCE_MS = 90_000;
-/** A wait that ends this soon is as good as over. */
+/** A wait that ends by itself this soon needs no advice on recovery. */
 const AT_ONCE_MS = 1_000;
-/** A broker that starts is unfenced within two heartbeats. */
+/** The time to wait after starting a broker, which is unfenced within two heartbeats. */
 const START_MS = 5_000;
 
-/** How a wait ends after some commands. */
+/** The result of a trial: the commands that were given, and how many ms the wait lasted after the end of the run. */
 interface Ending {
   readonly commands: readonly Command[];
   readonly ms: Ms;
-  /** How many acknowledged records are lost on the way, in all partitions. */
+  /** How many more acknowledged records are lost during the trial, in all partitions. */
   readonly lost: number;
-  /** The other partitions in which writes wait afterwards. */
+  /** The other partitions in which writes are still waiting when the trial ends. */
   readonly waiting: readonly string[];
 }
 
 export interface Recovery {
-  /** If nobody acts; null if the wait does not end within {@link PATIENCE_MS}. */
+  /** How the wait ends if nobody acts; null if it does not end within {@link PATIENCE_MS}. */
   readonly alone: Ending | null;
-  /** Repairs that do better than waiting. Of these, those that lose the least, then those of the fewest faults, then the quickest. */
+  /**
+   * The best repair that beats waiting: it loses the fewest records, then repairs the fewest faults, then is quickest. Null if
+   * none.
+   */
   readonly repair: Ending | null;
 }
 
-/** Null if the outcome is over. */
+/** Finds how a wait ends by itself and with a repair. Null if the outcome is over, or is harm to records. */
 export function* findRecovery(
   run: TrackHandle,
   { outcome, causes }: Verdict,
@@ -51,7 +54,7 @@ export function* findRecovery(
   const lasting = faultsOf(run).filter(({ toMs }) => toMs === Infinity);
   const isCause = ({ position }: Fault): boolean =>
     causes.some(({ fault }) => fault.position === position);
-  // A fault that is no cause can still stand in the way of a repair.
+  // Causes are tried first, but a fault that is no cause can still block a repair.
   const likely = lasting.toSorted((one, other) => Number(isCause(other)) - Number(isCause(one)));
   const groups = [
     ...choicesAmong(likely.slice(0, FAULTS_TRIED_MAX)),
@@ -65,7 +68,7 @@ export function* findRecovery(
   const repair = yield* bestOf(run, outcome, repairs, isBetter);
   const lost = (repair ?? alone)?.lost ?? 0;
   if (lost === 0) return { alone, repair };
-  // The controller can prefer a replica that has lost its records to one that has them.
+  // The controller can prefer a replica that has lost its records to one that has them, so a manual election is tried too.
   const election = electionIn(run, outcome);
   const start: Command = { type: 'advanceClock', ms: START_MS };
   const elections = repairs.map((choices) =>
@@ -80,7 +83,7 @@ export function* findRecovery(
   return { alone, repair: saving ?? repair };
 }
 
-/** Tries one group of choices after another, until one of them is good and loses nothing. */
+/** The best ending among groups of alternative repairs. The groups are tried in order, until a good ending loses no record. */
 function* bestOf(
   run: TrackHandle,
   outcome: Outcome,
@@ -90,7 +93,7 @@ function* bestOf(
   let best: Ending | null = null;
   for (const choices of groups) {
     const found: Ending[] = [];
-    // A start takes seconds, so its trial can often be cut short by a quicker repair.
+    // Starting a broker takes seconds, so those trials come last, when a quicker repair can already end them early.
     for (const commands of choices.toSorted((one, other) => startsIn(one) - startsIn(other))) {
       const toBeatMs = Math.min(...found.flatMap(({ lost, ms }) => (lost === 0 ? ms : [])));
       const ending = yield* trial(run, outcome, commands, toBeatMs);
@@ -115,7 +118,7 @@ function electionIn(run: TrackHandle, { partition }: Outcome): Command {
   return aimed ?? command;
 }
 
-/** The subsets of some faults in groups of one size, smallest first. Those that undo an operator's setting come last. */
+/** The non-empty subsets of some faults, grouped by size, smallest first. Subsets that undo an operator's request come last. */
 function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fault[])[])[] {
   const [, ...subsets] = subsetsOf(faults);
   const rankOf = (subset: readonly Fault[]): number =>
@@ -124,7 +127,7 @@ function choicesAmong(faults: readonly Fault[]): readonly (readonly (readonly Fa
   return ranks.map((rank) => subsets.filter((subset) => rankOf(subset) === rank));
 }
 
-/** How long the wait goes on after these commands, and those of them that applied. Null if it does not end well, or not before `toBeatMs`. */
+/** Gives commands to a copy of the run, and measures how the wait ends. Null if it does not end well, or not within `toBeatMs`. */
 function* trial(
   run: TrackHandle,
   outcome: Outcome,
@@ -139,11 +142,11 @@ function* trial(
   const first: Command[] = toBeatMs > 0 && toBeatMs < Infinity ? [{ ...clock, ms: toBeatMs }] : [];
   yield* play(copy, [...commands, ...first, clock], () => isBeaten() || isOver());
   if (isBeaten()) return null;
-  // A producer that gives up has stopped waiting, too.
+  // A producer that gives up also stops waiting, so a recovery needs an acknowledged write.
   const hasWritten = acknowledgedIn(copy, outcome) > acknowledgedIn(run, outcome);
   if (!isOver() || (outcome.isOpen && outcome.kind === 'paused' && !hasWritten)) return null;
   const hasApplied = (index: number): boolean => wasApplied(copy, run.commands.length + index);
-  // A wait belongs to the command before it.
+  // An `advanceClock` is listed only if the command before it applied.
   const applied = commands.filter(({ type }, index) =>
     hasApplied(type === 'advanceClock' ? index - 1 : index),
   );
@@ -163,7 +166,7 @@ function acknowledgedIn(track: TrackHandle, { partition }: Outcome): number {
   return totalScoreboard([track.inPartition(partition).end]).acknowledged;
 }
 
-/** Where no trial helped, the model's Why not still knows the next thing to do. */
+/** The advice on how to end a wait. If no trial ended the wait, the advice is the next move from the model's Why not. */
 export function recoveryText(
   run: TrackHandle,
   outcome: Outcome,

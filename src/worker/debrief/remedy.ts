@@ -1,6 +1,6 @@
 /**
- * Finds one changed setting under which the same faults do not have an outcome. The run is replayed with one other
- * value at a time, and the first that avoids the outcome is named, with its price. Nothing may be lost instead, and only a loss
+ * Finds one changed setting under which the same faults do not produce an outcome. The run is replayed with one other value at
+ * a time, and the first value that avoids the outcome is named, with its price. No record may be lost instead, and only a loss
  * may become a duplicate. The same broker must lead at the first cause. A setting that shortens a wait by half, and by 5 s or
  * more, counts too.
  */
@@ -24,27 +24,27 @@ import { counterpartsAmong, lengthOf, outcomesOf, overlap, type Outcome } from '
 import { asPart, play, type Work } from './replays';
 import { settingsToTry, type Setting } from './settings-to-try';
 
-/** The replay runs on for this long, because under another setting the harm may come later. */
+/** A replay continues for this long after the run's end, because under another setting the harm may come later. */
 const AFTERMATH_MS = 30_000;
-/** A wait that differs by less than this is not worth a word. */
+/** A wait must differ by at least this much to be mentioned. */
 const NOTICEABLE_MS = 5_000;
 
-/** What a setting did in a replay. */
+/** The effect of one changed setting on an outcome, as a replay showed it. */
 export interface Trial {
   readonly setting: Setting;
-  /** The length of the outcome under it; null if the outcome is gone. */
+  /** The length of the outcome under the setting; null if the outcome is gone. */
   readonly ms: Ms | null;
   /** The longest outcome of the same kind that is left, at another time or in another partition. */
   readonly left: Outcome | undefined;
-  /** Whether more writes fail under it, or writes pause for longer. */
+  /** Whether the setting makes more writes fail, or makes writes pause for longer. */
   readonly costsWrites: boolean;
   readonly duplicates: boolean;
 }
 
-/** A run under another setting. */
+/** The run, replayed under another setting. */
 interface Replay {
   readonly track: TrackHandle;
-  /** As they are when the original ends. The track has gone on through the aftermath. */
+  /** The replay's outcomes at the time when the original run ends. `track` continues for `AFTERMATH_MS` after that. */
   readonly outcomes: readonly Outcome[];
   readonly costsWrites: boolean;
 }
@@ -58,7 +58,7 @@ export class RemedySearch {
     private readonly run: TrackHandle,
   ) {}
 
-  /** A setting that avoids the outcome comes before one that shortens it, unless that one costs no safety. */
+  /** Finds a setting that helps. One that only shortens the outcome and weakens a guarantee is chosen only if no other helps. */
   *find({ outcome, causes }: Verdict): Work<Trial | null> {
     const { run, replays } = this;
     const fromMs = Math.min(outcome.fromMs, ...causes.map(({ fault }) => fault.fromMs));
@@ -79,11 +79,11 @@ export class RemedySearch {
     return best;
   }
 
-  /** Null if the run cannot be replayed under the setting. */
+  /** Replays the run under a setting; null if that is not possible. */
   private *replayUnder({ changes, isRealKafka }: Setting): Work<Replay | null> {
     const { model, run } = this;
     try {
-      // The order of a connection changes nothing until a message is late or lost, so that message keeps its id.
+      // Ordering a connection changes nothing until a message is late or lost, so a command can still name that message by its id.
       const varied = vary(run, [{ kind: 'settings', changes }], {
         checksMessages: isRealKafka === true,
       });
@@ -107,7 +107,7 @@ export class RemedySearch {
   }
 }
 
-/** Null if the setting does not help. `fromMs` is the time of the first cause. */
+/** Judges a replay under another setting; null if the setting does not help. `fromMs` is the time of the first cause. */
 function trialOf(
   run: TrackHandle,
   { track, outcomes, costsWrites }: Replay,
@@ -122,7 +122,7 @@ function trialOf(
   const isOver = !counterparts.some(({ isOpen }) => isOpen);
   const helps =
     ms === null || (isWait && isOver && ms <= outcome.ms / 2 && outcome.ms - ms >= NOTICEABLE_MS);
-  // If the runs have diverged before, a fault that hit the leader now hits a follower, and that is only luck.
+  // If the replay has another leader by then, the fault hits a follower instead, and the setting helps only by luck.
   const leaderIn = (one: TrackHandle) =>
     one.inPartition(outcome.partition).rows.leaders[frameAt(one, fromMs - 1)];
   const has = (kind: Outcome['kind']): boolean =>

@@ -1,4 +1,4 @@
-/** Long work of a debrief. It yields its share done, from 0 to 1, wherever it can be paused or left. */
+/** A long computation as a generator. It yields its progress, from 0 to 1, wherever it can be paused or abandoned. */
 import type { Command } from '#core/command';
 import { isOfRecords, openWaits } from '#core/harms';
 import type { Ms } from '#core/ids';
@@ -13,12 +13,15 @@ export type Work<Result> = Generator<number, Result>;
 
 /** A replay asks whether it may stop after each stretch of this much cluster time. */
 const STRETCH_MS = 10_000;
-/** A wait that begins within {@link RECURS_WITHIN_MS} shows as one only after a while. */
+/** How long a replay must be quiet before a wait counts as over. A relapse within {@link RECURS_WITHIN_MS} takes a while to show. */
 const QUIET_MS = 2 * RECURS_WITHIN_MS;
-/** A replay has settled once the outcome's beginning, its last command and its last harm are this long past. Timeouts and the lag limit are shorter by default. */
+/**
+ * A replay has settled once the outcome's start, the last command and the last harm are all this long past. Kafka's default
+ * timeouts and lag limit are shorter.
+ */
 const SETTLED_MS = 60_000;
 
-/** Some work as the part of a larger one that goes from share `from` to share `to`. */
+/** Runs work as a part of a larger computation, and scales its progress to the range from `from` to `to`. */
 export function* asPart<Result>(work: Work<Result>, from: number, to: number): Work<Result> {
   for (;;) {
     const next = work.next();
@@ -28,8 +31,8 @@ export function* asPart<Result>(work: Work<Result>, from: number, to: number): W
 }
 
 /**
- * Gives commands to a track until they are used up or `isEnough`. That is told when the last command other than
- * the clock's was given, which is Infinity before then. Throws LimitError if the run grows too large.
+ * Gives commands to a track until they are used up or `isEnough` returns true. `isEnough` gets the time of the last command
+ * that is no `advanceClock`, or Infinity until that command is given. Throws LimitError if the run grows too large.
  */
 export function* play(
   track: TrackHandle,
@@ -64,8 +67,8 @@ function inStretches(command: Command): readonly Command[] {
 }
 
 /**
- * Whether a replay can stop without changing the length of an outcome in it. A wait is decided once it is over, but a
- * record can come to harm at any later time. Both are taken as decided once the replay has settled.
+ * Whether a replay can stop without changing an outcome's length. A wait is decided once it is over, but a record can be harmed
+ * at any later time. Both count as decided once the replay has settled.
  */
 export function isDecided(replay: TrackHandle, outcome: Outcome, lastCommandMs: Ms): boolean {
   const { view, history } = replay.inPartition(outcome.partition).end;
@@ -89,7 +92,7 @@ export function isDecided(replay: TrackHandle, outcome: Outcome, lastCommandMs: 
   );
 }
 
-/** The run without some faults and their repairs, as far as `isEnough` needs it. */
+/** Replays a run without some faults and their repairs, until `isEnough` returns true or the commands end. */
 export function* replayWithout(
   run: TrackHandle,
   faults: readonly Fault[],

@@ -6,10 +6,10 @@ import type { Account, DebriefQuery, DebriefReport, Remedy } from '../protocol';
 import { DebriefCase } from './debrief-case';
 import type { Work } from './replays';
 
-/** How long one request computes. The page asks again for as long as it wants more, so frames never wait for long. */
+/** How long one request computes. The page repeats the request until the debrief is done, so frames never wait for long. */
 const SLICE_MS = 40;
 
-/** The parts of a debrief in one language, as far as they are known. */
+/** A debrief in progress, in one language: the parts that are known so far, and the work that finds the rest. */
 interface Telling {
   readonly language: Language;
   readonly debrief: DebriefReport['debrief'];
@@ -19,10 +19,10 @@ interface Telling {
   isDone: boolean;
 }
 
-/** The newest debrief of each run. */
+/** Caches the newest debrief of each run, so that the next request continues it. */
 const newest = new WeakMap<TrackHandle, { key: string; own: DebriefCase; telling: Telling }>();
 
-/** All that is known of a debrief. With `resumesReplays`, its replays first go on for a moment. */
+/** Returns the parts of a debrief that are known so far. With `resumesReplays`, the replays first continue for `SLICE_MS`. */
 export async function debriefResponse(
   track: TrackHandle,
   { query, resumesReplays }: { query: DebriefQuery; resumesReplays: boolean },
@@ -40,7 +40,7 @@ export async function debriefResponse(
     while (resumesReplays && !telling.isDone && performance.now() < endMs)
       telling.isDone = telling.work.next().done === true;
   } catch (error) {
-    // Work that has thrown would pass for finished.
+    // A generator that has thrown reports that it is done, so the debrief is dropped from the cache.
     newest.delete(track);
     throw error;
   }

@@ -15,18 +15,18 @@ const SHORT_LAG_TIME_MS = 10_000;
 const SHORT_METADATA_AGE_MS = 10_000;
 
 export interface Setting {
-  /** Such as `acks=all`. */
+  /** The setting with its new value, such as `acks=all`. */
   readonly label: string;
   readonly changes: SettingChanges;
-  /** Whether it weakens a guarantee. */
+  /** Whether the new value weakens a guarantee. */
   readonly isLessSafe: boolean;
-  /** Set if it is no setting of Kafka, but makes the model behave as Kafka does. */
+  /** Set if this is no setting of Kafka, but a switch that makes the model behave as real Kafka does. */
   readonly isRealKafka?: true;
-  /** What it costs in general, in the language that is chosen when it is called. */
+  /** Returns a sentence on what the setting costs in general, in the language that is chosen at the time of the call. */
   readonly price: () => string;
 }
 
-/** The most usual first. `track` shows the outcome's partition. */
+/** The settings that might avoid an outcome, the most common remedy first. `track` shows the outcome's partition. */
 export function settingsToTry(
   track: TrackHandle,
   { kind, fromMs, toMs, harms }: Outcome,
@@ -34,10 +34,10 @@ export function settingsToTry(
   const { view } = track.frame(frameAt(track, (fromMs + toMs) / 2)).after;
   if (kind === 'paused' || kind === 'stuck' || kind === 'failed') {
     const ofConsumer = kind === 'stuck' ? metadataAge(view) : [];
-    // The others would rely on the leader's own appends, which the model does not slow down but a real disk would.
+    // With a slow leader, the other settings would rely on its own appends, which a real disk slows down but the model does not.
     const ends = [view, track.frame(frameAt(track, toMs)).after.view];
     if (ends.some(hasSlowLeader)) return ofConsumer;
-    // A guarantee is given up only where it is what holds things up. Elsewhere it could only help by luck.
+    // A guarantee is weakened only if it is what causes the wait. Otherwise that could only help by luck.
     const { leader, isr } = view.partition;
     return [
       ...ofConsumer,
@@ -48,12 +48,12 @@ export function settingsToTry(
         : []),
     ];
   }
-  // Against a duplicate or a wrong order, any other setting could only help by luck.
+  // For a duplicate or a wrong order, any other setting could only help by luck.
   if (kind !== 'lost') return [...orderedConnections(track, harms), ...idempotence(view)];
   return [...acksAll(track, view), ...uncleanElection(track, false), ...minIsrs(view, true)];
 }
 
-/** `field` is the name under which a variation knows the setting. */
+/** A setting to try. `name` is Kafka's name for it, and `field` is the name under which a variation changes it. */
 function setting(
   [name, field]: readonly [string, string],
   value: string | number | boolean,
@@ -70,7 +70,7 @@ function orderedConnections(track: TrackHandle, [first]: Outcome['harms']): read
   return [{ ...setting(names, true, () => t().orderedPrice), isRealKafka: true }];
 }
 
-/** The reverse is no remedy: acks=1 ends the producer's wait, but consumers then wait instead. */
+/** Tries acks=all if any write uses less. The reverse is no remedy: acks=1 ends the producer's wait, but consumers wait instead. */
 function acksAll({ commands }: TrackHandle, { clients }: ClusterView): readonly Setting[] {
   const fields = [
     ...(clients?.producers.some(({ settings }) => settings['acks'] !== 'all')
@@ -90,7 +90,10 @@ function idempotence({ clients }: ClusterView): readonly Setting[] {
   return [needsAcks ? { ...own, changes: { ...own.changes, 'producer.acks': 'all' } } : own];
 }
 
-/** It is the election that this setting decides, and that may come long after the first cause. */
+/**
+ * Tries `value` for unclean leader election. The current value is read at the run's end, since the election may come long after
+ * the cause.
+ */
 function uncleanElection({ end }: TrackHandle, value: boolean): readonly Setting[] {
   if (end.view.controller?.uncleanLeaderElection !== !value) return [];
   const price = () => (value ? t().uncleanPrice : t().cleanPrice);
@@ -99,7 +102,7 @@ function uncleanElection({ end }: TrackHandle, value: boolean): readonly Setting
   ];
 }
 
-/** The nearest value first. */
+/** The higher or the lower values of min.insync.replicas to try, the nearest to the current value first. */
 function minIsrs({ partition, settings }: ClusterView, isHigher: boolean): readonly Setting[] {
   const values = partition.replicas
     .map((_, index) => index + 1)
@@ -119,7 +122,7 @@ function lagTime({ settings }: ClusterView): readonly Setting[] {
   return [setting(['replica.lag.time.max.ms', 'replicaLagTimeMaxMs'], SHORT_LAG_TIME_MS, price)];
 }
 
-/** FF-22: a consumer stays with its follower until its metadata expires. */
+/** Tries a shorter metadata.max.age.ms, because a consumer keeps reading from its follower until its metadata expires (FF-22). */
 function metadataAge({ clients }: ClusterView): readonly Setting[] {
   const name = 'metadata.max.age.ms';
   const readsFromFollower = clients?.consumers.some(

@@ -3,17 +3,17 @@ import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { firstSentence } from '#i18n/words';
 
-/** One thing that a debrief says, in the chosen language, with the frame that shows it. */
+/** One statement of a debrief, in the chosen language, with the frame that shows it. */
 export interface Step {
   readonly frame: FrameIndex;
   readonly text: string;
-  /** The part of the text that says why, for a slide that has said what happened. */
+  /** The part of `text` that says why, for a slide that has already said what happened. */
   readonly reason?: string;
-  /** `wait` is a stretch of time, and the others are moments. */
+  /** What the statement is about. A `wait` lasts for some time, and the other roles are single moments. */
   readonly role: 'cause' | 'repair' | 'election' | 'change' | 'record' | 'wait';
-  /** For one of several causes: what it added to the outcome. */
+  /** If the outcome has several causes, a sentence on what this cause added. */
   readonly share?: string;
-  /** Only for a step of the run's story: what it is in a replay, whose numbers can differ. */
+  /** Identifies a change from the run's story, so that the same change can be found in a replay, whose frames can differ. */
   readonly key?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The steps from an outcome's causes to the outcome. They are the model's own words: its captions for the faults, and
- * its Why not for all that had to wait. What only a bystander did is left out.
+ * The steps from an outcome's causes to the outcome, in the model's own words: its captions for the faults, and its Why not for
+ * the waits. The effects of bystanders, which are the faults that are no causes, are left out.
  */
 import { isOfRecords } from '#core/harms';
 import type { FrameIndex, Ms } from '#core/ids';
@@ -24,14 +24,14 @@ import { endMsOf, replayWithout, type Work } from './replays';
 import { headlineOf, type Step } from './step';
 import { joined, longestOf, stretchesOfWaits, type Stretch } from './waits';
 
-/** Every write waits a moment for something. */
+/** Shorter waits are not mentioned, because every write waits a moment for something. */
 export const WAIT_MS_MIN = 1_000;
-/** Steps this close in time share a line. */
+/** Steps this close in time share one line of a debrief. */
 const SAME_LINE_MS = 250;
-/** A step comes at about the same time in a replay, since the timers stay as they are. */
+/** A change in a replay matches one in the run if they are at most this far apart. The timers are the same in both. */
 const SAME_STEP_MS = 5_000;
 
-/** In the order in which they happened. */
+/** The steps from an outcome's causes to the outcome, in the order in which they happened. */
 export function* stepsOf(run: TrackHandle, verdict: Verdict): Work<readonly Step[]> {
   const { outcome, causes } = verdict;
   const track = run.inPartition(outcome.partition);
@@ -62,7 +62,7 @@ export function* stepsOf(run: TrackHandle, verdict: Verdict): Work<readonly Step
   return inOrder([...given, ...ofRecord, ...found]);
 }
 
-/** The faults of a span that did no harm, and how the partition that `track` shows reacted. */
+/** The steps for an experiment that did no harm: its faults, and how the partition that `track` shows reacted. */
 export function harmlessSteps(
   track: TrackHandle,
   faults: readonly Fault[],
@@ -72,7 +72,7 @@ export function harmlessSteps(
   return inOrder([...faults.map((fault) => faultStep(track, fault, 'change')), ...changes]);
 }
 
-/** Says each thing once, and a wait after what began it. */
+/** Sorts steps by frame, with a wait after the step that began it, and drops repeated texts. */
 export function inOrder(steps: readonly Step[]): readonly Step[] {
   const sorted = steps.toSorted(
     (a, b) => a.frame - b.frame || Number(a.role === 'wait') - Number(b.role === 'wait'),
@@ -83,7 +83,10 @@ export function inOrder(steps: readonly Step[]): readonly Step[] {
   );
 }
 
-/** The changes that the run without its bystanders has too, at about the same time. Who leads always matters. */
+/**
+ * The changes that also happen, at about the same time, in `twin`, the run without the faults that are no causes. Elections
+ * always stay.
+ */
 function alsoIn(
   twin: TrackHandle | null,
   track: TrackHandle,
@@ -113,7 +116,7 @@ function waitSteps(
     whyWaiting(track.inPartition(outcome.partition), role, frame);
   const waits = outcome.harms.some(isOfRecords) ? [outcome] : outcome.harms;
   const all = stretchesOfWaits(run, waits, (frame) => ask(run, frame), turns);
-  // Where a bystander was in the way, a cause may have been too.
+  // Where a bystander was the obstacle, a cause may have been one too, so the replay without bystanders is asked.
   const inTwin = (stretch: Stretch): Stretch | null => {
     if (twin === null) return null;
     const frame = frameAt(twin, timeOf(run, stretch.frame));
@@ -139,7 +142,10 @@ function waitSteps(
     });
 }
 
-/** Asks again on a copy in which the bystanders are repaired at that moment. Null if one of them was the obstacle. */
+/**
+ * Asks for a wait's obstacle again, on a copy with the bystanders (faults that are no causes) repaired. Null if one was the
+ * obstacle.
+ */
 function withoutBystanders(
   run: TrackHandle,
   stretch: Stretch,
@@ -154,7 +160,7 @@ function withoutBystanders(
   for (const { command } of active.flatMap(({ repair }) => spreadFrom(nowMs, repair)))
     copy.perform(command);
   const whyNot = ask(copy, copy.frameCount - 1);
-  // Of “this and that”, the part that remains is still a reason.
+  // If the obstacle had two parts and the first remains, that part is still a reason.
   return whyNot !== null && obstacleOf(stretch.whyNot).startsWith(obstacleOf(whyNot))
     ? { ...stretch, whyNot }
     : null;
@@ -182,7 +188,7 @@ export function faultStep(
   return { ...commandText(run, position, isRequest === true), role };
 }
 
-/** Of several causes, each says what the replays have shown about it. */
+/** The step for one cause. If there are several causes, the step also says what this one added to the outcome. */
 function causeStep(run: TrackHandle, cause: Cause, { outcome, causes }: Verdict): Step {
   const step = faultStep(run, cause.fault, 'cause');
   const share = causes.length > 1 ? shareOf(cause, outcome) : null;
@@ -198,7 +204,7 @@ function shareOf({ withoutMs, aloneMs }: Cause, outcome: Outcome): string {
   return isWait ? t().waitAlone(roundedDuration(aloneMs)) : t().harmsAlone;
 }
 
-/** The repair of a cause, if it came during a wait. */
+/** The step for the repair of a cause, if the outcome is a wait and the repair came during it. */
 function repairSteps(run: TrackHandle, fault: Fault, outcome: Outcome): readonly Step[] {
   const last = fault.repairedBy.at(-1);
   const isWithin = fault.toMs > outcome.fromMs && fault.toMs <= outcome.toMs;
@@ -206,7 +212,7 @@ function repairSteps(run: TrackHandle, fault: Fault, outcome: Outcome): readonly
   return [{ ...commandText(run, last.position, fault.isRequest === true), role: 'repair' }];
 }
 
-/** A line has what happened at one moment, and the wait that followed. Each cause has a line of its own. */
+/** Groups steps into lines. A line has the steps of one moment and the wait that followed, and each cause starts a new line. */
 export function linesOf(run: TrackHandle, steps: readonly Step[]): readonly DebriefLine[] {
   const originMs: Ms = timeOf(run, 0);
   const groups: Step[][] = [];

@@ -5,21 +5,24 @@ import { frameAt, timeOf, type Span } from '#engine/frame-at-time';
 import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
 
-/** Each answer replays a few frames, so a span is asked coarsely first, and more finely only where the answer changes. */
+/** How many times to sample a span. Each sample replays a few frames, so fine samples are taken only where the answer changes. */
 const COARSE_SAMPLES = 12;
 const FINE_SAMPLES = 5;
 const WAITS_ASKED = 40;
 const SAMPLE_MS_MIN = 250;
 
-/** One answer, with all the time for which it held. */
+/** One answer of Why not, with the total time for which it held. */
 export interface Stretch {
   readonly whyNot: WhyNot;
-  /** Where it first held. */
+  /** The first sampled frame at which the answer held. */
   readonly frame: FrameIndex;
   readonly ms: Ms;
 }
 
-/** The answers in the order in which they first held. `turns` are frames at which the answer may well change, and `share` is the span's part of a longer wait. */
+/**
+ * The answers of Why not during a span, in the order in which they first held. `turns` are frames at which the answer is likely
+ * to change. `share` is the span's fraction of a longer wait, and scales the number of samples.
+ */
 export function stretchesOf(
   track: TrackHandle,
   span: Span,
@@ -28,7 +31,7 @@ export function stretchesOf(
 ): readonly Stretch[] {
   const answers = new Map<FrameIndex, WhyNot | null>();
   const sample = ({ fromMs, toMs }: Span): Stretch | null => {
-    // At the start of an interval, the messages that spread a change are still in flight.
+    // The middle is sampled, because at the start of an interval the messages that spread a change are still in flight.
     const frame = frameAt(track, (fromMs + toMs) / 2);
     if (!answers.has(frame)) answers.set(frame, ask(frame));
     const whyNot = answers.get(frame) ?? null;
@@ -49,7 +52,10 @@ export function stretchesOf(
   return joined(intervals.flatMap((interval) => sample(interval) ?? []));
 }
 
-/** The same for several waits, without the time between them. Of many, each that is asked stands for its neighbours. */
+/**
+ * Like `stretchesOf` for several waits, without the time between them. Of many waits, only some are sampled, and represent the
+ * rest.
+ */
 export function stretchesOfWaits(
   track: TrackHandle,
   spans: readonly Span[],
@@ -69,7 +75,7 @@ export function stretchesOfWaits(
   return joined(stretches);
 }
 
-/** Spans in the order of their beginnings, with those that overlap as one. */
+/** Merges the spans that overlap. `spans` must be sorted by their start. */
 export function united(spans: readonly Span[]): readonly Span[] {
   const all: Span[] = [];
   for (const { fromMs, toMs } of spans) {
@@ -93,7 +99,7 @@ function divided(
   return starts.map((ms, at) => ({ fromMs: ms, toMs: starts[at + 1] ?? toMs }));
 }
 
-/** One stretch for each obstacle. */
+/** Merges the stretches that have the same obstacle, and adds up their times. */
 export function joined(stretches: readonly Stretch[]): readonly Stretch[] {
   const byObstacle = new Map<string, Stretch>();
   for (const stretch of stretches) {

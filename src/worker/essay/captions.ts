@@ -1,4 +1,4 @@
-/** Tells a day in the shop's words, from its commands and from what differs between two frames. */
+/** Writes the captions of a bad day in the words of the essay's shop, from the commands and the differences between frames. */
 import type { Design } from '#content/essay/design';
 import type { Shown } from '#content/essay/figures';
 import { ORDER } from '#content/lost-order';
@@ -13,7 +13,7 @@ import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';
 import { resendIn } from './figure-frames';
 
-/** Something that brokers do. Where several do it in a row, they share one sentence. */
+/** An action of one or more brokers. If several brokers do the same in a row, they share one sentence. */
 interface BrokerAction {
   readonly verb:
     | 'crashes'
@@ -65,7 +65,7 @@ export function captionsOf(frames: readonly FrameData[], setting: Setting): Stor
       if (isSameFault && latest?.last === at - 1) latest.last = at;
       return;
     }
-    // Faults that follow each other after a while are two events.
+    // Faults that are given at different times get separate captions.
     const isLater =
       command !== undefined && frames[latest?.last ?? 0]?.view.nowMs !== frame.view.nowMs;
     const joined = latest === undefined || isLater ? null : join(latest.content, content);
@@ -138,7 +138,7 @@ function ofLeadership(
 ): CaptionContent {
   const { leader, isr } = view.partition;
   if (leader !== before.partition.leader) {
-    // Brokers that fail together are noticed one after the other, and each of them leads for an instant.
+    // Brokers that fail together are fenced one after the other, so each leads for an instant. Those elections get no caption.
     if (
       later.some(
         (frame) =>
@@ -156,7 +156,7 @@ function ofLeadership(
       : t().elected(leader);
   }
   if (shown.includes('controller')) {
-    // A leader that decides alone has not waited for this response.
+    // A leader that shrinks the ISR on its own does not wait for this response, so its rejection gets no caption.
     if (
       design.shrink !== 'leader' &&
       event.type === 'AlterPartitionAnswered' &&
@@ -179,11 +179,11 @@ function ofLeadership(
   if (!shown.includes('isr'))
     return isr.length >= Number(design.minIsr) ? t().stopsWaiting(brokersNamed(brokers)) : null;
   const action = { verb: 'leaves', brokers } as const;
-  // The ELR depends on who left last, so each gets its own sentence.
+  // The ELR depends on which broker left the ISR last, so each broker gets its own sentence.
   return shown.includes('elr') ? sentenceOf(action) : action;
 }
 
-/** A broker outside the ISR begins to follow. Its first fetch names the epoch in which its log ends. */
+/** The caption for a broker outside the ISR that becomes a follower. Its first fetch names the last epoch in its log. */
 function ofReturn({ view: before }: FrameData, { view }: FrameData): CaptionContent {
   const { isr, leader } = view.partition;
   const follower = view.brokers.find(

@@ -1,4 +1,4 @@
-/** A day as a lesson, whose steps have the captions of the day's story. */
+/** One bad day of the essay as a lesson, whose steps have the captions of that day's figure. */
 import { MORNING, type Trial } from '#content/essay/bad-days';
 import type { LinkedDesign } from '#content/essay/design-link';
 import { DAY_LABELS, type FIGURE_LESSONS } from '#content/essay/figure-lessons';
@@ -22,7 +22,7 @@ export function dayLesson(trial: LinkedDesign): Promise<Scenario> {
   return lessonOf(t().title(designs()[trial.day]), trial, SHOWN_IN_WORKBENCH);
 }
 
-/** Like its figure, it leaves out the marks that have not been invented yet. */
+/** A figure of the essay as a lesson. Like the figure, the lesson hides the marks that the essay has not introduced yet. */
 export async function figureLesson({
   id,
   figure,
@@ -62,12 +62,12 @@ async function lessonOf(
     name: lastName,
     text: outcome,
   });
-  // From the end, so that the earlier cuts stay valid.
+  // The commands are split from the end, so that the numbers of the earlier commands stay valid.
   for (const [at, { frame, name, text, deletes }] of [...steps.entries()].reverse()) {
     const cut = cutAt(track, frame);
     lesson = splitAt(lesson, cut);
     const later = stepAt(lesson, cut.commandNumber);
-    // The halo goes to the first highlight, so those of the step's own event come first.
+    // The halo goes to the first highlight, so the highlights of the step's own event come first.
     const own = track.subjectOf(track.frame(frame).event).highlights;
     const highlights = (staging.subject?.topics ?? []).toSorted(
       (one, other) => Number(own.includes(other)) - Number(own.includes(one)),

@@ -1,5 +1,5 @@
 /**
- * The moments at which the essay's talk may stop. Released links name its steps and frames, so this choice is fixed, and
+ * The moments at which the essay's talk may stop. Released links name the talk's steps and frames, so this choice is fixed, and
  * does not follow the run's story.
  */
 import { MORNING } from '#content/essay/bad-days';
@@ -10,10 +10,10 @@ import type { Mark } from '#engine/mark';
 import type { Stretch } from '#engine/stretch';
 import type { TrackHandle } from '#engine/track-handle';
 
-/** Events of one kind that follow each other this quickly share a moment. */
+/** Events of one kind that follow each other this quickly are merged into one moment. */
 const SUCCESSION_MS = 1_000;
 
-/** The most deserving first: the last and the `needed` ones, then the day's faults with the first event of each kind. */
+/** A day's moments, the most important first: the last and the `needed` ones, then the faults and the first event of each kind. */
 export function rankedMoments(track: TrackHandle, needed: readonly FrameIndex[]): Stretch[] {
   const { importances, marks } = track.rows;
   const frames = [...new Set([...candidatesIn(track), ...needed])].sort((a, b) => a - b);
@@ -35,7 +35,10 @@ export function rankedMoments(track: TrackHandle, needed: readonly FrameIndex[])
     .map(({ moment }) => moment);
 }
 
-/** After each action: the faults, all that matters more and the first failure, or else the action's own event. */
+/**
+ * The frames that may become moments. After each action, they are the events at least as important as a fault and the first
+ * failure, or else the most important event.
+ */
 function candidatesIn({ rows, commands, commandStarts }: TrackHandle): readonly FrameIndex[] {
   const starts = commandStarts.filter((_, at) => at > MORNING.length && !isWait(commands[at - 1]));
   return starts.flatMap((from, index) => {

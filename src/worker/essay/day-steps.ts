@@ -1,4 +1,4 @@
-/** Where a day stops when it is presented, and what each stop says. */
+/** Chooses the steps at which a bad day of the essay stops in a talk, and their captions. */
 import { MORNING } from '#content/essay/bad-days';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 import type { TrackHandle } from '#engine/track-handle';
@@ -9,13 +9,13 @@ import { wordsFor } from '../runs/chosen-steps';
 import { rankedMoments } from './day-moments';
 import { resendIn } from './figure-frames';
 
-/** Without the outcome. */
+/** The most steps in a day, not counting the morning and the outcome. */
 const STOPS_MAX = 5;
 const FAULTS = ['crash', 'disconnect', 'setLink'];
 
 type Caption = ReturnType<typeof captionsIn>[number];
 
-/** Each step stops on the event in its headline. The causes that got no stop follow the next headline. */
+/** A day's steps, each ending on the event of its headline. A cause without a step of its own is added to the next step's caption. */
 export function daySteps(track: TrackHandle, story: Story) {
   const captions = captionsIn(track, story);
   const stops = stopsAmong(captions, track);
@@ -61,7 +61,7 @@ function captionsIn(track: TrackHandle, { captions, frames }: Story) {
 }
 
 function stopsAmong(captions: readonly Caption[], track: TrackHandle): readonly Caption[] {
-  // A design is judged by its last fault, by what the shop hears, and by what becomes of a proposal.
+  // These always get a step: the last fault, the responses that the shop gets, and the result of an ISR proposal.
   const lastFault = captions.findLast(({ isFault }) => isFault);
   const turns = captions.filter(
     (each) =>
@@ -72,7 +72,7 @@ function stopsAmong(captions: readonly Caption[], track: TrackHandle): readonly 
     track,
     turns.map(({ from }) => from),
   );
-  // A moment that the story does not tell uses up no stop.
+  // A moment without a caption does not count towards the limit.
   for (let most = moments.length; ; most -= 1) {
     const stops = new Set(
       moments.slice(0, most).flatMap(({ from, to }) => {

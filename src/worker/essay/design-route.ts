@@ -4,7 +4,10 @@ import type { RunContext } from '../runs/run-context';
 import { sandboxFile } from './sandbox';
 import { talkFile } from './talk';
 
-/** This is apart from requests.ts, so that the figures do not load the writers of files. */
+/**
+ * The URL hash that opens a design as a sandbox or a talk. It is a separate chunk, so that figures do not load the writers of
+ * files.
+ */
 export async function designRoute(
   _context: RunContext,
   { target, link, design, day }: DesignRouteParams,

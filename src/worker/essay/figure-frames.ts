@@ -19,10 +19,10 @@ const HIGHLIGHTS_OF: Partial<Record<Shown[number], readonly Highlight[]>> = {
   controller: ['controller', 'alterPartition', 'uncommitted'],
 };
 const SUBJECT: readonly Highlight[] = ['produce'];
-/** Four orders and a duplicate. */
+/** The most records in a figure's log: four orders and a duplicate. */
 const LONGEST_LOG = 5;
 
-/** What a figure draws. */
+/** The highlights that a figure draws. */
 export function highlightsOf(shown: Shown): readonly Highlight[] {
   return [...new Set([...SUBJECT, ...shown.flatMap((name) => HIGHLIGHTS_OF[name] ?? [])])];
 }
@@ -52,7 +52,7 @@ function scriptOf(track: TrackHandle, shown: Shown): Script {
 
 export function figureFrames(track: TrackHandle, shown: Shown): readonly FrameData[] {
   const script = scriptOf(track, shown);
-  // The logs never scroll, because an order that left a phone's row would look lost.
+  // The logs never scroll, because an order that scrolled out of view on a phone would look lost.
   const frames = track
     .frames({ from: track.lastFrameOf(MORNING.length), to: track.frameCount })
     .map((frame) => frameData(track, frame, { columns: CLUSTER_COLUMNS, heldAt: 0, script }));
@@ -70,9 +70,9 @@ export function figureFrames(track: TrackHandle, shown: Shown): readonly FrameDa
       return shown.includes('fetches') || (message.records.length > 0 && !lost.has(message.id))
         ? flight
         : [];
-    // A producer can retry dozens of times. Its first and its last attempt tell the story.
+    // A producer can retry dozens of times, so only its first and last attempts are drawn.
     const isRepeated = message.id >= retry && message.id < lastAttempt;
-    // An error has Kafka's name on it, so a caption tells it instead.
+    // An error response shows Kafka's name for the error, so it is hidden and a caption describes it.
     return message.kind.startsWith('Produce') && !isRepeated && errorIn(message) === null
       ? { ...flight, check: null }
       : [];
@@ -99,7 +99,7 @@ function attemptsIn(frames: readonly FrameData[]): readonly number[] {
   return [...new Set(attempts.map(({ message }) => message.id))];
 }
 
-/** The place of the frame in which the shop first sends its order again, or -1. */
+/** The index in `frames` at which the shop first resends its order; -1 if it never does. */
 export function resendIn(frames: readonly FrameData[]): number {
   const [, retry] = attemptsIn(frames);
   return frames.findIndex((frame) => attemptsIn([frame]).some((id) => id === retry));

@@ -2,7 +2,7 @@ import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
 import { translated } from '#i18n/messages';
 import type { ScenarioLoaders } from '../scenarios/scenarios';
 
-/** Each makes its lesson in the current language. */
+/** A loader for each figure of the essay, which builds the figure's lesson in the current language. */
 export const figureLoaders: ScenarioLoaders = new Map(
   FIGURE_LESSONS.map((each) => [
     each.id,

@@ -1,18 +1,21 @@
-/** A figure plays a whole day in one go. What it does not draw takes no time, and each caption stays long enough to be read. */
+/**
+ * The pace of a figure, which plays a whole day without stops. Hidden messages take no time, and each caption stays long enough
+ * to read.
+ */
 import { changeMs, movementMs } from '#engine/playback/durations';
 import { transitionWith, type Phase } from '#engine/playback/transition';
 import { charactersOf } from '#i18n/characters';
 import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';
 
-/** Of the time that a movement has in a lesson. */
+/** A movement in a figure takes this share of the time that it takes in a lesson. */
 const MOVEMENT_SHARE = 0.65;
 const FAST_FORWARD = 14;
 const READING_MS = { least: 600, perLetter: 30 };
-/** Between two captions, anything longer is played faster. */
+/** The longest playing time between two captions. A longer passage is sped up. */
 const PASSAGE_MAX_MS = 2_200;
 
-/** The model crashes brokers one by one, even in one instant. What a caption tells of one instant is drawn at once. */
+/** Draws a caption's simultaneous events at once. The model crashes brokers one frame at a time, even within one millisecond. */
 export function atOnce(
   frames: readonly FrameData[],
   captions: Story['captions'],
@@ -28,7 +31,7 @@ export function atOnce(
     )
       return frame;
     if (instant.length < 2) return frame;
-    // With this highlight, the stage drops the deleted records of all these events.
+    // With the `truncation` highlight, the stage shows the deleted records of all these events falling away.
     const highlights = [...frame.subject.highlights, 'truncation' as const];
     const events = [...new Set(instant.flatMap(({ subject }) => subject.events))];
     return {
@@ -46,7 +49,7 @@ export function paced(
   const phases = frames.map((frame, at) => phasesOf(frames[at - 1], frame));
   captions.forEach(({ first, last, text }, at) => {
     const end = captions[at + 1]?.first ?? frames.length - 1;
-    // A caption appears with its frame's change of state, which keeps its time.
+    // A caption appears with its frame's change of state, so that phase is not sped up.
     const passage = phases
       .slice(first + 1, end + 1)
       .flat()
@@ -74,7 +77,7 @@ export function paced(
   }));
 }
 
-/** Two epochs are being compared. */
+/** Whether a phase shows a receiver checking a request, such as by comparing two epochs. */
 function isCheck({ kind, flights }: Phase): boolean {
   return (
     (kind === 'handle' || kind === 'pause') &&
@@ -102,7 +105,10 @@ function phasesOf(before: FrameData | undefined, frame: FrameData) {
   });
 }
 
-/** The shop's card counts the seconds, and a card is laid out once for each phase. */
+/**
+ * Splits a phase into one for each second of cluster time. The shop's card counts seconds, and is laid out only once for each
+ * phase.
+ */
 function bySeconds(phase: Phase): readonly Phase[] {
   const { fromMs, toMs } = phase;
   const length = Math.max(1, Math.round((toMs - fromMs) / 1_000));

@@ -15,7 +15,7 @@ export async function replayTrial(trial: Trial): Promise<TrackHandle> {
   return after(await openTrack('kafka', configOf(trial)), [...MORNING, ...commandsOf(trial.day)]);
 }
 
-/** In the order of {@link NINE_DAYS}. The days share their morning. */
+/** A design's outcome on each bad day, in the order of {@link NINE_DAYS}. The morning that all days share is replayed once. */
 export async function outcomesOf(design: Design): Promise<readonly Outcome[]> {
   const morning = after(await openTrack('kafka', configOf({ design })), MORNING);
   return NINE_DAYS.map((day) =>

@@ -1,4 +1,4 @@
-/** The essay's runs are replayed for one response, and never opened or stored. */
+/** The essay's requests. Their runs are replayed for one response, and never opened or stored. */
 import type { Trial } from '#content/essay/bad-days';
 import type { Design } from '#content/essay/design';
 import type { Shown } from '#content/essay/figures';

@@ -4,7 +4,7 @@ import { unstoredRun } from '../links/write-link';
 import t from '#messages/design-talk';
 import { writeRunFile } from '../runs/run-file';
 
-/** The same as in a new sandbox. */
+/** The time between the producer's writes, which is the same as in a new sandbox. */
 const SEND_INTERVAL_MS = 2_000;
 
 /** The run file of a design's cluster, with steady writes, a consumer and no commands yet. */

@@ -11,7 +11,7 @@ import t from '#messages/design-talk';
 import { dayLesson } from './day-lesson';
 import { outcomesOf } from './replay';
 
-/** The first decisions are about saving an order, and the others about failures. */
+/** How many of the essay's decisions are about saving an order. The later ones are about failures. */
 const WRITING_DECISIONS = 4;
 const DAYS_ON_A_SLIDE = 5;
 

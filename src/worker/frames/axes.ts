@@ -1,4 +1,4 @@
-/** The timeline's two axes. Both come from the phases that playback shows, so dragging and playing agree. */
+/** The timeline's two axes: playing time and cluster time. Both come from playback's phases, so dragging and playing agree. */
 import { firstIndex } from '#core/first-index';
 import type { FrameIndex, Ms } from '#core/ids';
 import type { FrameTimes, PlayingAxis, TimeRange } from '#engine/frame-times';
@@ -10,13 +10,13 @@ import { shownTransition } from './whole-cluster';
 
 /** Two fast-forwards with less playing time between them are marked as one. */
 const INTERRUPTION_MS = 500;
-/** In a range with more frames than this, only a wait that takes `WIDE_SHARE` of it is worth replaying. */
+/** In a range with more frames than this, a frame's phases are computed only if its wait takes at least `WIDE_SHARE` of the range. */
 const EXACT_FRAMES_MAX = 300;
 const WIDE_SHARE = 1 / 100;
-/** What happens at one instant is spread this far to either side, so that it can be dragged through. The clock counts whole ms. */
+/** The events of one millisecond are spread this far to either side on the axis, so that the user can drag through them. */
 const INSTANT_REACH_MS = 0.4;
 
-/** The phases on the way to a frame, each with the positions of its ends. */
+/** The phases of the transition to a frame, each with the fractional positions at which it starts and ends. */
 function phasesTo(track: TrackHandle, index: FrameIndex, plan: PlaybackPlan) {
   const transition = shownTransition(track, track.frame(index), plan);
   const { phases, durationMs } = transition;
@@ -70,14 +70,14 @@ export function framesAround(
   };
 }
 
-/** The end of a phase, or a frame whose phases are not worth finding. */
+/** A point on the cluster-time axis: the end of a phase, or a frame whose phases were not computed. */
 interface Sample {
   readonly frame: number;
   readonly ms: Ms;
   readonly durationMs: number;
 }
 
-/** The cluster time of a run's positions, as exactly as a timeline that shows `range` needs it. */
+/** Maps a run's positions to cluster time, with as much detail as a timeline that shows `range` needs. */
 export function clusterAxisOf(
   track: TrackHandle,
   range: TimeRange,

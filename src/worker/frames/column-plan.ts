@@ -1,4 +1,4 @@
-/** Which partitions a step is about, and what a whole lesson needs of the cluster view's columns. */
+/** Finds the partitions that each step changes, from which a lesson plans the cluster view's columns. */
 import type { EventType } from '#core/event';
 import type { FrameIndex, PartitionIndex } from '#core/ids';
 import { eachPartition } from '#engine/partitions/each-partition';
@@ -33,10 +33,10 @@ export function columnPlanOf(track: TrackHandle, script: Script): WholeCluster['
   return plan;
 }
 
-/** A script lasts for one request, and reading every partition's rows costs too much to repeat that often. */
+/** Caches `longestLogOf` by track. A script lasts for only one request, and reading all rows for each request costs too much. */
 const longestLogs = new WeakMap<TrackHandle, { frameCount: number; longest: number }>();
 
-/** The highest log end offset of any frame. A truncation can leave every log shorter at the end. */
+/** The highest log end offset at any frame. The last frame is not enough, because a truncation can shorten every log. */
 function longestLogOf(track: TrackHandle): number {
   const { frameCount } = track;
   const known = longestLogs.get(track);

@@ -1,4 +1,4 @@
-/** Reads from previewed events what a user would want to know beforehand. It names no offset, since those pass in live play. */
+/** Finds the consequences of a command in its previewed events. They name no offset, because offsets soon change in live play. */
 import type { BrokerId, Ms } from '#core/ids';
 import { checkLossesAbove, type ProduceRequests } from '#core/produce-requests';
 import { establishedLeader, type PartitionView } from '#core/view';
@@ -17,17 +17,17 @@ export interface Consequence {
     | 'isrExpansion'
     | 'write'
     | 'watermark';
-  /** A sentence without its time and its full stop. Two futures share a consequence if they share its clause. */
+  /** The consequence in words, without its time and full stop. Two previews share a consequence if they share its clause. */
   readonly clause: string;
-  /** The sentence for a command that prevents it; absent where that is not worth saying. */
+  /** The sentence to show if a command prevents this consequence; absent if that is not worth saying. */
   readonly ifPrevented?: string;
   readonly cause: PreviewedEvent;
 }
 
-/** Two futures in which a consequence comes this close in time do not differ in it. */
+/** A consequence that comes less than this far apart in two previews counts as the same in both. */
 export const SAME_TIME_MS: Ms = 1_000;
 
-/** Whether it is about the replicas, and not just about the writes that any healthy cluster handles. */
+/** Whether a consequence is at least as important as an ISR change, unlike the writes that any healthy cluster handles. */
 export function isMajor({ cause }: Consequence): boolean {
   return cause.importance >= IMPORTANCE.isr;
 }
@@ -49,7 +49,7 @@ export function consequencesOf(events: readonly PreviewedEvent[]): readonly Cons
   return [...first.values()].sort((one, other) => byImportance(one.cause, other.cause));
 }
 
-/** The consequences that would not come about, or not at that time, in the other future. */
+/** Those of `consequences` that the `other` preview lacks, or has only at a different time. */
 export function absentFrom(
   other: readonly Consequence[],
   consequences: readonly Consequence[],
@@ -100,7 +100,7 @@ function* ofPartition(before: PartitionView, after: PartitionView): Iterable<Fin
   }
 }
 
-/** The brokers that only the first set has, as a sentence's subject, and their number; null if there are none. */
+/** The names of the brokers that are in `one` but not in `other`, as a sentence's subject, and their count; null if none. */
 function onlyIn(one: readonly BrokerId[], other: readonly BrokerId[]): [string, number] | null {
   const brokers = one.filter((broker) => !other.includes(broker));
   return brokers.length === 0 ? null : [capitalized(brokersNamed(brokers)), brokers.length];
@@ -118,10 +118,10 @@ function* ofEvent({ event }: PreviewedEvent): Iterable<Finding> {
   }
 }
 
-/** The hand-made requests of each partition. */
+/** The hand-made produce requests of each partition, by partition index. */
 export type HandMade = readonly ProduceRequests[];
 
-/** Whether a simulated producer loses records, or a leader takes over without the records of a hand-made request. */
+/** Whether an event loses records: those of a simulated producer, or of a hand-made request that a new leader lacks. */
 export function losesRecords(
   { event, before, after }: PreviewedEvent,
   byPartition: HandMade,
@@ -134,7 +134,7 @@ export function losesRecords(
   return checkLossesAbove(handMade, leader.log, 0).score.lost > handMade.score.lost;
 }
 
-/** Adds to a clause what the producers suffer from a consequence on. */
+/** Extends a clause to say that records are lost or writes are rejected, if that happens in the events `since`. */
 export function withHarm(
   clause: string,
   since: readonly PreviewedEvent[],

@@ -6,8 +6,8 @@ import t from '#messages/request-facts';
 import type { Frame } from '#engine/frame';
 
 /**
- * The sentence for a record that was committed and is above the high watermark again, after a crash or an election:
- * only the history knows that. Null for any other record, and for one that the leader lacks.
+ * The sentence for a record that was committed but is above the high watermark again, after a crash or an election. Null for
+ * any other record, and for a record that the leader lacks.
  */
 export function committedBefore(
   { view, history: { committed } }: Frame['after'],

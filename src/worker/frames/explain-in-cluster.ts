@@ -1,4 +1,4 @@
-/** A model explains one partition at a time. In the cluster view, this picks the one that says the most, and names it. */
+/** A model explains one partition at a time. For the cluster view, this file picks the most relevant partition and names it. */
 import type { FrameIndex } from '#core/ids';
 import type { Selection } from '#core/model';
 import type { ClusterView } from '#core/view';
@@ -9,10 +9,10 @@ import { explainerOf } from '#models/explainers';
 import type { Answer } from '../protocol';
 import { explainSelection } from './explain-selection';
 
-/** Their explanations hold for the whole cluster, or name their partition already. */
+/** The kinds of selection whose explanations get no partition name, because they hold for the whole cluster or already have one. */
 const UNNAMED: readonly Selection['kind'][] = ['frame', 'link', 'message', 'metadata'];
 
-/** Like `explainSelection`, for a whole run too. */
+/** Like `explainSelection`, but `track` may also show all partitions of a run. */
 export function explainInCluster(
   track: TrackHandle,
   frame: FrameIndex,
@@ -40,7 +40,7 @@ export function explainInCluster(
   };
 }
 
-/** How much the selected thing has to do with a partition, from 0 for nothing to 2. */
+/** How closely the selected thing is related to a partition, from 0 (not at all) to 2 (the broker leads it). */
 function closenessOf(selection: Selection, { partition, messages, clients }: ClusterView): number {
   if (selection.kind === 'frame') return 0;
   if (selection.kind === 'broker') {

@@ -24,7 +24,7 @@ export function explainEndedMessage(
     { ...journey, end },
     { inFlight, arrival: arrival.sentence, startMs: startMsOf(track) },
   );
-  // The only frame of a response to a client is its arrival, which knows the cause.
+  // The only frame of a response to a client is its arrival, so the cause comes from that frame.
   const isResponse = journey.hasEffect && journey.to === 'client';
   return {
     ...explanation,

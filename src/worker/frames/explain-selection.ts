@@ -17,7 +17,7 @@ import { causeUnderWay, explainEndedMessage } from './explain-message';
 
 const REQUESTS_LOOKED_AT = 200;
 
-/** Why the selected thing is as it is after `frame`; null when there is no such thing. */
+/** Explains the state of the selected thing after frame `index`; null if that thing does not exist. */
 export function explainSelection(
   explainer: TrackExplainer,
   index: FrameIndex,
@@ -30,7 +30,7 @@ export function explainSelection(
   return { ...answer, whyNot: explainClient().whyNot(capitalized(missing.reason), missing.remedy) };
 }
 
-/** A producer's card also stands for the hand-made requests that it lists. */
+/** Why the oldest recent hand-made request still waits, if a producer is selected. The producer's card lists those requests. */
 function waitingRequest(explainer: TrackExplainer, index: FrameIndex, selection: Selection) {
   if (selection.kind !== 'client' || selection.role !== 'producer') return null;
   const { promises } = explainer.track.frame(index).after.history.produceRequests;
@@ -77,7 +77,7 @@ function answerOf(
   };
 }
 
-/** The producer is explained by its latest request. */
+/** Explains the producer's card by the latest hand-made request. */
 function producerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | null {
   const { promises } = explainer.track.frame(index).after.history.produceRequests;
   const latest = last(promises);
@@ -97,7 +97,7 @@ function producerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | 
   };
 }
 
-/** The consumer is explained by the high watermark, which decides what it can see. */
+/** Explains the consumer's card by the high watermark, which decides what a consumer can read. */
 function consumerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | null {
   const answer = answerOf(explainer, index, { kind: 'highWatermark' });
   if (answer === null) return null;
@@ -111,7 +111,7 @@ function consumerAnswer(explainer: TrackExplainer, index: FrameIndex): Answer | 
   };
 }
 
-/** A request that waits no more: the frame that gave it its outcome, caused by its append. */
+/** Explains a finished produce request by the frame that gave it its outcome. The cause is the frame in which it was sent. */
 function requestAnswer(
   track: TrackHandle,
   index: FrameIndex,
@@ -130,7 +130,10 @@ function requestAnswer(
   return reportedAt === first ? answer : { ...answer, cause: causeAt(track, first) };
 }
 
-/** A promise that is lost, or was: what the newest leader has in its place. Null for any other. */
+/**
+ * Explains a produce request whose records are lost, or were lost and are back, from the newest leader's log. Null for other
+ * requests.
+ */
 function turnAnswer(
   track: TrackHandle,
   index: FrameIndex,
@@ -166,7 +169,7 @@ function promiseAt(
   return found?.request === request ? found : null;
 }
 
-/** A request that is over, field by field. */
+/** The facts that Why lists for a finished produce request, such as its values, acks, offsets and outcome. */
 function requestFacts(
   track: TrackHandle,
   index: FrameIndex,

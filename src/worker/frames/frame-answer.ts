@@ -5,12 +5,12 @@ import type { TrackHandle } from '#engine/track-handle';
 import { localizeWhy } from '#models/common/operand-name';
 import type { Answer } from '../protocol';
 
-/** The frame in one sentence. */
+/** The sentence that describes a frame's event. */
 export function sentenceOfFrame(track: TrackHandle, { event, before, after }: Frame): string {
   return track.sentenceOf(event, before.view, after.view);
 }
 
-/** The name of the error that an event tells, or null. */
+/** The name of an event's error; null if it has none. */
 export function errorOf(event: SimulationEvent): string | null {
   return 'error' in event ? event.error : null;
 }
@@ -20,7 +20,7 @@ export function startMsOf(track: TrackHandle): number {
   return track.rows.nowMs[0] ?? 0;
 }
 
-/** What a frame says, the reason of its event and the frame that caused it. */
+/** The explanation of a frame for Why: its sentence, the rule that decided its event, and the frame that caused it. */
 export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
   return {
     sentence: sentenceOfFrame(track, frame),
@@ -31,7 +31,7 @@ export function frameAnswer(track: TrackHandle, frame: Frame): Answer {
   };
 }
 
-/** A frame as the cause of another; null for none. */
+/** A causing frame with its sentence, for an answer's `cause`; null if `frame` is null. */
 export function causeAt(track: TrackHandle, frame: FrameIndex | null): Answer['cause'] {
   if (frame === null) return null;
   return { frame, sentence: sentenceOfFrame(track, track.frame(frame)) };

@@ -35,8 +35,8 @@ export interface FrameOptions {
 }
 
 /**
- * A frame as the page draws it, with logs cut to the last `columns` offsets (Kafka: at least `CLUSTER_COLUMNS`), or to
- * those from `heldAt` on.
+ * A frame as the page draws it. Each log is limited to its last `columns` offsets (for Kafka, at least `CLUSTER_COLUMNS`), or
+ * to as many offsets from `heldAt` on.
  */
 export function frameData(
   track: TrackHandle,
@@ -66,7 +66,7 @@ export function frameData(
     ...(caption.step && { isStep: true as const }),
     answer: explained === undefined ? null : frameAnswer(track, explained),
   };
-  // That time has passed is nothing to tell.
+  // A frame in which only time passes has no event worth describing, so it shows the summary.
   const isOnlyTime = track.rows.marks[main.index] === 'clock';
   const own = (isOnlyTime ? summary : null) ?? {
     sentence: sentenceAt(track, frame.index),
@@ -111,7 +111,7 @@ export function frameData(
   };
 }
 
-/** Where an author's words are the caption, this is only what Why explains, and null within a command. */
+/** The generated caption at a frame. Where an author wrote the captions, it serves only Why, and is null in the middle of a command. */
 export function summaryAt(track: TrackHandle, frame: FrameIndex, script: Script): Caption | null {
   if (frame >= script.captionedFrom) return captionAt(track, frame);
   const from = script.stepEndingAt(frame)?.firstFrame;
@@ -120,7 +120,7 @@ export function summaryAt(track: TrackHandle, frame: FrameIndex, script: Script)
   return endsCommand ? captionOfEvents(track, stretchTo(track, frame)) : null;
 }
 
-/** Where the window must begin for a step that is about a truncation far behind the end of the logs. */
+/** The first offset of the log window for a step about a truncation far behind the end of the logs; otherwise undefined. */
 function distantTruncation({ highlights, events }: Subject, view: ClusterView): Offset | undefined {
   const event = events.findLast((each) => each.type === 'LogTruncated');
   if (event === undefined || !highlights.includes('truncation')) return undefined;
@@ -130,7 +130,7 @@ function distantTruncation({ highlights, events }: Subject, view: ClusterView): 
   return isDistant ? Math.max(0, event.to - 1) : undefined;
 }
 
-/** A view has the newest records of all partitions. An open partition shows only its own. */
+/** Limits the producers' records in a view to one partition, because a view has the newest records of all partitions. */
 function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameData['view'] {
   const { clients } = view;
   if (clients === undefined) return view;
@@ -143,7 +143,6 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
   return { ...view, clients: { ...clients, producers } };
 }
 
-/** A line of the Events list. */
 export function frameSentence(track: TrackHandle, frame: Frame, script = NO_SCRIPT): FrameSentence {
   const headline = summaryAt(track, frame.index, script)?.text;
   return {
@@ -162,7 +161,7 @@ export function lightSubject(subject: Subject): Subject {
   return { ...subject, events: subject.events.map(lightEvent) };
 }
 
-/** The event without records that no page draws: one event may cut or read a log of any length. */
+/** The event without the records that the page never draws. One event can truncate or read any number of records. */
 function lightEvent(event: SimulationEvent): SimulationEvent {
   switch (event.type) {
     case 'LogTruncated':
@@ -172,7 +171,7 @@ function lightEvent(event: SimulationEvent): SimulationEvent {
       if (event.records.length <= WINDOW_RECORDS_MAX) return event;
       return { ...event, records: event.records.slice(0, WINDOW_RECORDS_MAX) };
     case 'FollowerFetched':
-      // The window ends where the fetch ended: the newest batches are the ones in it.
+      // The log window ends where the fetch ended, so the newest batches are kept.
       if (event.batches.length <= WINDOW_RECORDS_MAX) return event;
       return { ...event, batches: event.batches.slice(-WINDOW_RECORDS_MAX) };
     default:

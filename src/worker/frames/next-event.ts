@@ -5,10 +5,10 @@ import type { TrackHandle } from '#engine/track-handle';
 import { checkFrame } from '../validation/check-frame';
 import { checkGrowth } from '../validation/growth-limits';
 
-/** Longer than it takes to remove a follower from the ISR with Kafka's default replica.lag.time.max.ms. */
+/** The furthest look-ahead in cluster time. It is longer than an ISR shrink takes with the default replica.lag.time.max.ms. */
 export const LOOK_AHEAD_MS = 60_000;
 
-/** How far ahead one looks for something to happen, in virtual ms: near at first, since that is cheap. */
+/** The successive distances for which to look for the next event, in cluster time. The short one is first, because it is cheap. */
 const NEXT_EVENT_MS = [1_000, LOOK_AHEAD_MS];
 
 /** How long the clock must run after frame `after` until an event has a frame; null if none does within the look-ahead. */

@@ -5,7 +5,7 @@ import type { PreviewedEvent } from '#engine/preview';
 import { quoted } from '#i18n/words';
 import t from '#messages/preview';
 
-/** The event that ends the request of a command, whose own events come first; undefined while it has no outcome. */
+/** The event that ends a command's request; undefined while the request has no outcome. `events` starts with the command's own. */
 export function responseTo(
   command: Command,
   events: readonly PreviewedEvent[],
@@ -50,7 +50,7 @@ export function responseClause(event: SimulationEvent): string | null {
   return read.length === 0 ? null : t().reads(quoted(read.slice(0, 1)));
 }
 
-/** Whether an event belongs to the request that the command of step `request` made. */
+/** Whether an event belongs to the request that `command` made. `request` is that command's number. */
 function isAnswer(event: SimulationEvent, command: Command, request: CommandNumber): boolean {
   if ('request' in event) return event.request === request;
   if (command.type === 'alterConfig') {

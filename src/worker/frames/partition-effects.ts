@@ -1,4 +1,4 @@
-/** What a preview adds in a run with several partitions: which others are affected, and which suffer. */
+/** The sentences that a preview adds in a run with several partitions: which other partitions are affected, and which are harmed. */
 import { healthOf, type PartitionHealth } from '#core/partition-health';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import type { ClusterView } from '#core/view';
@@ -7,14 +7,14 @@ import { namedPartitions } from '#i18n/words';
 import t from '#messages/preview';
 import { losesRecords, timeOf, type Consequence, type HandMade } from './consequences';
 
-/** The sentences that follow the one about `main`. `caused` are all major consequences of the command. */
+/** The sentences on other partitions that follow the one about `main`. `caused` are all major consequences of the command. */
 export function partitionEffects(
   main: Consequence,
   caused: readonly Consequence[],
   events: readonly PreviewedEvent[],
   handMade: HandMade,
 ): readonly string[] {
-  // One batch changes many partitions, some of them before the one of `main`.
+  // One metadata batch changes many partitions, and some of their events come before the event of `main`.
   const since = events.filter(({ after }) => after.nowMs >= timeOf(main));
   const losing = since.filter((one) => losesRecords(one, handMade));
   const offline = turning('offline', since);
@@ -33,7 +33,7 @@ export function partitionEffects(
   ];
 }
 
-/** Where writes stall in one future and not in the other; nothing if nowhere. */
+/** A sentence on the partitions whose writes stall in `events` but not in `otherwise`; empty if there are none. */
 export function newStalls(
   events: readonly PreviewedEvent[],
   otherwise: readonly PreviewedEvent[],
@@ -45,7 +45,7 @@ export function newStalls(
   );
 }
 
-/** The same in a run with one partition. */
+/** Whether writes stall in `events` but not in `otherwise`, for a run with one partition. */
 export function stallsAnew(
   events: readonly PreviewedEvent[],
   otherwise: readonly PreviewedEvent[],
@@ -59,7 +59,7 @@ function sentence(say: (partitions: string) => string, events: readonly Previewe
   return names.length === 0 ? [] : [say(namedPartitions(names))];
 }
 
-/** The last event of each partition that comes into this state, and is still in it then. */
+/** The last event of each partition that does not have this health before the events, and has it after them. */
 function turning(
   health: PartitionHealth,
   events: readonly PreviewedEvent[],
@@ -75,9 +75,9 @@ function turning(
   );
 }
 
-/** The events at which a simulated producer's writes to a partition have stopped, and had not before. */
+/** The events at which a simulated producer's writes to a partition are in an outage that is new in this preview. */
 function stallingIn(events: readonly PreviewedEvent[]): readonly PreviewedEvent[] {
-  // A write that is under way at the start has not become an outage yet.
+  // A write that is in flight at the start has not become an outage yet, so an outage that began just before still counts as new.
   const fromMs = (events[0]?.before.nowMs ?? 0) - OUTAGE_AFTER_MS;
   return events.filter(
     ({ after }) => (after.clients?.scoreboard.outageSinceMs ?? -Infinity) >= fromMs,

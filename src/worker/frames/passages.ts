@@ -1,4 +1,7 @@
-/** On the way to a lesson's step, the picture has that step's subject, so each frame is sent with the steps around it. */
+/**
+ * The data of some frames. In a lesson, each frame also gets the steps before and after it, because the picture on the way to a
+ * step has that step's subject.
+ */
 import type { FrameIndex } from '#core/ids';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
@@ -12,9 +15,9 @@ export function framesWithPassages(
   options: FrameOptions,
 ): readonly FrameData[] {
   const { stops = [], askedAt = [] } = options.script ?? {};
-  // Playback passes a question that is answered, so only steps are ends.
+  // Playback does not stop at a question that is already answered, so only steps begin and end a passage.
   const steps = stops.filter(({ isQuestion }) => isQuestion !== true);
-  // A message between threads keeps shared objects shared, so a still costs once.
+  // postMessage keeps shared objects shared, so the frame of a step is sent only once.
   const known = new Map(frames.map((frame) => [frame.index, frameData(track, frame, options)]));
   const dataAt = (index: FrameIndex): FrameData => {
     const data = known.get(index) ?? frameData(track, track.frame(index), options);

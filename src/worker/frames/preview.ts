@@ -1,5 +1,5 @@
 /**
- * Sums up in one sentence what a command would do. The first of these that exists is said:
+ * Sums up in one sentence what a command would do. The sentence describes the first of these that exists:
  *
  * 1. the outcome of the command's own write or read, or the error of its request;
  * 2. the most important consequence that would not come about without the command;
@@ -7,7 +7,7 @@
  * 4. the most important consequence that it prevents;
  * 5. its own event.
  *
- * A fault of a disk has more to say: how its broker handles it, and whether writes stall.
+ * For a disk fault, the preview also says how the broker handles it, and whether writes stall.
  */
 import type { Command } from '#core/command';
 import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
@@ -45,22 +45,22 @@ import {
 } from './storage-effects';
 import { mostImportant } from '#engine/importance';
 
-/** Longer than a broker's session, and than the time between two of its checkpoints. */
+/** A look-ahead that is longer than a broker's session, and than the time between two of its checkpoints. */
 const SESSION_MS = 12_000;
 /** A partition that is rarely written to needs this long to show that its writes stall. */
 const STALL_MS = 30_000;
-/** Each look replays from the start, so the near ones come first: a round trip, a broker session, and the rest. */
+/** The successive look-aheads: a round trip, a broker session, and the limit. Each replays from the start, so short ones come first. */
 const HORIZONS_MS = [3_000, SESSION_MS, LOOK_AHEAD_MS];
-/** A busy run is not followed to a horizon that would take more events than this, so that hovering stays fast. */
+/** A preview does not look further ahead if that would take more events than this, so that hovering stays fast in a busy run. */
 const EVENT_BUDGET = 3_000;
 const SENTENCES_LISTED = 8;
 
 interface Question {
   readonly track: TrackHandle;
-  /** The previewed command comes after this one. */
+  /** The number of the command after which the previewed command is given. */
   readonly commandNumber: CommandNumber;
   readonly command: Command;
-  /** The hand-made requests up to that command. */
+  /** The hand-made produce requests before the previewed command. */
   readonly handMade: HandMade;
 }
 
@@ -105,7 +105,7 @@ function summaryOf(question: Question, withinMs: Ms = LOOK_AHEAD_MS): Summary {
   return storageSummary(question, withinMs) ?? clusterSummary(question, withinMs);
 }
 
-/** Undefined unless the command is a fault of a disk or a fetcher, or starts a broker with a broken disk. */
+/** The summary of a disk or fetcher fault, or of starting a broker with a broken disk; undefined for any other command. */
 function storageSummary(question: Question, withinMs: Ms): Summary | undefined {
   const { track, commandNumber, command, handMade } = question;
   if (!isStorageFault(command) && command.type !== 'start') return undefined;
@@ -121,7 +121,7 @@ function storageSummary(question: Question, withinMs: Ms): Summary | undefined {
     return error === null ? undefined : { summary: error, events: [first] };
   const isQuiet = events.length * STALL_MS <= EVENT_BUDGET * SESSION_MS;
   const rest = clusterSummary(question, withinMs, [isQuiet ? STALL_MS : SESSION_MS, LOOK_AHEAD_MS]);
-  // With several partitions, the summary already names those that stall.
+  // With several partitions, the summary already names the partitions whose writes stall.
   const stalls = handMade.length === 1 && stallsAnew(events, track.preview(commandNumber, clock));
   const hasConsequence = rest.events.length > 1 || rest.summary !== headline(track, first);
   const sentences = [
@@ -132,7 +132,7 @@ function storageSummary(question: Question, withinMs: Ms): Summary | undefined {
   return { ...rest, summary: paragraph(sentences) };
 }
 
-/** Without a network, a command has all of its effects at once. */
+/** The summary in a model without a network, where a command has all of its effects at once. */
 function immediateSummary({ track, commandNumber, command, handMade }: Question): Summary {
   const events = track.preview(commandNumber, command);
   const response = responseTo(command, events);
@@ -149,7 +149,7 @@ function immediateSummary({ track, commandNumber, command, handMade }: Question)
   return { summary: namesError ? summary : t().withError(summary.slice(0, -1), error), events };
 }
 
-/** Nothing is compared here: all that happens while the clock runs is what the command does. */
+/** The summary of a command that runs the clock. All that happens meanwhile counts as its effect, so no second preview is compared. */
 function clockSummary(
   { track, commandNumber, handMade }: Question,
   command: Extract<Command, { type: 'advanceClock' | 'runUntil' }>,
@@ -171,7 +171,7 @@ function clockSummary(
   const reachesGoal = command.type === 'runUntil' ? isMet(events) : !isShortened;
   if (main !== undefined && (isMajor(main) || reachesGoal))
     return consequenceSummary(main, events, handMade);
-  // The last event of a shortened command says where its clock stopped, which the real one does not.
+  // The look-ahead stopped the clock earlier than the real command would, so the event of that stop is left out.
   if (isShortened)
     return { summary: t().nothingWithin(roundedDuration(ms)), events: events.slice(0, -1) };
   const most = mostImportantOf(events);
@@ -185,14 +185,14 @@ function clusterSummary(
 ): Summary {
   const own = track.preview(commandNumber, command);
   const [first] = own;
-  // A repair's caption goes on to say whether the broker must restart.
+  // The whole caption of `repairLogDir` is used, because it goes on to say whether the broker must restart.
   const said = command.type === 'repairLogDir' ? caption(track, first) : headline(track, first);
   const plain = { summary: said, events: own };
   if (first === undefined || REJECTIONS.includes(first.event.type)) return plain;
 
   const clock = (ms: Ms): Command => ({ type: 'advanceClock', ms });
   const without = (ms: Ms) => consequencesOf(track.preview(commandNumber, clock(ms)));
-  /** The comparison runs only as far as the last candidate. */
+  /** The consequences in `found` that need the command. The preview without the command runs only as far as the last of them. */
   const causedOf = (found: readonly Consequence[]): readonly Consequence[] => {
     if (found.length === 0) return [];
     const untilMs = Math.max(...found.map(timeOf)) - first.before.nowMs + SAME_TIME_MS;
@@ -244,7 +244,7 @@ function clusterSummary(
   const undisturbed = track.preview(commandNumber, clock(ms));
   const stalls = newStalls(events, undisturbed);
   if (stalls.length > 0) return { ...plain, summary: paragraph([plain.summary, ...stalls]) };
-  // The high watermark and the writes only come later than they would have, which is no consequence to name.
+  // A storage fault only delays the high watermark and the writes, and that delay is not worth naming.
   if (isStorageFault(command)) return plain;
   const [happens, otherwise] = [consequencesOf(events), consequencesOf(undisturbed)];
   const [caused] = absentFrom(otherwise, happens);
@@ -256,7 +256,7 @@ function clusterSummary(
   return caused === undefined ? plain : consequenceSummary(caused, events, handMade, []);
 }
 
-/** The results of the first command's election, if it concerns several partitions. */
+/** The summary of an `electLeader` command's results in several partitions; undefined if it has fewer than two. */
 function electionSummary(
   { partitionNames: names }: TrackHandle,
   events: readonly PreviewedEvent[],
@@ -275,7 +275,7 @@ const REJECTIONS: readonly PreviewedEvent['event']['type'][] = [
   'CommandNotApplicable',
 ];
 
-/** Looks further and further ahead, until `find` has a result or `limitMs` or the budget is reached. */
+/** Previews further and further ahead, until `find` has a result, or `limitMs` or the budget of events is reached. */
 function lookAhead<Found>(
   limitMs: Ms,
   eventsWithin: (ms: Ms) => readonly PreviewedEvent[],
@@ -310,7 +310,7 @@ function consequenceSummary(
   return { summary, events: before };
 }
 
-/** Whole seconds, since the timers move on while the user reads. Less than a second is not worth a word. */
+/** Adds to a clause how long it takes, in whole seconds, since the timers move on while the user reads. Under a second is left out. */
 function timed(clause: string, cause: PreviewedEvent, events: readonly PreviewedEvent[]): string {
   const ms = elapsedMs(cause, events);
   return ms < 1_000 ? clause : t().after(clause, roundedDuration(Math.round(ms / 1_000) * 1_000));

@@ -17,14 +17,14 @@ import { wrongInput } from '../validation/rejection';
 
 /** Read-only requests about one run. Each rejects bad input and names the field. */
 
-/** Frames per response. More do not fit on any screen, and the page can request the rest. */
+/** The most frames in one response. More do not fit on any screen, and the page can request the rest. */
 export const FRAMES_MAX = 400;
-/** Sentences per response. */
+/** The most sentences or durations in one response. */
 const SENTENCES_MAX = 1_000;
-/** Columns of the widest timeline. */
+/** The most columns that a timeline can request. */
 const COLUMNS_MAX = 8_000;
 
-/** At most {@link FRAMES_MAX} frames. */
+/** The frames of a range as the page draws them, at most {@link FRAMES_MAX}. */
 export function framesResponse(track: TrackHandle, params: FramesParams, script: Script) {
   const { heldAt, pinnedMetrics = [] } = params;
   if (heldAt !== undefined && !Number.isInteger(heldAt)) {
@@ -61,7 +61,7 @@ export function durationsResponse(track: TrackHandle, range: FrameRange, { plan 
   return { type: 'durations', durations } as const;
 }
 
-/** The whole run, sampled to the columns of the timeline. */
+/** The timeline's overview of the whole run, sampled to its columns. */
 export function overviewResponse(
   track: TrackHandle,
   { columns, hasPlayingAxis = false }: { columns: number; hasPlayingAxis?: boolean },
@@ -75,7 +75,7 @@ export function overviewResponse(
   return { type: 'overview', overview } as const;
 }
 
-/** A closer look at a range of cluster time. */
+/** The timeline's overview and time axis for one range of cluster time, for when the user has zoomed in. */
 export function timeRangeResponse(
   track: TrackHandle,
   params: TimeRange & { columns: number },

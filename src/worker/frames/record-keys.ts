@@ -1,9 +1,9 @@
-/** The keys of the newest records. The model keeps only the partition that a key has chosen, so they come from the commands. */
+/** Finds the keys of the newest records. The model keeps only the partition that a key chose, so the keys come from the commands. */
 import type { CommandNumber } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 import type { WholeCluster } from '../protocol';
 
-/** Each key can cost a replay of its frame's block, and a producer's card lists fewer records than this. */
+/** The most keys to find. Each can cost a replay from a checkpoint, and a producer's card lists fewer records than this. */
 const KEYS_MAX = 8;
 const COMMANDS_BACK_MAX = 200;
 

@@ -1,4 +1,4 @@
-/** What a preview adds about log directories and throttles. */
+/** The sentences that a preview adds about log directories and throttles. */
 import type { Command } from '#core/command';
 import type { BrokerId } from '#core/ids';
 import { isOutpaced } from '#core/throttle-view';
@@ -7,12 +7,12 @@ import type { PreviewedEvent } from '#engine/preview';
 import { roundedDuration } from '#i18n/words';
 import t from '#messages/preview';
 
-/** Whether a command makes a disk or a fetcher fail or slow down. That shows only with the next writes. */
+/** Whether a command makes a disk or a fetcher fail or slow down. Such a fault has an effect only at the next writes. */
 export function isStorageFault({ type }: Command): boolean {
   return ['failLogDir', 'fillLogDir', 'slowLogDir', 'failFetcherPartition'].includes(type);
 }
 
-/** The broker that meets an I/O error because of a command: its disk breaks, or it starts with a broken one. */
+/** The broker that gets an I/O error from a command, because its disk breaks or it starts with a broken disk; otherwise null. */
 export function brokerWithIoError(command: Command, view: ClusterView): BrokerId | null {
   if (command.type === 'failLogDir' || command.type === 'fillLogDir') return command.broker;
   if (command.type !== 'start' || command.node === 'controller') return null;
@@ -20,7 +20,7 @@ export function brokerWithIoError(command: Command, view: ClusterView): BrokerId
   return logDirs.some(({ fault }) => fault !== null) ? command.node : null;
 }
 
-/** How a broker handles that error; null if it does not meet it in these events. */
+/** A sentence on how a broker handles its I/O error; null if none of its log directories goes offline in these events. */
 export function ioErrorSentence(
   command: Command,
   broker: BrokerId,
@@ -38,7 +38,7 @@ export function ioErrorSentence(
   return null;
 }
 
-/** What to say of a throttled reassignment that is still copying at the end of the events, `ms` later. */
+/** A sentence on a throttled reassignment that is still copying when the events end, `ms` later; otherwise null. */
 export function unfinishedCopy(
   response: PreviewedEvent,
   events: readonly PreviewedEvent[],

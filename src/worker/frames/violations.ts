@@ -8,7 +8,7 @@ import { paragraph } from '#i18n/words';
 import t from '#messages/violations';
 import type { ViolationAccount } from '../protocol';
 
-/** The reason for each violation of the run, and for those up to a frame, what their partition has lost by then. */
+/** Explains each invariant violation of the run. For a violation up to frame `index`, also says what its partition has lost by then. */
 export function violationsAt(track: TrackHandle, index: FrameIndex): readonly ViolationAccount[] {
   const past = track.breaks.filter(({ frame }) => frame <= index);
   return track.breaks.map(({ invariant, frame, partition, reason }) => {
@@ -36,7 +36,10 @@ export function violationsAt(track: TrackHandle, index: FrameIndex): readonly Vi
   });
 }
 
-/** Null only if the run shows that nothing is lost. A loss is counted once a leader has taken over, so a count of 0 alone proves nothing. */
+/**
+ * A sentence on lost records; null only if the run proves that none is lost. A loss is counted only once a leader has taken
+ * over, so a count of 0 alone proves nothing.
+ */
 function lossSentence(
   track: TrackHandle,
   index: FrameIndex,

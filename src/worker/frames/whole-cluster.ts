@@ -1,4 +1,4 @@
-/** What the cluster view shows. All frames of a group have one picture, that of the last, and one caption. */
+/** The data of the cluster view. All frames of a group share one caption and one picture, which is that of the group's last frame. */
 import { stuckMsAt } from '#core/harms';
 import { experienceOf } from '#core/client-experience';
 import type { Situation } from '#core/invariant';
@@ -22,16 +22,19 @@ import type { Script } from './subject/script-shape';
 
 /** The most records that a replica shows in the cluster view. */
 const RECORDS_SHOWN = 6;
-/** The playing time of a frame whose picture is on screen already. */
+/** The playing time of a group's later frames, whose picture is already on screen. */
 const PASSING_MS = 1;
-/** The playing time of a crown's way to the new leader. */
+/** The playing time in which the crown moves to a new leader. */
 const HANDOVER_MS = 1_800;
 
 function framesOf(track: TrackHandle, { first, last }: FrameGroup): readonly Frame[] {
   return track.frames({ from: first, to: last + 1 });
 }
 
-/** `stepStart` is the first frame of a lesson's step that ends with this group. */
+/**
+ * The cluster view's data after a group of frames. If a lesson's step ends with the group, `commandStart` is the step's first
+ * frame.
+ */
 export function wholeClusterOf(
   track: TrackHandle,
   group: FrameGroup,
@@ -43,7 +46,7 @@ export function wholeClusterOf(
   const partitions = situations.map((situation, index) =>
     summaryOf(track.partitionNames[index] ?? '', situation, views),
   );
-  // A crash has no event in the partitions that it affects.
+  // A crash has no event in the partitions that it affects, so their states at the step's start and end are compared.
   const atStart =
     commandStart === undefined
       ? []
@@ -72,7 +75,7 @@ export function wholeClusterOf(
   };
 }
 
-/** Says that a follower is down, and leaves it to the reader to predict that writes wait for it. */
+/** Before a lesson's question, says only that a follower is down, so that the learner can predict that writes wait for it. */
 function withCauseOnly(
   partition: PartitionSummary,
   brokers: readonly BrokerView[],
@@ -132,7 +135,7 @@ function changesLeader({ before, after }: Frame): boolean {
   return before.view.partition.leader !== after.view.partition.leader;
 }
 
-/** The first frame of a group makes all its changes, and playback passes the others. */
+/** The transition to a frame in the cluster view. A group's first frame shows all the group's changes, and the others pass at once. */
 function groupTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
   const group = groupAround(track, frame.index);
   if (group.first === group.last && !changesLeader(frame)) return transitionTo(track, frame, plan);
@@ -168,7 +171,7 @@ function groupTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan):
   );
 }
 
-/** How playback reaches a frame's picture. */
+/** The transition that playback shows on the way to a frame, in the cluster view or in one partition. */
 export function shownTransition(track: TrackHandle, frame: Frame, plan?: PlaybackPlan): Transition {
   return showsWholeCluster(track)
     ? groupTransition(track, frame, plan)

@@ -6,7 +6,7 @@ import { openTrack } from '#models/load';
 import { frameData } from '../frames/frame-data';
 import type { Order, OrderAcks, OrderStill } from '../protocol/home';
 
-/** The frame before the crash, and then the last frame of each situation that follows. */
+/** The still pictures of the home page's example: the frame before the crash, and the last frame of each situation that follows. */
 export async function orderStills(acks: OrderAcks): Promise<readonly OrderStill[]> {
   const track = await openTrack('kafka', orderCluster(acks));
   for (const command of [...BEFORE_CRASH, ...FROM_CRASH]) track.perform(command);
@@ -16,7 +16,7 @@ export async function orderStills(acks: OrderAcks): Promise<readonly OrderStill[
     .filter(({ order }, index, all) => order.situation !== all[index + 1]?.order.situation)
     .map(({ frame, order }) => {
       const data = frameData(track, frame, { columns: CLUSTER_COLUMNS });
-      // The old leader's truncated copy would make a saved order look lost.
+      // Events are shown only for a lost order, because the truncation of the old leader's copy would make a saved order look lost.
       const events = order.status === 'lost' ? data.subject.events : [];
       return { frame: { ...data, subject: { ...data.subject, events } }, order };
     });
@@ -34,7 +34,7 @@ function orderAt({ after }: Frame): Order {
   return { value: ORDER, status, situation, leader };
 }
 
-/** Null if the leader runs and has the order. */
+/** The order's situation while the leader is down or lacks the order; null if the leader runs and has it. */
 function troubleIn(view: FrameView, leader: Order['leader']): Order['situation'] | null {
   if (brokerOf(view, leader)?.state !== 'running') return 'crashed';
   const holders = view.brokers.filter(({ log }) =>

@@ -15,7 +15,7 @@ export async function orderRun(_context: RunContext, { acks }: { acks: OrderAcks
   return { type: 'orderRun', stills: await orderStills(acks) } as const;
 }
 
-/** The moment that shows a lesson's problem, and its steps. */
+/** The frame that shows a lesson's problem, and the lesson's steps. */
 export async function lessonPicture(
   { scenarios }: RunContext,
   { scenarioId }: { scenarioId: string },

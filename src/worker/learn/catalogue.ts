@@ -14,12 +14,12 @@ import exerciseTexts from '#messages/exercises';
 import type { RunRepository } from '../runs/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
 
-/** Showing a Try it takes about as long as saying this many letters. */
+/** The length of a Try it, in characters of narration that take about as long to say. */
 const TRY_LETTERS = 400;
-/** The same for playing one of the essay's figures. */
+/** The length of one of the essay's figures, in characters of narration that take about as long to say. */
 const FIGURE_LETTERS = 1_000;
 
-/** What can be opened: scenarios by chapter, exercises and the user's runs, in the current language. */
+/** The scenarios by chapter, the exercises and the user's runs, in the current language. */
 export function catalogueOf(
   scenarios: readonly Scenario[],
   exercises: readonly Exercise[],

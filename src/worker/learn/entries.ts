@@ -58,7 +58,7 @@ function recapOf(scenario: Scenario): LessonRecap | null {
 
 function termsOf(scenario: Scenario): readonly string[] {
   const { keywords = [], sources = [], checks } = scenario;
-  // The checks name the errors that really occur, unlike the choices of a question.
+  // Error names come from the checks, because a question's choices also name errors that do not occur.
   const errors = JSON.stringify(checks).match(ERROR_NAME) ?? [];
   const englishTitle = localizeScenario(scenario).language === 'en' ? [] : [scenario.title];
   return [...new Set([...keywords, ...sources.flatMap(sourceName), ...errors, ...englishTitle])];

@@ -7,8 +7,8 @@ import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';
 
 /**
- * Where the user left off, read without opening the run, so it takes no lock and stores nothing. Null on a first
- * visit, and if the run cannot be read: Learn lists such a run with the reason.
+ * Where the user left off. The run is not opened, so this takes no lock and stores nothing. Null on a first visit, and if the
+ * run cannot be read, in which case Learn lists the run with the reason.
  */
 export async function lastVisit({ repository, scenarios }: RunContext): Promise<LastVisit | null> {
   try {

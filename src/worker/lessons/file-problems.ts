@@ -11,7 +11,7 @@ import { whyNever } from './why-never';
 
 type Problem = Pick<LessonProblem, 'field' | 'sentence'>;
 
-/** A file's lesson. In Markdown it also expects the violations that its author has not named, as in the editor. */
+/** A file's lesson. For a Markdown file, violations that the author has not declared are added as expected, as in the editor. */
 export function lessonIn({ lesson, isMarkdown }: LessonFile, track: TrackHandle): Scenario {
   if (!isMarkdown) return lesson;
   const isNamed = (invariant: string) => lesson.breaks.some((each) => each.invariant === invariant);
@@ -19,7 +19,7 @@ export function lessonIn({ lesson, isMarkdown }: LessonFile, track: TrackHandle)
   return { ...lesson, breaks: [...lesson.breaks, ...others] };
 }
 
-/** The problems of a lesson that opens, such as a failed expectation. Each sentence names the file and its line. */
+/** The problems that do not keep a lesson from opening, such as a failed expectation. Each sentence names the file and its line. */
 export function fileProblems(
   file: LessonFile,
   track: TrackHandle,
@@ -30,7 +30,7 @@ export function fileProblems(
     ? [...failedCommands(track), ...problems.map((each) => withAdvice(each, file))]
     : problems;
   const placed = all.map((problem) => ({ ...problem, line: file.lineOf(problem.field) }));
-  // The first one often causes the others.
+  // Problems are sorted by line, because the first one often causes the others.
   if (file.isMarkdown) placed.sort((one, other) => (one.line ?? 0) - (other.line ?? 0));
   return placed.map(({ field, line, sentence }) =>
     oneLine(
@@ -41,7 +41,10 @@ export function fileProblems(
   );
 }
 
-/** A wait whose event never came, and a command that the model could not carry out. Released JSON files may have those. */
+/**
+ * The waits whose event never came, and the commands that the model could not carry out. Only Markdown files are checked for
+ * these, because released JSON files may have them.
+ */
 function failedCommands(track: TrackHandle): readonly Problem[] {
   return track.rows.kinds.flatMap((kind, index) => {
     if (!['RunEnded', 'CommandNotApplicable', 'CommandRejected'].includes(kind)) return [];

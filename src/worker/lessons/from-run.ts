@@ -56,7 +56,7 @@ export function lessonFromRun(
   };
   const steps = lessonStepsOf(lesson).map(({ step }) => step);
   const labels = steps.map(({ label }) => label);
-  // A mark whose introduction is not among the shared steps would stay hidden for good.
+  // A mark stays withheld only if a shared step introduces it. Otherwise it would be hidden for good.
   const introduced = steps.flatMap(({ subject }) => subject?.topics ?? []);
   const withholds =
     narrated?.withholds?.filter((highlight) => introduced.includes(highlight)) ?? [];

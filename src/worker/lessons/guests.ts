@@ -5,14 +5,14 @@ import { GUEST_VISITS_KEY } from '../storage/stored-format';
 import type { RunContext } from '../runs/run-context';
 import { deleteOutdatedRuns } from './outdated-runs';
 
-/** A guest is a lesson that came with a link. The link brings it back, so it is stored only for a while. */
+/** How many days a guest, which is a lesson that came with a link, stays stored. Opening the link again brings it back. */
 export const GUEST_DAYS = 30;
 /** Lessons from links that are kept, which is twice what a talk can carry. Older ones are deleted. */
 const GUESTS_MAX = 100;
 const DAY_MS = 86_400_000;
 
 /**
- * Notes that a guest has just arrived (null if none has), and deletes the guests that arrived too long ago. One stays
+ * Records the arrival of the guest (a lesson from a link) with the id `arrived`, if any, and deletes old guests. A guest stays
  * while it is open, was open last, or gives its captions to a user's run.
  */
 export async function tidyGuests(context: RunContext, arrived: string | null): Promise<void> {
@@ -32,7 +32,7 @@ export async function tidyGuests(context: RunContext, arrived: string | null): P
     const kept = [];
     let links = 0;
     for (const [id, atMs] of visits) {
-      // A version of the served file takes no link's place.
+      // Versions of a served lesson file do not count towards the limit on lessons from links.
       if (!isServedLessonId(id)) links += 1;
       if (needed.has(id) || (links <= GUESTS_MAX && now - atMs < GUEST_DAYS * DAY_MS)) {
         kept.push([id, atMs]);
@@ -47,7 +47,10 @@ export async function tidyGuests(context: RunContext, arrived: string | null): P
   }
 }
 
-/** Every save of the served file makes a guest, so the earlier ones go at once. A talk or a copy has its own lesson. */
+/**
+ * Deletes the versions of a served lesson file that are neither in `kept` nor in use. Every save of the file makes a version. A
+ * talk or a copy does not depend on them.
+ */
 export async function removeServedGuests(
   context: RunContext,
   kept: readonly string[],
@@ -57,7 +60,7 @@ export async function removeServedGuests(
     const needed = await idsInUse(context, kept);
     const ids = new Set([
       ...(await scenarios.lessonStore.list()).map(({ id }) => id),
-      // Another window may have stored the run of a version again, after that version was deleted.
+      // Another window may have stored a version's run again after that version was deleted, so the runs' ids are checked too.
       ...repository.storedIds().map(scenarioIdOf),
     ]);
     for (const id of ids) {
@@ -70,7 +73,7 @@ export async function removeServedGuests(
   }
 }
 
-/** `kept`, and the scenarios that are open, were open last, or give their captions to a user's run. */
+/** The ids in `kept`, and those of the scenarios that are open, were open last, or give their captions to a user's run. */
 async function idsInUse(
   { repository, runs }: RunContext,
   kept: readonly (string | null)[],
@@ -84,7 +87,7 @@ async function idsInUse(
   ]);
 }
 
-/** The arrival time of each guest in ms. If the stored value is damaged, all guests count as new. */
+/** When each guest (a lesson from a link) last arrived, in ms, by id. If the stored value is damaged, all guests count as new. */
 function visitsIn(text: unknown): ReadonlyMap<unknown, number> {
   try {
     const entries = [...new Map(JSON.parse(String(text)) as [unknown, unknown][])];

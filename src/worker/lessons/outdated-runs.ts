@@ -1,7 +1,10 @@
 import { scenarioIdOf } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
 
-/** Every change of a command makes a new run. The earlier ones are deleted unless they are open or have a branch. */
+/**
+ * Deletes a lesson's stored runs other than `current`, unless they are open or have a branch. Each edit of a command makes a
+ * new run.
+ */
 export async function deleteOutdatedRuns(
   { repository, runs }: RunContext,
   id: string,

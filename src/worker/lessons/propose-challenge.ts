@@ -1,9 +1,10 @@
 /**
  * Makes a state of a lesson the goal of its challenge.
  *
- * A learner's clock runs by itself after each move, so the lesson's own run proves nothing. Going back from the state, each
- * step is tried as the start, and the lesson's commands since then are replayed as a learner's moves. The first start wins
- * from which they reach the goal and waiting alone does not. Moves that the goal does not need are then left out.
+ * A learner's clock runs by itself after each move, so the lesson's own run does not prove that a challenge can be solved.
+ * Going back from the state, each step is tried as the start, and the lesson's later commands are replayed as a learner's
+ * moves. The first start is chosen from which those moves reach the goal and waiting alone does not. Moves that the goal does
+ * not need are then left out.
  */
 import { isLive, type Command, isWait } from '#core/command';
 import type { Ms, CommandNumber } from '#core/ids';
@@ -21,7 +22,7 @@ import type { GoalChoice, ProposedChallenge } from '../protocol/lessons';
 import { SETTLE_MS } from '../scenarios/attempt';
 import { afterWaiting, solves } from '../scenarios/solution';
 
-/** A longer list is not searched for a solution, since shortening it takes a replay for each move. */
+/** A longer list of moves is not searched for a solution, since shortening it takes a replay for each move. */
 const SEARCHED_MOVES_MAX = 3 * SOLUTION_MOVES_MAX;
 
 /** With the default settings, a broker is fenced within this time, or restarts and rejoins the ISR. */
@@ -34,13 +35,13 @@ const LIVE_CALLS: readonly Command[] = [
   { type: 'refreshIsr' },
 ];
 
-/** Yields its share done. `whole` is the lesson's run. */
+/** Searches for a challenge whose goal is the state at `frame`, and yields its progress. `whole` is the lesson's run. */
 export function* proposingChallenge(
   lesson: Scenario,
   whole: TrackHandle,
   { frame, from }: GoalChoice,
 ): Generator<number, ProposedChallenge> {
-  // Nothing can stop in the middle of a command or of one message's effects.
+  // A run cannot stop in the middle of a command or of one message's effects, so the goal is the next possible state.
   const fork = forkAt(whole, frame);
   const track = fork.track.upTo(fork.commandNumber);
   const end = track.frame(track.frameCount - 1);
@@ -99,8 +100,9 @@ function movesAfter(
 }
 
 /**
- * How long the clock may run after a move, the best first. A cluster whose producer keeps sending never settles, so the
- * learner watches all of that time. A state that does not last needs just the time that it took in the lesson.
+ * The candidates for how long the clock runs after a move, the best first. A cluster whose producer keeps sending never
+ * settles, so the learner watches all of that time. A state that does not last needs exactly the time that it took in the
+ * lesson.
  */
 function waitsFor(track: TrackHandle): readonly Ms[] {
   const { nowMs, capabilities } = track.rows;

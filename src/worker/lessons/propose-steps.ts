@@ -15,7 +15,10 @@ import { withProgress } from '../tasks/long-task';
 import { replayLesson } from './replay-lesson';
 import { cutAt, replayOf } from './review';
 
-/** `track` is the lesson's run. The result ends at its last step. */
+/**
+ * The lesson with proposed steps after its last written step. `track` is the lesson's run. Commands after the last step are
+ * dropped.
+ */
 export async function withProposedSteps(plain: Scenario, track: TrackHandle): Promise<Scenario> {
   const narrated = lessonStepsOf(plain).at(-1)?.commandNumber ?? 0;
   const room = Math.min(PROPOSED_STEPS_MAX, LESSON_COMMANDS_MAX - plain.steps.length);
@@ -26,7 +29,7 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
   const needed = hasNoStep ? [track.lastFrameOf(acted)] : [];
   const moments = momentsOf(track, { after: narrated, most: room, needed });
   const split = await withProgress(splitting(plain, track, moments), t().proposingSteps);
-  // A step can end a few frames after its event, so the words come from the run as it is played.
+  // A step can end a few frames after its event, so the captions come from a replay of the split lesson.
   const played = await replayLesson(split.lesson);
   let { lesson } = split;
   for (const { commandNumber, from } of split.steps) {
@@ -37,16 +40,16 @@ export async function withProposedSteps(plain: Scenario, track: TrackHandle): Pr
   return { ...lesson, breaks: breaksOf(lesson, replayOf(played.upTo(lesson.steps.length))) };
 }
 
-/** Makes a command end at each moment. Returns those commands, each with the first frame of its moment. */
+/** Splits a lesson's commands so that one ends at each moment. Returns those commands' numbers, each with its moment's first frame. */
 function* splitting(plain: Scenario, track: TrackHandle, moments: readonly Stretch[]) {
   let lesson = plain;
   let steps: readonly { commandNumber: CommandNumber; from: FrameIndex }[] = [];
-  // From the end, so that the earlier cuts stay valid.
+  // The commands are split from the end, so that the numbers of the earlier commands stay valid.
   for (const { from, to } of moments.toReversed()) {
     yield steps.length / moments.length;
     const cut = cutAt(track, to - 1);
     lesson = splitAt(lesson, cut);
-    // A split adds a command, and the frame at which its clock stops.
+    // Splitting a command adds one command and one frame, so the later steps move by one.
     const added = cut.inside === null ? 0 : 1;
     const later = steps.map((one) => ({
       commandNumber: one.commandNumber + added,

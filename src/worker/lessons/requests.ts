@@ -39,9 +39,6 @@ import { proposingChallenge } from './propose-challenge';
 import { withProposedSteps } from './propose-steps';
 import { wordsFor } from '../runs/chosen-steps';
 
-/** The requests about the user's lessons. */
-
-/** The user's lessons that Learn lists. */
 export async function ownLessons(context: RunContext): Promise<OwnLessons> {
   const { scenarios } = context;
   await tidyGuests(context, null);
@@ -53,7 +50,7 @@ export async function ownLessons(context: RunContext): Promise<OwnLessons> {
   };
 }
 
-/** Adds a lesson with the commands of an open run, and steps at its important events, to Learn. */
+/** Makes a lesson from an open run's commands, with steps at the important events, and adds the lesson to Learn. */
 export async function lessonFromOpenRun(
   context: RunContext,
   { runId }: { runId: string },
@@ -76,9 +73,9 @@ export async function copyLesson(context: RunContext, { id }: OfLesson): Promise
 }
 
 /**
- * Makes the lesson in a file or link available as a scenario. With `keep` it is added to Learn, unless Learn has
- * the same lesson. Otherwise it is a guest, which is stored for reloads and other windows but is not on Learn.
- * With `isServed`, the guest is a version of the file that a local server has, and shares no id with a link's lesson.
+ * Makes the lesson in a file or link available as a scenario. With `keep` the lesson is added to Learn, unless Learn already
+ * has it. Otherwise the lesson is a guest, which is stored for reloads and other windows but is not on Learn. With `isServed`,
+ * the guest is a version of a local server's file, and never shares an id with a link's lesson.
  */
 export async function addLesson(
   context: RunContext,
@@ -132,8 +129,8 @@ export async function loadLesson(context: RunContext, { id }: OfLesson): Promise
 }
 
 /**
- * Stores an edit, and declares the invariants that its run violates. If another tab has changed the lesson since
- * `checksum`, the edit is stored as a copy, so that neither is lost.
+ * Stores an edited lesson, and marks the violations in its run as expected. If another tab has changed the lesson since
+ * `checksum`, the edit is stored as a copy, so that neither version is lost.
  */
 export async function saveLesson(
   context: RunContext,
@@ -178,14 +175,13 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
   return { type: 'file', name: fileNameOf(title, 'lesson.json'), text };
 }
 
-/** Any scenario as a Markdown file. */
 export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   const lesson = asUserLesson(await find(context, id), 'lesson');
   const { writeMarkdown } = await translated(import('#files/markdown/write'));
   return { type: 'file', name: fileNameOf(lesson.title, 'md'), text: writeMarkdown(lesson) };
 }
 
-/** Deletes a lesson, and returns the file that {@link restoreLesson} needs. Its branches stay. */
+/** Deletes a lesson, and returns the file that {@link restoreLesson} needs. The user's branches of the lesson stay. */
 export async function deleteLesson(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   if (!isOwnLessonId(id)) throw notFound('scenario', id);
   const file = await exportLesson(context, { id });
@@ -206,7 +202,7 @@ export async function restoreLesson(
   return { type: 'lessonId', id };
 }
 
-/** Where a step that is marked at a frame would end, with a first caption and name for what has happened since `from`. */
+/** Where a step that the author marks at `frame` would end, with a proposed caption and name for the frames since `from`. */
 export function lessonCut(
   { runs }: RunContext,
   { runId, frame, from }: { runId: string; frame: FrameIndex; from: FrameIndex },
@@ -218,7 +214,7 @@ export function lessonCut(
 } {
   const { track } = runs.get(runId).open;
   const commandNumber = track.commandNumberOf(checkFrame(track, frame, 'frame'));
-  // Only a run of the clock can be cut short.
+  // A step can end inside a command only if that command runs the clock.
   const last = runsClock(track, commandNumber) ? frame : track.lastFrameOf(commandNumber);
   const { text, name } = wordsFor(track, {
     from: Math.min(checkFrame(track, from, 'from'), frame),
@@ -241,7 +237,7 @@ export async function lessonChallenge(
   return { type: 'challenge', proposed: await withProgress(search, t().findingSolution) } as const;
 }
 
-/** The right answer to a question before a command, then plausible wrong ones. */
+/** Proposes the choices for a question that is asked before a command: the right answer first, then plausible wrong ones. */
 export async function lessonAnswers(
   context: RunContext,
   params: OfLesson & { commandNumber: CommandNumber; about: Probe; most?: number },
@@ -250,7 +246,7 @@ export async function lessonAnswers(
   return { type: 'answers', answers: answersAt(lesson, await trackOf(context, lesson), params) };
 }
 
-/** The write whose response a question before a command can ask about. */
+/** The write whose response a question before a command can ask about: a waiting one, or else the first that the command sends. */
 export async function lessonAwaited(
   context: RunContext,
   { id, commandNumber }: OfLesson & { commandNumber: CommandNumber },
@@ -274,7 +270,7 @@ async function addToMyLessons(context: RunContext, lesson: Scenario): Promise<Le
   }
   const id = await freeId(context);
   const text = writeLesson(asUserLesson({ ...lesson, title }, id));
-  // Rejects a run that is too large for a lesson before anything is stored.
+  // Reading the text back rejects a run that is too large for a lesson, before anything is stored.
   await store.write(id, writeLesson(readAs('lesson', { text, name: null })));
   return { type: 'lessonId', id };
 }

@@ -14,7 +14,7 @@ import { labelOf as labelOfMilestone } from '../scenarios/milestone-label';
 import { hasWrongSolution } from '../scenarios/solution';
 
 export function replayOf(track: TrackHandle): Replay {
-  // A lesson declares an invariant once, in however many partitions it breaks.
+  // Only each invariant's first violation is kept, because a lesson declares an invariant once for all partitions.
   const firsts = track.breaks.filter(
     (each, _, all) => each === all.find(({ invariant }) => invariant === each.invariant),
   );
@@ -28,7 +28,7 @@ export function replayOf(track: TrackHandle): Replay {
   };
 }
 
-/** What the model says about a lesson. `track` is the lesson's run. */
+/** The editor's review of a lesson: the frame of each command, the right answers, and any problems. `track` is the lesson's run. */
 export function reviewOf(lesson: Scenario, track: TrackHandle): LessonReview {
   const [startMs = 0] = track.rows.nowMs;
   const questions = [undefined, ...lesson.steps.map(({ question }) => question)];
@@ -57,7 +57,7 @@ export function cutAt(track: TrackHandle, frame: FrameIndex): Cut {
   const first = fork.track.commands[commandNumber - 1];
   const last = track.lastFrameOf(commandNumber);
   const { nowMs } = track.rows;
-  // The command's last frame only says where the clock stopped.
+  // The command's last frame only records where the clock stopped, so the frame just before it counts as the end too.
   const isAtEnd = fork.frame + 1 === last && nowMs[fork.frame] === nowMs[last];
   if (fork.track === track || isAtEnd || first?.type !== 'advanceClock') {
     return { commandNumber, inside: null };
@@ -85,7 +85,7 @@ export function answersAt(
   );
 }
 
-/** The write whose response a question before a command can ask about. */
+/** The write whose response a question before a command can ask about: a waiting one, or else the first that the command sends. */
 export function awaitedAt(track: TrackHandle, commandNumber: CommandNumber): AwaitedRecord | null {
   if (commandNumber < 1 || commandNumber > track.commands.length) return null;
   return awaitedRecord(

@@ -28,7 +28,7 @@ export function whyNever(track: TrackHandle, commandNumber: CommandNumber): read
   return [why.reason, why.remedy].map((clause) => ended(capitalized(clause)));
 }
 
-/** Without a broker, the first one that the event could be about. */
+/** The aim to ask Why not about, for the kind of event that a command waited for. If no broker is named, a fitting one is chosen. */
 function aimOf(kind: string, named: number | undefined, { partition }: ClusterView): Aim | null {
   const { isr, replicas, leader } = partition;
   const follower = named ?? isr.findLast((id) => id !== leader);

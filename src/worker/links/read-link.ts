@@ -13,7 +13,7 @@ import { unstoredRun, type LinkContent } from './write-link';
 
 export type Link = Shared & LinkContent;
 
-/** Reads a share code and passes it to `use`. Whatever is wrong with the link becomes a Rejection of the field `link`. */
+/** Reads a share code and passes its content to `use`. An invalid link becomes a Rejection of the field `link`. */
 export async function withLink<Result>(
   code: string,
   use: (link: Link) => Promise<Result>,
@@ -52,7 +52,7 @@ function rejectionOf(error: unknown): Rejection | null {
   if (problem instanceof LinkError) {
     return rejection(problem.problem === 'newer' ? 'version' : 'input', problem.reason);
   }
-  // An intact link that this version rejects most likely has a command or a setting from a later one.
+  // If this version rejects an intact link, the link most likely has a command or a setting from a later version.
   const cause = causeOf(problem);
   return cause === null ? null : rejection('input', t().unreadable(cause));
 }

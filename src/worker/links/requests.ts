@@ -16,11 +16,9 @@ import { differs } from './checksum';
 import { withLink, type Link } from './read-link';
 import { shareCodeOf, unstoredRun } from './write-link';
 
-/** The requests about links that carry a run or a lesson. */
-
 /**
- * What names a scenario or a run in a URL that works in any browser: the id of a built-in scenario, or else a share
- * code, which opens at `frame`. Null if the code would be too large.
+ * The id that names a scenario or a run in a URL for any browser: the id of a built-in scenario, or else a share code, which
+ * opens at `frame`. Null if the code would be too large.
  */
 export async function portableId(
   context: RunContext,
@@ -44,8 +42,8 @@ export async function portableId(
 }
 
 /**
- * Opens what a share code carries, at `at` or else at the code's own frame. A run is added to Learn unless Learn
- * has it, and a lesson is stored as a guest.
+ * Opens the run or lesson in a share code, at `at` or else at the code's own frame. A run is added to the user's runs unless
+ * they already include it. A lesson is stored as a guest, which Learn does not list.
  */
 export function openLink(
   context: RunContext,
@@ -55,7 +53,7 @@ export function openLink(
   return withLink(code, async (link) => {
     const active = await openContent(context, link, at);
     const { open } = active;
-    // Another result may have fewer frames.
+    // The replay may have fewer frames than the sender's run had.
     const frame = Math.min(link.frame ?? open.playhead, open.track.frameCount - 1);
     if (at === null) await context.runs.savePlayhead(active, frame);
     const sentence = t().differentResult;
@@ -66,7 +64,7 @@ export function openLink(
       sentence,
       advice: '',
     } as const;
-    // The checksum of a lesson is that of its own run, also where the link opens its Try it.
+    // A lesson's checksum is that of its own run, even if the link opens its Try it.
     const checked = (open.narration && (await findRun(context, open.run.scenarioId ?? ''))) ?? open;
     return { active, warning: differs(checked.track, link) ? warning : null };
   });
@@ -93,13 +91,13 @@ async function openContent(
   return active;
 }
 
-/** The user's run that equals a file. One that the user has continued or partly undone is no longer the same. */
+/** The id of the user's run that equals a run file; null if none does. A run that was continued or partly undone does not count. */
 async function idOfSameRun(
   { repository, runs }: RunContext,
   file: RunFile,
 ): Promise<string | null> {
   await repository.refresh();
-  // Learn numbers a title that it already has, and may shorten it for that.
+  // A title that is already taken gets a number and may be shortened, so only the stems of titles are compared.
   const stemOf = (title: string): string => title.replace(/ \(\d+\)$/, '').slice(0, 100);
   for (const { runId, title, commandCount, problem } of repository.summaries()) {
     const head = repository.head(runId);

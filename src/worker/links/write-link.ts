@@ -34,7 +34,7 @@ export async function shareCodeOf(
   });
 }
 
-/** A file's run in the form that replaying and writing need. */
+/** A run file's content as a run without an id, which is the form that `replay` and `writeRunFile` take. */
 export function unstoredRun({ commands, ...head }: RunFile): RunSource {
   return { run: { ...head, runId: '', kind: 'own', forkedFrom: null, createdSeq: 0 }, commands };
 }

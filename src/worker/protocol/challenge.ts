@@ -7,38 +7,38 @@ import type { ConclusionTexts } from '#i18n/lesson-texts';
 export interface ConclusionInfo extends ConclusionTexts {
   /** False if there is only a takeaway. The challenge's texts and parts are then empty. */
   readonly hasChallenge: boolean;
-  /** The controls that the stage shows during the challenge; null for all. */
+  /** The controls that the stage shows during the challenge; null for all controls. */
   readonly controls: readonly ControlKind[] | null;
-  /** Whether the challenge comes with its moves, as one from the editor does. */
+  /** Whether the challenge includes the moves that solve it, as a challenge made in the editor does. */
   readonly hasSolution: boolean;
-  /** The ids of scenarios that go deeper. */
+  /** The ids of related scenarios, which go deeper into the lesson's theme. */
   readonly related: readonly string[];
-  /** How long the clock runs at most after an action in the challenge, unless only time is missing. */
+  /** The longest that the clock runs after a learner's action. The limit is lifted when the goal needs nothing but more time. */
   readonly waitMs: Ms;
   /** The frame of the lesson from which the learner acts. */
   readonly startsAt: FrameIndex;
   /** The frame at which this run reaches the goal; null if it does not. */
   readonly solvedAt: FrameIndex | null;
-  /** The parts of the goal, in order. None for a solution of an earlier release's challenge. */
+  /** The parts of the goal, in order. Empty if the run solved an earlier release's version of the challenge. */
   readonly parts: readonly GoalPart[];
 }
 
 export interface GoalPart {
-  /** What must become true. */
+  /** The line in the challenge's checklist that says what must become true. */
   readonly label: string;
-  /** The first hint, which names no move. */
+  /** The first hint for this part of the goal. It does not give away a move. */
   readonly nudge: string;
-  /** The frame from which it is done; null if it is not. */
+  /** The frame at which the learner reached this part of the goal; null if it is not reached. */
   readonly doneAt: FrameIndex | null;
 }
 
-/** What keeps an attempt from the next part of its goal. */
+/** The reason why an attempt at a challenge has not reached the next part of its goal. */
 export interface Obstacle extends Omit<WhyNot, 'remedy'> {
-  /** Null if only the lesson's own hint says what to do. */
+  /** Advice on the next move; null if only the lesson's own hint says what to do. */
   readonly remedy: string | null;
 }
 
-/** What a challenge says about an attempt that has not solved it. */
+/** The feedback on an attempt that has not solved its challenge yet. */
 export interface Verdict extends Obstacle {
   /** Whether the last move brought the goal nearer, made no known difference, or set the attempt back. */
   readonly move: 'right' | 'neutral' | 'wrong';

@@ -10,23 +10,26 @@ import type { ProduceWindow } from '#engine/window';
 
 /** Every partition of a run at one frame, as the cluster view draws it. */
 export interface WholeCluster {
-  /** By index. */
+  /** Every partition, in the order of the partition indexes. */
   readonly partitions: readonly PartitionSummary[];
-  /** The partitions that the frame's events concern, or at a lesson's step those of the whole step. */
+  /** The partitions that the frame's events concern. At the end of a lesson's step, those that the whole step concerns. */
   readonly changed: readonly PartitionIndex[];
-  /** The keys that chose the partitions of the newest records. `id` counts the records of a partition. */
+  /** The keys of the newest keyed records, each with the partition that the key chose and the record's id in that partition. */
   readonly keys: readonly {
     readonly key: string;
     readonly partition: PartitionIndex;
     readonly id: number;
   }[];
-  /** The same throughout a lesson, and null outside one. A partition's weight counts the steps that change it. */
+  /**
+   * Fixes the layout of the columns for a whole lesson; null outside a lesson. A partition's weight is the number of steps that
+   * change the partition.
+   */
   readonly plan: { readonly weights: readonly number[]; readonly longestLog: number } | null;
-  /** The first records of hand-made requests that were acknowledged and then lost, in any partition. */
+  /** The first few records of hand-made produce requests that were acknowledged and then lost, from every partition. */
   readonly lostValues: readonly RecordValue[];
-  /** The sum of all partitions. The time without writes is that of the partition with the most. */
+  /** The sum of all partitions' scoreboards. The time without writes is the longest of any partition. */
   readonly scoreboard: Scoreboard;
-  /** For how long a consumer has been stuck, in the partition with the most. */
+  /** The total time for which a consumer has been stuck, in the partition where that time is longest. */
   readonly stuckMs: Ms;
 }
 
@@ -36,44 +39,44 @@ export interface LiveTopic {
   readonly partitions: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElection: boolean;
-  /** Without the replicas that a reassignment is adding. */
+  /** The number of replicas, without those that a reassignment is adding. */
   readonly replicationFactor: number;
 }
 
 /** One partition as the controller has registered it, and what its replicas hold. */
 export interface PartitionSummary {
-  /** As in `orders-0`. */
+  /** The topic and the partition number, such as `orders-0`. */
   readonly name: string;
   readonly health: PartitionHealth;
-  /** What is true for a client, whatever the controller believes. */
+  /** What clients actually experience in this partition, whatever the controller believes. */
   readonly experience: ClientExperience;
-  /** A partition that is offline or below min.insync.replicas is usually under-replicated too. */
+  /** Separate from `health`, because a partition that is offline or below min.insync.replicas is usually under-replicated too. */
   readonly isUnderReplicated: boolean;
   readonly leader: BrokerId | null;
   readonly leaderEpoch: LeaderEpoch;
   readonly isr: readonly BrokerId[];
-  /** The effective min.insync.replicas. */
+  /** The effective min.insync.replicas of the partition. */
   readonly minIsr: number;
-  /** In the order of assignment, so the first is the preferred leader. */
+  /** The replicas in the order of assignment, so the first is the preferred leader. */
   readonly replicas: readonly ReplicaSummary[];
-  /** Absent unless its replication is throttled. */
+  /** The partition's replication throttle; absent if it has none. */
   readonly throttle?: ThrottleView;
-  /** Its hand-made produce requests. */
+  /** The partition's hand-made produce requests, which come from `produce` commands and not from a simulated producer. */
   readonly produceRequests: ProduceWindow;
   readonly scoreboard: Scoreboard;
 }
 
 export interface ReplicaSummary {
   readonly brokerId: BrokerId;
-  /** A `deposed` one runs and thinks that it leads, although the controller has replaced it. */
+  /** A `deposed` replica is running and believes that it leads, although the controller has replaced it. */
   readonly role: 'leader' | 'follower' | 'outOfSync' | 'deposed' | 'offline';
-  /** Which of two log directories holds it; absent if its broker has one. */
+  /** Which of the broker's two log directories holds the replica; absent if the broker has only one. */
   readonly logDir?: number;
-  /** Only while it waits for a slow directory. */
+  /** Present only while the replica waits for a slow log directory. */
   readonly slowIo?: SlowIoView;
-  /** The newest records of its log, oldest first. */
+  /** The newest records of the replica's log, oldest first. */
   readonly records: readonly WindowRecord[];
   readonly endOffset: Offset;
-  /** What this replica knows of it. */
+  /** The high watermark as this replica knows it. */
   readonly highWatermark: Offset;
 }

@@ -5,8 +5,6 @@ import type { Pair } from '#engine/comparison/axis';
 import type { DifferencesAt } from '#engine/comparison/differences';
 import type { ComparisonSummary } from '#lessons/comparison';
 
-/** The data of two runs side by side. This file holds only types. */
-
 /** What to compare. A `run` is the id of a scenario or of a stored run, or a share code. */
 export type ComparisonSource =
   /** An authored comparison of two Kafka versions, or of MiniKafka and Kafka. */
@@ -26,37 +24,37 @@ export interface ComparisonInfo {
   readonly title: string;
   readonly sides: Pair<ComparedSide>;
   readonly instants: number;
-  /** Whether a run has several partitions, so that only counts are compared. */
+  /** Whether either run has several partitions, in which case only counts are compared. */
   readonly isOfClusters: boolean;
   readonly opensAt: number;
   readonly differences: readonly DifferencesAt[];
-  /** The labelled steps by which the runs are aligned; none if they are aligned by cluster time. */
+  /** The labelled steps by which the runs are aligned; empty if they are aligned by cluster time. `at` is the index of an instant. */
   readonly steps: readonly { readonly label: string; readonly name: string; readonly at: number }[];
   readonly internals: readonly Internal[];
-  /** The entry on the KIP page, if this is one. */
+  /** The comparison's entry on the KIP page; null if that page does not list it. */
   readonly kip: ComparisonSummary | null;
-  /** Whether a run that came with a link has another result than its sender saw. */
+  /** Whether a run that came with a link gives a different result here than the link's sender saw. */
   readonly differsFromLink: boolean;
-  /** Whether, under the changed settings, a command on a single message finds another message or none. */
+  /** Whether the changed settings make a command that targets one message by its id hit another message, or none. */
   readonly hitsOtherMessages: boolean;
 }
 
 export interface ComparedSide {
   readonly name: string;
-  /** Whether the name is a product or version, which a sentence can use after "in". */
+  /** Whether `name` is a product or version, such as "Kafka 3.9", so that a sentence can say "in Kafka 3.9". */
   readonly isProduct: boolean;
   readonly brokers: readonly BrokerId[];
   /** The authored summary of how the run ends. */
   readonly outcome: string | null;
   /** The scoreboard at the end, if the run has simulated clients. */
   readonly scoreboard: Scoreboard | null;
-  /** How many records of its producers have no outcome at the end. */
+  /** How many records of the run's producers are still pending at the end of the run. */
   readonly pending: number;
 }
 
 export interface ComparedFramesParams {
   readonly source: ComparisonSource;
-  /** Instants, `to` exclusive. The range is clamped. */
+  /** The range of instants, which are the positions of the shared playhead. `to` is exclusive, and the range is clamped. */
   readonly from: number;
   readonly to: number;
   /** How many offsets of each log to include. */
@@ -67,12 +65,12 @@ export interface ComparedFramesParams {
 
 export interface ComparedInstant {
   readonly index: number;
-  /** Null if the runs are aligned by steps. */
+  /** The cluster time since the start of both runs; null if the runs are aligned by steps. */
   readonly elapsedMs: Ms | null;
   /** Each run's own position, which has a fraction while the run is between two of its frames. */
   readonly positions: Pair<number>;
-  /** Where a run is at the end of a command, the headline of that command; otherwise null. */
+  /** For each run, the headline of the command that ends at this instant; null if no command ends there. */
   readonly headlines: Pair<string | null>;
-  /** The playing time from the instant before, in ms at normal speed. */
+  /** The playing time from the previous instant to this one, in ms at normal speed. */
   readonly durationMs: number;
 }

@@ -2,74 +2,77 @@ import type { Harm } from '#core/harms';
 import type { BrokerId, FrameIndex, Ms, Offset } from '#core/ids';
 import type { SettingChanges } from './comparison';
 
-/** Names one debrief. */
+/** Says which outcome of a run a debrief is to explain. */
 export interface DebriefQuery {
-  /** The newest outcome of a kind, or the worst of what an experiment did after frame `from`. */
+  /** The outcome to explain: the newest of a kind, or the worst that an experiment caused after frame `from`. */
   readonly of: { readonly kind: Harm['kind'] } | { readonly from: FrameIndex };
-  /** The run counts up to this frame. */
+  /** The debrief considers the run up to this frame, and ignores what follows. */
   readonly upTo: FrameIndex;
-  /** Only outcomes that were over by this time count. It is the `earlierMs` of another debrief. */
+  /** Only outcomes that had ended by this time are considered. Pass a debrief's `earlierMs` to get the case before it. */
   readonly beforeMs?: Ms;
-  /** Only this one of several partitions counts. An experiment is judged by all, and shown in this one if that suffered too. */
+  /**
+   * The name of the partition to search; null for all. An experiment is judged by all partitions, but its outcome is shown in
+   * this one if this one was harmed too.
+   */
   readonly partition: string | null;
 }
 
-/** The parts of a debrief that are known so far. They are found in this order. */
+/** The parts of a debrief that are known so far. The worker finds them in the order of these fields. */
 export interface DebriefReport {
   /** Null if the run has no outcome of the kind that was asked for. */
   readonly debrief: Debrief | null;
   readonly account: Account | null;
-  /** Stays null if no setting helps. */
+  /** The setting that would do less harm; null until it is found, and if no setting helps. */
   readonly remedy: Remedy | null;
   readonly isDone: boolean;
 }
 
-/** What can be said at once. */
+/** The part of a debrief that needs no replay, so that the page can show it at once. */
 export interface Debrief {
-  /** Null for an experiment that did no harm. */
+  /** The kind of harm; null for an experiment that did no harm. */
   readonly kind: Harm['kind'] | null;
-  /** The one of several partitions, and the frame, that show the outcome. */
+  /** The name of the partition that shows the outcome at `frame`; null in a run with one partition, or without harm. */
   readonly partition: string | null;
   readonly frame: FrameIndex;
   readonly headline: string;
-  /** Where the affected record is stored at that frame; null if it is nowhere. */
+  /** Where the affected record is stored at `frame`; null if no broker has it, or if the outcome is a wait. */
   readonly place: { readonly broker: BrokerId; readonly offset: Offset } | null;
-  /** The `beforeMs` that finds the case before this one; null if there is none. */
+  /** The `beforeMs` with which a query finds the previous case of this kind; null if there is none. */
   readonly earlierMs: Ms | null;
-  /** Which of the cases behind a count this is, from 1; null for an experiment. */
+  /** This case's number, from 1, among the run's `count` cases of its kind; null for an experiment. */
   readonly among: { readonly number: number; readonly count: number } | null;
 }
 
-/** What takes replays. */
+/** The part of a debrief that needs replays: the causes of the outcome, what followed them, and how to recover. */
 export interface Account {
   /** The setting and the fault that directly produced the outcome, in one sentence; null if neither is known. */
   readonly mechanism: string | null;
   readonly lines: readonly DebriefLine[];
-  /** Sentences on where else it happened, on what was not tried, and on why no cause is named. */
+  /** Sentences on which other partitions were affected, which faults were not tried, and why no cause is named. */
   readonly notes: readonly string[];
-  /** How to end the outcome; null if it is over. */
+  /** Advice on how to end a wait that still lasts; null if the outcome is over. */
   readonly recovery: string | null;
 }
 
 export interface DebriefLine {
   readonly frame: FrameIndex;
-  /** On the timeline's clock, which starts at 0. */
+  /** The time of the line, on the timeline's clock, which starts at 0. */
   readonly atMs: Ms;
   /** The fault or operator's command with which the line begins, if the replays showed it to be a cause. */
   readonly cause: string | null;
-  /** For one of several causes: a sentence on what it added. */
+  /** If the outcome has several causes, a sentence on what this line's cause added to it. */
   readonly share: string | null;
-  /** The rest of the line, which can be empty. */
+  /** The text of the line after `cause`. It can be empty. */
   readonly text: string;
 }
 
 /** One changed setting under which the same faults do less harm. */
 export interface Remedy {
-  /** Such as `acks=all`. */
+  /** The setting with its new value, such as `acks=all`. */
   readonly label: string;
   readonly changes: SettingChanges;
   readonly effect: string;
   readonly price: string;
-  /** Set if the outcome is only the model's, and the setting makes the run behave as Kafka does. */
+  /** Set if the outcome is an artefact of the model, and the setting makes the run behave as real Kafka does. */
   readonly isRealKafka?: true;
 }

@@ -4,11 +4,11 @@ import type { Ms } from '#core/ids';
 import type { RecordValue } from '#core/log';
 import type { FrameData } from './runs';
 
-/** One design on one bad day, as a figure of the essay plays it. Positions count in `frames`. */
+/** The data of a figure of the essay: one design on one bad day. Positions are indexes into `frames`. */
 export interface Story {
   readonly shown: Shown;
   readonly frames: readonly FrameData[];
-  /** Each is shown from the change of state in its first frame on, and has all happened by its last. */
+  /** A caption appears when frame `first` changes the state. All that it describes has happened by frame `last`. */
   readonly captions: readonly {
     readonly first: number;
     readonly last: number;
@@ -18,8 +18,8 @@ export interface Story {
   /** The outcome in sentences. */
   readonly result: string;
   readonly lost: readonly RecordValue[];
-  /** Whether a later order has taken the place of a lost one. */
+  /** Whether a later order is now stored at the offset of a lost order. */
   readonly isOverwritten: boolean;
-  /** When the customer began to wait. */
+  /** The cluster time at which the customer's order was sent, and the customer began to wait. */
   readonly orderedAtMs: Ms;
 }

@@ -1,6 +1,6 @@
 /**
- * Why something could not be done. `field` names the input at fault (a path such as `steps[3].broker`), `reason`
- * says what is wrong with it, `advice` what to do.
+ * Why a request failed. `field` names the input at fault (a path such as `steps[3].broker`), `reason` says what is wrong with
+ * that input, and `advice` says what to do.
  */
 export interface Failure {
   readonly kind:
@@ -15,12 +15,12 @@ export interface Failure {
   readonly field: string | null;
   readonly reason: string;
   readonly advice: string;
-  /** For a file: the whole message with its line and column, shown in place of `field` and `reason`. */
+  /** For an error in a file, the whole message with its line and column. It is shown in place of `field` and `reason`. */
   readonly sentence?: string;
   /** Code is missing or out of date, as after a new deployment, so the message offers a reload. */
   readonly needsReload?: true;
-  /** The request named a run that is not open. */
+  /** Set if the request named a run that is not open. */
   readonly isRunClosed?: true;
-  /** A stored run of the user that was too large to open unasked, or whose opening was cancelled. */
+  /** The id of a stored run that stayed closed, because it is too large to open without asking or the user cancelled. */
   readonly unopenedRunId?: string;
 }

@@ -1,19 +1,19 @@
 import type { FrameIndex, Ms } from '#core/ids';
 import type { FrameTimes } from '#engine/frame-times';
 
-/** On the timeline's clock, which starts at 0. */
+/** When a fault begins and ends, on the timeline's clock, which starts at 0. */
 export interface FaultSpan {
   readonly fromMs: Ms;
-  /** When the repair is complete; null if it never is. */
+  /** When the fault's repair is complete; null if the fault is never repaired. */
   readonly toMs: Ms | null;
 }
 
 export interface FaultBar extends FaultSpan {
-  /** Of its command among the run's commands, from 0. */
+  /** The index of the fault's command among the run's commands, from 0. */
   readonly position: number;
   readonly label: string;
   readonly fromFrame: FrameIndex;
-  /** False for a fault that nothing repairs, such as a deleted log. It ends when it begins. */
+  /** False for a fault that has no repair, such as a deleted log. Its bar ends where it begins. */
   readonly hasLength: boolean;
 }
 
@@ -26,10 +26,10 @@ export interface RunFaults {
 
 export interface FaultEdit {
   readonly position: number;
-  /** Null deletes the fault and its repair. */
+  /** The fault's new start and end. Null deletes the fault and its repair. */
   readonly span: FaultSpan | null;
-  /** The moment to show, on the model's clock. */
+  /** The time at which to put the playhead in the edited run, on the model's clock. */
   readonly shownMs: Ms;
-  /** A draft is shown during a gesture, and never stored. */
+  /** Whether to make only a draft, which is shown while the user drags the fault and is never stored. */
   readonly isDraft: boolean;
 }

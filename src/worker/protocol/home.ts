@@ -3,7 +3,7 @@ import type { FrameData } from './runs';
 
 export type OrderAcks = '1' | 'all';
 
-/** What has become of the home page's order at one frame. */
+/** The state of the customer's order in the home page's example, at one frame. */
 export interface Order {
   readonly value: string;
   readonly status: 'saved' | 'unconfirmed' | 'lost';

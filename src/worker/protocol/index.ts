@@ -53,7 +53,7 @@ type OpeningType = {
 /** A request that opens or changes a run, as it is passed to a session. */
 export type OpeningRequest = WithOptionalRunId<RequestOf<OpeningType>>;
 
-/** Any request can be answered with this instead. A request that fails changes nothing. */
+/** The response to any request that fails. A request that fails changes nothing. */
 export interface Failed {
   readonly type: 'failed';
   readonly failure: Failure;
@@ -61,7 +61,6 @@ export interface Failed {
 
 export type WorkerResponse = ResponseTo<RequestType> | Failed;
 
-/** A request as it is posted to the worker. */
 interface Envelope {
   readonly version: number;
   readonly request: Request;
@@ -72,14 +71,14 @@ export interface SimulatorCalls {
   request: Call<Envelope, WorkerResponse, Progress>;
 }
 
-/** Another tab or session changed an open run, or this tab became its writer. */
+/** A notice that another tab or session changed an open run, or that this tab became the run's writer. */
 export interface RunChanged extends RunSnapshot {
   readonly type: 'runChanged';
   /** The playhead of the tab that writes the run; null if the playhead should stay where it is. */
   readonly frame: FrameIndex | null;
 }
 
-/** The worker hit a bug. */
+/** A notice that the worker hit a bug. */
 export interface Crashed {
   readonly type: 'crashed';
   /** The open run that the worker was working on; null if the failure concerns every session. */
@@ -89,15 +88,15 @@ export interface Crashed {
   readonly text: string | null;
 }
 
-/** How far a long task has come. */
+/** The progress of a long task. */
 export interface Progress {
-  /** What it does, as a message for the user. */
+  /** What the task is doing, as a message for the user. */
   readonly activity: string;
-  /** From 0 to 1; null if unknown. */
+  /** The share of the task that is done, from 0 to 1; null if unknown. */
   readonly share: number | null;
 }
 
-/** This tab got the lock of a run that it was following. The page responds with a `takeOver` request. */
+/** A notice that this tab got the lock of a run that it was following. The page responds with a `takeOver` request. */
 interface Promoted {
   readonly type: 'promoted';
   readonly runId: string;

@@ -3,7 +3,7 @@ import type { Language } from '#i18n/languages';
 import type { KafkaVersion } from '#lessons/kafka-version';
 import type { Level, Probe, ProbeValue } from '#lessons/scenario';
 
-/** The parts of Learn. */
+/** The groups into which the Learn page sorts scenarios. */
 export type LearnGroup = 'course' | 'kafka' | 'minikafka' | 'history';
 
 /** A scenario as Learn and the home page list it. */
@@ -15,14 +15,14 @@ export interface LearnEntry {
   readonly chapter: string;
   readonly title: string;
   readonly summary: string;
-  /** The language of its texts: English if it has no translation. */
+  /** The language of the scenario's texts, which is English if the scenario has no translation. */
   readonly language: Language;
   readonly level: Level | null;
   readonly minutes: number;
   readonly version: KafkaVersion | null;
   /** Keywords, sources and error names, for the search. */
   readonly terms: readonly string[];
-  /** The takeaway and the question of Try it, for the search, in the same languages as `texts`. */
+  /** The takeaway and the question of the Try it, for the search. A translated scenario also has its English here. */
   readonly keyPoints: readonly string[];
   /** Step names, captions, questions and explanations, for the search. A translated scenario also has its English here. */
   readonly texts: readonly string[];
@@ -30,7 +30,7 @@ export interface LearnEntry {
   readonly recap: LessonRecap | null;
 }
 
-/** A lesson's takeaway and the words of its questions. Only a replay knows their right answers. */
+/** A lesson's takeaway and the texts of its questions. The right answers are missing, because finding them takes a replay. */
 export interface LessonRecap {
   readonly takeaway: string;
   readonly brokers: readonly number[];
@@ -42,13 +42,13 @@ export interface LessonRecap {
   }[];
 }
 
-/** The run that was open last, and the position in it. */
+/** The run that was open last, and the user's position in that run. */
 export interface LastVisit {
   readonly title: string;
   readonly scenarioId: string | null;
   readonly isOwn: boolean;
   readonly frame: FrameIndex;
   readonly frames: number;
-  /** The steps of a scenario. They are not needed for a user's run, and may be left out there. */
+  /** The scenario's steps. For a user's run they are not needed, and the list may be empty. */
   readonly steps: readonly { readonly name: string; readonly frame: FrameIndex }[];
 }

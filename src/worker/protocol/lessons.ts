@@ -3,14 +3,14 @@ import type { LessonProblem } from '#lessons/problems';
 import type { Challenge, Scenario } from '#lessons/scenario';
 import type { LearnEntry } from './learn';
 
-/** What the model says about a user's lesson. */
+/** The result of replaying a user's lesson for the editor: the frames of its commands, its right answers and its problems. */
 export interface LessonReview {
   /** One entry for the opening, then one for each command. */
   readonly commands: readonly {
     readonly frame: FrameIndex;
-    /** On the timeline's clock, which starts at 0. */
+    /** When the command ends, on the timeline's clock, which starts at 0. */
     readonly endMs: Ms;
-    /** The choices of the step's question in words, in the lesson's order, and the right one (-1 for none). */
+    /** The texts of the choices of this command's question, in the lesson's order. `right` is an index into them, or -1. */
     readonly choices: readonly string[];
     readonly right: number;
   }[];
@@ -19,16 +19,16 @@ export interface LessonReview {
   readonly problems: readonly LessonProblem[];
 }
 
-/** A lesson as it is stored. */
+/** The response to loading or saving a lesson in the editor: the lesson as it is stored, and its review. */
 export interface EditedLesson {
   readonly type: 'lesson';
   readonly lesson: Scenario;
   readonly review: LessonReview;
-  /** The id of the lesson's run, which changes with its commands. */
+  /** The id of the lesson's run. The id changes whenever the lesson's commands do. */
   readonly runId: string;
   /** Identifies the stored text, so that a save can detect another tab's change. */
   readonly checksum: string;
-  /** False if the browser did not store it. It then lasts as long as the tab. */
+  /** False if the browser did not store the lesson, which then lasts only as long as the tab. */
   readonly isStored: boolean;
 }
 
@@ -39,7 +39,6 @@ export interface OwnLessons {
   readonly damaged: readonly { readonly id: string; readonly problem: string }[];
 }
 
-/** The parameter of every request about one lesson. */
 export interface OfLesson {
   readonly id: string;
 }
@@ -48,11 +47,14 @@ export interface LessonId extends OfLesson {
   readonly type: 'lessonId';
 }
 
-/** The state that is to become a goal, and the label of the step to start from. Null: the nearest that works. */
+/**
+ * An author's choice for a challenge: the state at `frame` becomes the goal, and `from` is the label of the step to start from.
+ * With null, the start is the nearest earlier step that works.
+ */
 export interface GoalChoice {
   readonly frame: FrameIndex;
   readonly from: string | null;
 }
 
-/** A challenge, or why the state cannot be its goal. */
+/** The proposed challenge, or the reason why the chosen state cannot be a goal. */
 export type ProposedChallenge = { readonly challenge: Challenge } | { readonly reason: string };

@@ -5,39 +5,38 @@ import type { LogRecord } from '#core/log';
 export type Landmark = 'start' | 'end' | 'highWatermark' | 'divergence' | 'playhead';
 
 export interface TableParams {
-  /** The playhead. */
+  /** The frame at the playhead. */
   readonly frame: FrameIndex;
-  /** The row in the middle of the window. A landmark that the table lacks stands for its end. */
+  /** The row to put in the middle of the window. A landmark that the table lacks means the end of the table. */
   readonly around: number | Landmark;
 }
 
 /** Consecutive rows of a long table. */
 export interface TableWindow<Row> {
   readonly total: number;
-  /** The index of the first of `rows`. */
+  /** The index of `rows[0]` in the whole table. */
   readonly from: number;
   readonly rows: readonly Row[];
   readonly landmarks: Readonly<Partial<Record<Landmark, number>>>;
 }
 
-/** One broker's replica at a frame. */
 export interface ReplicaState {
   readonly brokerId: BrokerId;
   /** A `deposed` broker believes that it leads, but is not the registered leader. */
   readonly role: 'leader' | 'deposed' | 'follower' | 'down';
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
-  /** Null while it is down. */
+  /** The replica's high watermark; null while the replica is down. */
   readonly highWatermark: Offset | null;
 }
 
-/** Each replica's record at one offset, in the order of the replicas; null beyond the end of its log. */
+/** Each replica's record at one offset, in the order of the replicas; null where a replica's log has ended. */
 export type RecordRow = readonly (LogRecord | null)[];
 
 /** The logs at a frame. A row's index is its offset, and the last row is the end of the longest log. */
 export interface ReplicaLogs extends TableWindow<RecordRow> {
   readonly replicas: readonly ReplicaState[];
-  /** The first offset at which two logs hold different records, for each such pair, the lowest first. */
+  /** For each pair of brokers whose logs diverge, the first offset at which their records differ. The lowest offset is first. */
   readonly divergences: readonly {
     readonly brokers: readonly [BrokerId, BrokerId];
     readonly offset: Offset;
@@ -45,11 +44,11 @@ export interface ReplicaLogs extends TableWindow<RecordRow> {
 }
 
 export interface FetchReplica extends ReplicaState {
-  /** Its LEO as the fetch's leader knows it; null if unknown, and absent if that leader keeps no view of it. */
+  /** The replica's LEO as the fetch's leader knows it; null if unknown, and absent if that leader does not track the replica. */
   readonly remoteLogEndOffset?: Offset | null;
 }
 
-/** The replicas after one frame of a fetch. */
+/** A row of the table of fetches: one event of a fetch, and the state of the replicas after it. */
 export interface FetchRow {
   readonly frame: FrameIndex;
   readonly kind:
@@ -61,12 +60,12 @@ export interface FetchRow {
     | 'failure'
     | 'truncation'
     | 'commit';
-  /** The follower, or the leader in a `commit`. */
+  /** The follower that fetches, or the leader in a `commit` row. */
   readonly brokerId: BrokerId | null;
   readonly replicas: readonly FetchReplica[];
 }
 
-/** What IndexedDB holds of an open run. */
+/** How much of an open run is stored in IndexedDB. */
 export type StoredLogs =
   | { readonly kind: 'nothing' | 'unavailable' }
   | { readonly kind: 'unreadable'; readonly sentence: string }
@@ -77,11 +76,11 @@ export type StoredLogs =
       readonly frame: FrameIndex;
       /** How many of the stored commands are undone. */
       readonly undone: number;
-      /** Whether the run in this tab goes on after that. */
+      /** Whether the run in this tab continues past the last stored frame. */
       readonly isBehind: boolean;
     };
 
-/** Only `equal` and `different` mean that the logs were compared. */
+/** The result of comparing a run's stored logs with its replay. Only `equal` and `different` mean that a comparison took place. */
 export type LogComparison =
   | {
       readonly kind: 'equal';

@@ -64,14 +64,13 @@ import type {
 import type { TryChart } from './try-it';
 import type { MergedWork, WorkEntries, WorkFile } from './work';
 
-/** The parameter of every request about one run. */
 export interface OfRun {
   readonly runId: string;
 }
 
 /** The parameter of a query that can be about one of a run's partitions. */
 export interface OfPartition extends OfRun {
-  /** Its name. Without it, or if the run has no such partition, the query is about the whole run. */
+  /** The partition's name. Without a name, or if the run has no such partition, the query is about the whole run. */
   readonly partition?: string | null;
 }
 
@@ -101,25 +100,25 @@ export interface SimulatorRequests {
   /** Sets the language of all later responses. */
   language: Call<{ language: Language }, Done>;
 
-  /** Lists the scenarios, exercises and stored runs. A scenario that cannot be loaded is missing until it can. */
+  /** Lists the scenarios, exercises and stored runs. A scenario that fails to load is left out. */
   catalogue: Call<unknown, Tagged<'catalogue', { catalogue: Catalogue }>>;
 
-  /** Describes some scenarios for Learn, or (null) all of them. No other scenario is loaded. */
+  /** Describes the scenarios with these ids for Learn, or all scenarios if `ids` is null. No other scenario is loaded. */
   learnEntries: Call<
     { ids: readonly string[] | null },
     Tagged<'learnEntries', { entries: readonly LearnEntry[] }>
   >;
 
-  /** The stills of the home page's run. */
+  /** Returns the still pictures of the home page's example, in which an order is written with these acks. */
   orderRun: Call<{ acks: OrderAcks }, Tagged<'orderRun', { stills: readonly OrderStill[] }>>;
-  /** A figure of the essay. */
+  /** Returns the frames and captions of one figure of the essay. */
   story: Call<{ trial: Trial; shown: Shown }, Tagged<'story', { story: Story }>>;
   /** How a design fares on each of the essay's nine bad days. */
   badDays: Call<{ design: Design }, Tagged<'badDays', { outcomes: readonly DayOutcome[] }>>;
-  /** The hash that opens a design in the application. Nothing is stored. */
+  /** Returns the URL hash that opens a design from the essay as a sandbox or a talk. Nothing is stored. */
   designRoute: Call<DesignRouteParams, Tagged<'designRoute', { hash: string }>>;
 
-  /** A lesson's key step, without opening the lesson. */
+  /** Returns the frame that shows a lesson's problem, and the lesson's steps, without opening the lesson. */
   lessonPicture: Call<
     { scenarioId: string },
     Tagged<'lessonPicture', { frame: FrameData; steps: RunInfo['steps'] }>
@@ -132,28 +131,32 @@ export interface SimulatorRequests {
   openLast: Call<unknown, Opened>;
   openFirst: Call<unknown, Opened>;
 
-  /** Reloads a run as its writer after a `promoted` notice. As a request, the replay has progress and can be cancelled. */
+  /** Reloads a run as its writer after a `promoted` notice. This is a request so that the replay has progress and can be cancelled. */
   takeOver: Call<OfRun, Done>;
 
-  /** Fetches the code that investigates a run, so that the first click need not wait for it. */
+  /** Loads the code for Why, debriefs and previews (investigate.ts), so that the first click need not wait for it. */
   prefetch: Call<unknown, Done>;
 
   /**
-   * Opens a scenario's own run. `at` is a frame, a step label, a position of its Try it, or null for the scenario's opening step. `scenarioId` can
-   * also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where the user left it.
+   * Opens a scenario's own run. `at` is a frame, a step label, a position of the scenario's Try it, or null for the opening
+   * step. `scenarioId` can also be a share code, which carries a lesson or a run. With `keepsPlace`, the playhead stays where
+   * the user left it.
    */
   openScenario: Call<
     { scenarioId: string; at: FrameIndex | string | null; keepsPlace?: boolean },
     Opened
   >;
 
-  /** Every measure at one position of a Try it, counted from 0 through all options; null after the last. */
+  /**
+   * Returns every measure at one position of a Try it. `position` counts from 0 through the slider's values for each option of
+   * the switch in turn. `values` is null past the last position.
+   */
   tryMeasures: Call<
     { scenarioId: string; position: number },
     Tagged<'tryMeasures', { values: readonly number[] | null }>
   >;
 
-  /** Runs one more position of a lesson's Try it, first those with this option of its switch. */
+  /** Computes one more point of a Try it's chart, and returns the chart so far. The points of the switch's `option` come first. */
   tryChart: Call<
     { scenarioId: string; option: string | null },
     Tagged<'tryChart', { chart: TryChart }>
@@ -162,16 +165,16 @@ export interface SimulatorRequests {
   /** Opens a scenario at its start, only to be watched. Nothing is stored, and it does not become the last visit. */
   previewScenario: Call<{ scenarioId: string }, Opened>;
 
-  /** Opens an ephemeral copy of a scenario's run. */
+  /** Opens a copy of a scenario's run. The copy is ephemeral: it is not stored until the user acts on it. */
   copyScenario: Call<{ scenarioId: string; at: FrameIndex | string | null }, Opened>;
 
-  /** Names a scenario or a run in a way that works in any browser. */
+  /** Returns an id that opens a scenario or a run in any browser: a built-in id or a share code. Null if the code is too large. */
   portableId: Call<
     { id: string; frame: FrameIndex | null },
     Tagged<'portableId', { id: string | null }>
   >;
 
-  /** Opens a run at a frame, or (null) at its saved playhead. One that exceeds a limit opens only with `ignoresSize`. */
+  /** Opens a run at a frame, or at its saved playhead if `frame` is null. A run over the size limits needs `ignoresSize`. */
   openRun: Call<OfRun & { frame: FrameIndex | null; ignoresSize?: boolean }, Opened>;
   createRun: Call<NewRunOptions, Opened>;
 
@@ -179,8 +182,8 @@ export interface SimulatorRequests {
   importRun: Call<{ text: string; name?: string | null }, Opened>;
 
   /**
-   * Runs a command. In the middle of a run, or on a scenario's own run, it starts a branch, whose clock first runs for
-   * `waitMs`. With `trimAt`, live play is first trimmed to that moment, and the command follows there instead of `after`.
+   * Runs a command. In the middle of a run, or on a scenario's own run, the command starts a branch, whose clock first runs for
+   * `waitMs`. With `trimAt`, live play is first trimmed to that moment, and the command is given there instead of at `after`.
    */
   perform: Call<
     OfRun & CommandAt & { waitMs?: Ms; isAttempt?: boolean; trimAt?: LiveMoment },
@@ -190,7 +193,7 @@ export interface SimulatorRequests {
   /** Starts a branch after frame `after`, without a command. With `copiesIfUndone`, a sandbox that has been undone continues in a copy. */
   branch: Call<OfRun & { after: FrameIndex; copiesIfUndone?: boolean }, Opened>;
 
-  /** Live play: runs the clock ahead of the playhead, trims it back, and finds the frame to skip to. */
+  /** The three requests of live play run the clock ahead of the playhead, trim the run back, and find the frame to skip to. */
   advanceLive: Call<OfRun & { untilMs: Ms }, Tagged<'live', RunSnapshot>>;
   trimLive: Call<OfRun & { at: LiveMoment }, Tagged<'live', RunSnapshot>>;
   skipAhead: Call<
@@ -198,25 +201,28 @@ export interface SimulatorRequests {
     Tagged<'skipAhead', { frame: FrameIndex }>
   >;
 
-  /** Gives the commands of an experiment after frame `after`, on a branch where a single command would start one. */
+  /** Gives the commands of an experiment after frame `after`. Like `perform`, it starts a branch where one is needed. */
   experiment: Call<
     OfPartition & { experiment: Experiment; broker?: BrokerId | undefined; after: FrameIndex },
     Opened
   >;
 
-  /** How one of the sandbox's goals can be met after frame `after`; null if the controls cannot meet it. */
+  /** Finds commands that meet one of the sandbox's goals after frame `after`; null if the stage's controls cannot meet the goal. */
   demonstration: Call<
     OfPartition & { goal: SandboxGoal; after: FrameIndex },
     Tagged<'demonstration', { demonstration: Demonstration | null }>
   >;
 
-  /** Explains an outcome. Its causes and its remedy take replays, which go on for a moment at each request with `resumesReplays`. */
+  /** Explains an outcome. Finding its causes and remedy takes replays, which each request with `resumesReplays` continues briefly. */
   debrief: Call<
     OfRun & { query: DebriefQuery; resumesReplays: boolean },
     Tagged<'debrief', DebriefReport>
   >;
 
-  /** In a lesson's challenge: the command that runs the clock after an action, and the verdict at the run's end. */
+  /**
+   * For a lesson's challenge: `challengeClock` returns the command that runs the clock after an action, and `verdict` judges
+   * the attempt.
+   */
   challengeClock: Call<OfRun, Tagged<'challengeClock', { command: Command }>>;
   verdict: Call<OfRun, Tagged<'verdict', { verdict: Verdict | null }>>;
 
@@ -234,19 +240,19 @@ export interface SimulatorRequests {
   /** Responds once the playhead is stored. Later requests do not wait for the write. */
   savePlayhead: Call<OfRun & { frame: FrameIndex }, Done>;
 
-  /** Returns a run, open or not, as a file. */
+  /** Returns a run as a file, whether or not the run is open. */
   exportRun: Call<OfRun, TextFile>;
 
   /** Deletes a run that is not open. */
   deleteRun: Call<OfRun, Done>;
 
-  /** Returns a file with the page's entries and all runs and lessons. */
+  /** Returns a work file with the page's entries and all of the user's runs and lessons. */
   saveWork: Call<WorkEntries, WorkFile>;
 
-  /** Returns the entries of a work file whose checksum is right. It changes nothing. */
+  /** Checks a work file's checksum and returns its entries. Nothing is stored. */
   readWork: Call<{ text: string; name: string | null }, Tagged<'workEntries', WorkEntries>>;
 
-  /** Stores what is new among the runs, lessons and solved exercises of a work file, or else nothing. */
+  /** Stores the new runs, lessons and solved exercises of a work file, either all of them or none. */
   mergeWork: Call<WorkEntries & { name: string | null }, MergedWork>;
 
   // The user's lessons. lessons/requests.ts describes each request.
@@ -283,7 +289,7 @@ export interface SimulatorRequests {
     Tagged<'answers', { answers: readonly ProbeValue[] }>
   >;
 
-  // Queries about an open run. frames/queries.ts describes each.
+  // Queries about an open run. frames/queries.ts and investigate.ts describe them.
   frames: Call<OfPartition & FramesParams, Tagged<'frames', { frames: readonly FrameData[] }>>;
 
   overview: Call<
@@ -304,14 +310,14 @@ export interface SimulatorRequests {
     OfPartition & { frame: FrameIndex; selection: Selection },
     Tagged<'explained', { answer: Answer | null }>
   >;
-  /** Why the cluster stays as it is at a frame whose summary tells no event. */
+  /** Explains what keeps the cluster in its state, at a frame whose summary describes a state and not an event. */
   explainState: Call<OfPartition & { frame: FrameIndex }, Tagged<'explained', { answer: Answer }>>;
   metricChanges: Call<
     OfPartition & { frame: FrameIndex },
     Tagged<'metricChanges', { last: readonly (FrameIndex | null)[] }>
   >;
 
-  // The inspector's Logs tab. The files of replica-logs/ describe each.
+  // The requests of the inspector's Logs tab. The files in replica-logs/ describe them.
   replicaLogs: Call<OfPartition & TableParams, Tagged<'replicaLogs', { table: ReplicaLogs }>>;
   fetchTable: Call<
     OfPartition & TableParams & { until: FrameIndex | null },
@@ -333,8 +339,8 @@ export interface SimulatorRequests {
   comparisons: Call<unknown, Tagged<'comparisons', { comparisons: readonly ComparisonSummary[] }>>;
 
   /**
-   * Runs both sides of a comparison, and describes them and their differences. Nothing is stored.
-   * With `reusesRuns`, the runs of the newest comparison are only described again, as for another language.
+   * Replays both sides of a comparison, and describes the runs and their differences. Nothing is stored. With `reusesRuns`, the
+   * runs of the newest comparison are described again without a replay, as after a change of language.
    */
   openComparison: Call<
     { source: ComparisonSource; reusesRuns?: boolean },
@@ -347,7 +353,7 @@ export interface SimulatorRequests {
     Tagged<'comparedHighlights', { sentences: Pair<string | null> }>
   >;
 
-  /** Instants of a comparison, with the frames of both runs. */
+  /** Returns a range of a comparison's instants (the positions of its shared playhead), with the frames of both runs. */
   comparedFrames: Call<
     ComparedFramesParams,
     Tagged<
@@ -357,6 +363,6 @@ export interface SimulatorRequests {
   >;
 }
 
-/** Those, and the requests that tools add by declaration merging. */
+/** The simulator's requests, and the requests that tools add by declaration merging. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- filled in by the tools
 export interface Requests extends SimulatorRequests {}

@@ -31,8 +31,6 @@ export type { Mark } from '#engine/mark';
 export type { Gap, Overview } from '#engine/overview';
 export type { SpaceTime } from '#engine/space-time';
 
-/** The data that responses carry. This file holds only types. */
-
 /** Frames `from` (inclusive) to `to` (exclusive). The range is clamped to the run. */
 export interface FrameRange {
   readonly from: FrameIndex;
@@ -54,17 +52,17 @@ export interface NewRunOptions {
   readonly modelId: string;
   readonly config: ClusterConfig;
   readonly scenarioId: string | null;
-  /** Copies the commands of the open run `runId`, and puts the playhead at the command of this frame. */
+  /** If set, the new run copies the commands of the open run `runId`, and its playhead is at the end of this frame's command. */
   readonly copyAt?: FrameIndex;
   readonly runId?: string;
-  /** Stores nothing until the user gives a command or starts a branch. */
+  /** If set, the run is not stored until the user gives a command or starts a branch. */
   readonly ephemeral?: boolean;
 }
 
 /** The state of an open run at one moment. */
 export interface RunSnapshot {
   readonly run: RunInfo;
-  /** Increases with every snapshot that a worker takes, so that the page can discard an outdated one. */
+  /** Increases with every snapshot that a worker takes, so that the page can discard an outdated snapshot. */
   readonly revision: number;
 }
 
@@ -75,72 +73,72 @@ export interface RunSnapshot {
 export interface Opened extends RunSnapshot {
   readonly type: 'opened';
   readonly frame: FrameIndex;
-  /** Something to show although the run has opened. */
+  /** A problem to show to the user, although the run has opened. */
   readonly warning?: Failure;
 }
 
 /** What a command would do, computed on a copy of the run at the current frame. */
 export interface Preview {
   /**
-   * The later frame after which the command would run, because the frames up to it are atomic; null if it runs
-   * after this one.
+   * The later frame after which the command would really run, because the frames up to there cannot be interrupted. Null if the
+   * command runs right after the current frame.
    */
   readonly notBefore: FrameIndex | null;
   /** The consequence that matters most, in one sentence. */
   readonly summary: string;
-  /** The events that lead to it. Of many, only the first few and the last. */
+  /** A sentence for each event that leads to that consequence. A long list keeps only its first few events and its last. */
   readonly sentences: readonly string[];
-  /** How many events are left out before the last. */
+  /** How many events `sentences` leaves out before its last one. */
   readonly omitted: number;
 }
 
 /** The commands that meet one of the sandbox's goals. */
 export interface Demonstration {
-  /** First, those that end the faults which are in the way. */
+  /** The commands that end the faults which are in the way of the goal. They come before `moves`. */
   readonly repairs: readonly Command[];
   readonly moves: readonly Command[];
 }
 
-/** What can be opened. */
+/** The scenarios, exercises and runs that the user can open. */
 export interface Catalogue {
-  /** The models there are, by id, with short names. */
+  /** The id and short name of each model. */
   readonly models: readonly { readonly id: string; readonly name: string }[];
   readonly chapters: readonly {
     readonly title: string;
     readonly scenarios: readonly ScenarioSummary[];
   }[];
-  /** The essay's figures, which only talks show. Of their steps, it names the first and the last. */
+  /** The essay's figures as scenarios, which only talks show. Each summary lists only the first and the last step. */
   readonly unlisted: readonly ScenarioSummary[];
   readonly exercises: readonly ExerciseSummary[];
   /** The user's runs in this browser, newest first. */
   readonly runs: readonly RunSummary[];
 }
 
-/** A scenario's line in the list. */
+/** A scenario's entry in the catalogue. */
 export interface ScenarioSummary {
   readonly id: string;
   readonly number: string;
   readonly title: string;
   readonly summary: string;
-  /** The language of its texts: English if it has no translation. */
+  /** The language of the scenario's texts, which is English if the scenario has no translation. */
   readonly language: Language;
   readonly modelId: string;
   readonly steps: readonly StepSummary[];
 }
 
-/** A labelled step of a scenario, as the list knows it. */
+/** A labelled step of a scenario, as the catalogue lists it. */
 export interface StepSummary {
   /** Identifies the step in URLs and files. */
   readonly label: string;
-  /** The display name. */
+  /** The step's name as users see it. */
   readonly name: string;
-  /** The length of its narration and of the question before it, in characters. */
+  /** The length of the step's caption and of the question before the step, in characters. */
   readonly letters: number;
-  /** Whether a question is asked before it. */
+  /** Whether a question is asked before the step. */
   readonly isAsked: boolean;
 }
 
-/** One of the chapter's exercises and whether it was solved in this browser, and by which run. */
+/** An exercise from MiniKafka's book, and the run that solved it in this browser, if any. */
 export interface ExerciseSummary {
   readonly id: string;
   readonly number: string;
@@ -154,14 +152,14 @@ export interface ExerciseSummary {
   readonly solvedBy: { readonly runId: string; readonly frame: FrameIndex } | null;
 }
 
-/** A stored run's line in the list. `damaged` runs can be exported and are never changed. */
+/** A user's run as the catalogue lists it. A damaged run has a `problem`, can be exported, and is never changed. */
 export interface RunSummary {
   readonly runId: string;
   readonly title: string;
   readonly scenarioId: string | null;
   readonly forkedFrom: { readonly runId: string; readonly step: CommandNumber } | null;
   readonly commandCount: number;
-  /** Only for an attempt at a challenge. */
+  /** Set only if the run is an attempt at a challenge. */
   readonly isAttempt?: true;
   readonly problem: string | null;
 }
@@ -182,50 +180,50 @@ export interface RunInfo {
   readonly language: Language;
   readonly capabilities: Capabilities;
   readonly config: ClusterConfig;
-  /** The names of the partitions; empty in a run with one. */
+  /** The names of the partitions; empty in a run with one partition. */
   readonly partitions: readonly string[];
   /** The commands that the model understands, in the order in which to offer them. */
   readonly commandTypes: readonly CommandType[];
   readonly commandCount: number;
   readonly frames: number;
-  /** The first frame at which a command comes after all of the run. */
+  /** The first frame that counts as the run's end: a command given at or after this frame follows all of the run's commands. */
   readonly endsFrom: FrameIndex;
   readonly live: LiveInfo;
-  /** True while nothing of the run is stored. The user's first command or branch stores it. */
+  /** True while nothing of the run is stored. The user's first command or branch stores the run. */
   readonly isEphemeral: boolean;
-  /** While a fault is dragged, the run that this one is a draft of. */
+  /** If this run is a draft that is shown while the user drags a fault, the id of the original run; otherwise null. */
   readonly draftOf: string | null;
-  /** Null unless the run is the user's or a Try it. */
+  /** The fault bars for the timeline; null unless the run is the user's own, a Try it or a what-if. */
   readonly faults: RunFaults | null;
-  /** An author's steps, and after them the newest steps of the run's story. */
+  /** The steps that an author wrote, followed by the newest steps of the run's story. */
   readonly steps: readonly StepInfo[];
-  /** The user's newest commands, apart from live play. Each is labelled with its type, and has no text. */
+  /** The user's newest commands, apart from live play. Each entry has its command's type as its label, and no text. */
   readonly commands: readonly StepInfo[];
   readonly questions: readonly QuestionInfo[];
-  /** Empty unless the run is the user's and belongs to no scenario. */
+  /** The sandbox's goals that the run has met. Empty unless the run is the user's and belongs to no scenario. */
   readonly goals: MetGoals;
-  /** Null unless the run is a lesson of the course, or a branch of one that reaches its challenge. */
+  /** The lesson's takeaway and challenge; null if there are none, or if the run is a branch that left the lesson before them. */
   readonly conclusion: ConclusionInfo | null;
-  /** Null unless the run is one position of a lesson's Try it. */
+  /** The slider, switch and result of a lesson's Try it; null unless the run is one position of that Try it. */
   readonly tryIt: TryItInfo | null;
-  /** Whether its lesson has one. */
+  /** Whether the run's lesson has a Try it. */
   readonly hasTryIt: boolean;
-  /** The frame that shows the problem with which a lesson opens; null for any other run. */
+  /** The frame that shows the problem with which a lesson opens; null if the run is no such lesson. */
   readonly symptomAt: FrameIndex | null;
-  /** Only for the answer to a question from the audience. */
+  /** Present only if the run is a what-if, which answers a question from a talk's audience. */
   readonly whatIf?: {
     readonly question: string;
-    /** The heading and the lines of the closing slide. */
+    /** The heading of the closing slide. `causes` are the lines below it. */
     readonly outcome: string;
     readonly causes: readonly string[];
-    /** The whole answer, for the speaker. */
+    /** The whole answer, for the speaker's notes. */
     readonly notes: readonly string[];
   };
   /** The settings that a what-if can ask about, such as `acks=1`. */
   readonly otherSettings?: readonly string[];
-  /** What the scenario is taken from; none for a run with other settings. */
+  /** The sources that the scenario is based on; empty if the run's configuration differs from the scenario's. */
   readonly sources: readonly Source[];
-  /** The internals that the scenario is about; none for a run without a scenario. */
+  /** The internal details of Kafka that the scenario is about; empty for a run without a scenario. */
   readonly internals: readonly Internal[];
   readonly invariants: readonly InvariantInfo[];
   readonly forkedFrom: {
@@ -239,7 +237,7 @@ export interface RunInfo {
     readonly frame: FrameIndex;
     readonly isLesson: boolean;
   } | null;
-  /** Runs of the same family (the scenario's own run, its branches), oldest first, this one included. */
+  /** This run and all runs that share an ancestor with it, such as a scenario's run and its branches, oldest first. */
   readonly family: readonly RunBranch[];
   readonly exercises: readonly { readonly exerciseId: string; readonly frame: FrameIndex }[];
   readonly role: 'writer' | 'reader';
@@ -264,7 +262,7 @@ export interface RunBranch {
   readonly runId: string;
   readonly title: string;
   readonly parentId: string | null;
-  /** The frame of the parent after which it diverges. */
+  /** The last frame that this run shares with its parent; null if it has no parent. */
   readonly parentFrame: FrameIndex | null;
   readonly frames: number;
 }
@@ -273,49 +271,49 @@ export interface RunBranch {
 export interface StepInfo {
   /** Identifies the step in URLs and files. */
   readonly label: string;
-  /** The display name. */
+  /** The step's name as users see it. */
   readonly name: string;
   readonly commandNumber: CommandNumber;
   readonly firstFrame: FrameIndex;
   readonly frame: FrameIndex;
-  /** Virtual time at that frame. */
+  /** The cluster time at the step's last frame. */
   readonly nowMs: Ms;
   readonly text: string | null;
-  /** The frame from which the text is true. Without one, it is announced on the whole way to the step. */
+  /** The frame from which the caption is true. If absent, the caption is shown during the whole playback towards the step. */
   readonly eventAt?: FrameIndex;
-  /** Set if the text of the step before stays true until `eventAt`, so that the run's story need not fill in. */
+  /** Set if the previous step's caption stays true until `eventAt`, so that no caption from the run's story is needed in between. */
   readonly keepsPrevious?: true;
-  /** Only for a step of the run's story. */
+  /** Present only for a step of the run's story, which no author wrote. */
   readonly automatic?: AutomaticStep;
-  /** In MiniKafka, the calls that it stands for, and the line that the chapter's program prints after them. */
+  /** In a MiniKafka scenario, the method calls that the step makes, and the line that the book's program prints after them. */
   readonly code?: { readonly calls: readonly string[]; readonly printed: string | null };
 }
 
 interface AutomaticStep {
   readonly kind: StepKind;
-  /** Where its first occurrence is complete. Only repeats follow. */
+  /** The frame at which the step's chain of events is complete for the first time. The step's later frames only repeat it. */
   readonly shownAt: FrameIndex;
   readonly isCommanded: boolean;
-  /** Whether it is the run's first consequence of its kind, at which live play stops. */
+  /** Whether the step is the run's first consequence of its kind. Live play stops at such a step. */
   readonly isDiscovery: boolean;
-  /** Its name in each partition that it concerns; null in a run with one partition. */
+  /** The step's name in each partition that the step concerns; null in a run with one partition. */
   readonly nameByPartition: Readonly<Record<string, string>> | null;
 }
 
-/** Asked while the playhead is just before command `commandNumber`. */
+/** A lesson's prediction question, which is asked while the playhead is just before command `commandNumber`. */
 export interface QuestionInfo extends GradedQuestion {
   readonly commandNumber: CommandNumber;
-  /** Last frame before the command: where it is asked. */
+  /** The frame at which the question is asked, which is the last frame before its command. */
   readonly askedAt: FrameIndex;
-  /** Last frame of the command: where the answer is seen. */
+  /** The frame at which the answer is visible, which is the last frame of the question's command. */
   readonly answeredAt: FrameIndex;
   readonly ask: string;
   readonly about: Probe;
-  /** The caption on the way to it from the step before. The next step's would give the answer away. */
+  /** The caption for the frames between the previous step and the question. The next step's caption would give the answer away. */
   readonly leadUp: string | null;
 }
 
-/** An invariant and the first frame at which it broke. `expected` when the scenario says it breaks. */
+/** An invariant and its first violation. `broken.expected` is true if the scenario declares that violation. */
 export interface InvariantInfo {
   readonly id: string;
   readonly statement: string;
@@ -327,9 +325,9 @@ interface Broken {
   readonly frame: FrameIndex;
   readonly finding: string;
   readonly expected: boolean;
-  /** Only in a run with several. */
+  /** The name of the partition with the violation; absent in a run with one partition. */
   readonly partition?: string;
-  /** Where it broke in further partitions, in order; absent if in none. */
+  /** The invariant's first violations in other partitions, in order; absent if there are none. */
   readonly later?: readonly Omit<Broken, 'later'>[];
 }
 
@@ -339,92 +337,101 @@ interface StorageInfo {
   readonly trouble: StorageTrouble | null;
 }
 
-/** What went wrong with storage. `stored` and `replayed` are both values of a difference. */
+/** What went wrong with storage. If stored data differs from its replay, `stored` and `replayed` are the two values. */
 export interface StorageTrouble {
   readonly kind: 'refused' | 'quota' | 'newer-version' | 'damaged' | 'different';
   readonly sentence: string;
   readonly field: string | null;
   readonly stored: string | null;
   readonly replayed: string | null;
-  /** The stored bytes as they are, for a file; null when there are none. */
+  /** The run whose stored data can be exported as a file; null if the trouble concerns no particular run. */
   readonly runId: string | null;
 }
 
 /**
- * One frame as the page draws it. Logs are limited to a window of `columns` offsets that ends at the next free
- * one.
+ * One frame as the page draws it. Each log is limited to a window of `columns` offsets, which by default ends at the next free
+ * offset.
  */
 export interface FrameData {
   readonly index: FrameIndex;
   readonly commandNumber: CommandNumber;
   readonly event: SimulationEvent;
-  /** The event in words. Where only time has passed, this and `answer` are those of `summary`. */
+  /** The event in words. If only time has passed, this sentence and `answer` are copied from `summary`. */
   readonly sentence: string;
-  /** Within a built-in scenario, null unless a command or a step ends here. */
+  /** The summary of the run at this frame. Within a built-in scenario, it is null unless a command or a step ends here. */
   readonly summary: Summary | null;
-  /** A lesson asks here what the ISR will be, so the picture must not say. */
+  /** Set if a lesson asks at this frame what the ISR will be, so that the picture must not give the answer away. */
   readonly isIsrAsked?: true;
-  /** The model's clock moves only on command, and never does in this run, so it is not shown. */
+  /** Set if the model's clock moves only on command and never moves in this run, so that the page hides the clock. */
   readonly hidesClock?: true;
-  /** What the run shows about each of its violations, as of this frame. */
+  /** The explanation of each invariant violation in the run, as of this frame. */
   readonly violations: readonly ViolationAccount[];
   readonly view: FrameView;
-  /** First offset of the window, the same for every log. */
+  /** The first offset of the window on the logs. All logs have the same window. */
   readonly windowFrom: Offset;
-  /** The offsets that the window was moved back to instead, `to` exclusive; the logs may end before them. */
+  /**
+   * The offsets to show if the window was moved back from the end of the logs; otherwise null. `to` is exclusive, and the logs
+   * may end earlier.
+   */
   readonly held: { readonly from: Offset; readonly to: Offset } | null;
   readonly produceRequests: ProduceWindow;
-  /** For how long in all a consumer of this partition has been stuck. */
+  /** The total time for which a consumer of this partition has been stuck. */
   readonly stuckMs: Ms;
-  /** First diverging offset of each pair that differs. */
+  /** For each pair of brokers whose logs diverge, the first offset at which they differ. */
   readonly divergences: readonly {
     readonly brokers: readonly [BrokerId, BrokerId];
     readonly offset: Offset;
   }[];
-  /** The event's reason with the frame that caused it; null where the sentence tells a state. */
+  /** Why the event happened, with the frame that caused it; null if `sentence` describes a state and not an event. */
   readonly answer: Answer | null;
-  /** Last offset, exclusive, that an ordinary consumer can read. */
+  /** The offset up to which an ordinary consumer can read, exclusive. */
   readonly readableEnd: Offset;
   readonly lastRead: History['lastRead'];
   readonly pausedAtMs: History['pausedAtMs'];
   /** The cluster time of the run's first frame. */
   readonly startMs: Ms;
-  /** How playback reaches this frame from the one before. */
+  /** The transition that playback shows from the previous frame to this one. */
   readonly transition: Transition;
-  /** Only on the way to a step of the run's story, or of a user's lesson. */
+  /** How to speed up this frame's transition. Present only on the way to a step of the run's story or of a user's lesson. */
   readonly hurry?: Hurry;
   readonly subject: Subject;
   readonly staging: Staging;
-  /** In a lesson: the two stills that playback passes between, and the second one's subject as far as it has come. */
+  /**
+   * In a lesson, the last frames of the two steps that this frame lies between, and the later step's subject with the events so
+   * far.
+   */
   readonly passage?: {
     readonly from: FrameData;
     readonly to: FrameData;
     readonly subject: Subject;
-    /** Whether a question comes before the second still, so that nothing may point to its outcome. */
+    /** Whether a question comes before frame `to`, so that the picture must not hint at the answer. */
     readonly isAsked: boolean;
   };
   readonly tiles: readonly MetricTile[];
   /** How many metrics the user has pinned. */
   readonly pinnedTiles: number;
-  /** Only in the cluster view. `view` is then that of any one partition, and good for what all of them share. */
+  /**
+   * All partitions, present only in the cluster view. `view` then shows an arbitrary partition, so read only what all share
+   * from it.
+   */
   readonly cluster?: WholeCluster;
-  /** Only where one of several partitions is open: its name. */
+  /** The name of the open partition; absent unless one of several partitions is open. */
   readonly partition?: string;
-  /** Only in a run with several partitions. */
+  /** The topics and their settings; absent in a run with one partition. */
   readonly topics?: readonly LiveTopic[];
-  /** Only in a run with several partitions: the frames that stepping passes together with this one. */
+  /** The frames that stepping passes together with this one; absent in a run with one partition. */
   readonly group?: FrameGroup;
-  /** Only in a run with several partitions: the metrics that count them. */
+  /** The metrics that count over all partitions; absent in a run with one partition. */
   readonly metricTotals?: MetricTotals;
 }
 
-/** The step that has just happened, or else what a command did, or else what is in the way. */
+/** The caption at a frame: the step that has just happened, or else what a command did, or else what holds the cluster up. */
 export interface Summary {
   readonly sentence: string;
-  /** The frame that it tells; null for a state. */
+  /** The frame whose event the sentence describes; null if the sentence describes a state. */
   readonly frame: FrameIndex | null;
   readonly isStep?: true;
-  /** Null for a state, whose reason is the response to `explainState`. */
+  /** The explanation for Why; null if the sentence describes a state, which the `explainState` request explains. */
   readonly answer: Answer | null;
 }
 
@@ -432,20 +439,20 @@ export interface Summary {
 export interface ViolationAccount {
   readonly invariant: string;
   readonly frame: FrameIndex;
-  /** Only in a run with several. */
+  /** The name of the partition with the violation; undefined in a run with one partition. */
   readonly partition: string | undefined;
   readonly account: string;
   readonly isKnownGap: boolean;
-  /** Whether it is such a gap, is past, and has lost no acknowledged record so far. */
+  /** Whether the violation is a known gap in Kafka itself, has happened by this frame, and has lost no acknowledged record so far. */
   readonly isHarmlessGap: boolean;
 }
 
 /** An explanation for Why, with the frame that caused it, if there is one. */
 export interface Answer extends Explanation {
   readonly cause: { readonly frame: FrameIndex; readonly sentence: string } | null;
-  /** For something that is waiting or left out: one sentence on what is missing, and what would change it. */
+  /** If the selected thing is waiting or left out, one sentence on what is missing and what would change that. */
   readonly whyNot?: string;
-  /** For an event: the name of its error. */
+  /** The name of the explained event's error, if it has one. */
   readonly error?: string | null;
 }
 
@@ -453,7 +460,7 @@ export interface Answer extends Explanation {
 export interface FrameSentence {
   readonly index: FrameIndex;
   readonly commandNumber: CommandNumber;
-  /** On the timeline's clock, which starts at 0. */
+  /** The frame's time on the timeline's clock, which starts at 0. */
   readonly nowMs: Ms;
   readonly kind: SimulationEvent['type'];
   readonly importance: Importance;

@@ -4,51 +4,50 @@ import type { Internal } from '#core/internals';
 import type { MetricKind, MetricValue } from '#core/metric';
 import type { Highlight } from '#core/subject';
 
-/** What the still of a frame is about. */
+/** What the picture of a frame is about: its highlights, brokers and recent events. */
 export interface Subject {
   readonly highlights: readonly Highlight[];
   readonly brokers: readonly BrokerId[];
-  /** An author has named the highlights, so notes on anything else are left out. */
+  /** Whether an author has named the highlights. The stage then leaves out notes on anything else. */
   readonly isNamed: boolean;
-  /** What has just happened, oldest first: the frame's event, or at the end of a step the latest of each kind. */
+  /** The events that have just happened, oldest first: the frame's own, or at the end of a step the latest of each kind. */
   readonly events: readonly SimulationEvent[];
 }
 
 export type CardName = 'producer' | 'consumer' | 'controller';
 
-/** What a scenario adds to the stage or keeps off it. It stays the same on the way to one of its steps. */
+/** What a scenario adds to the stage or hides from it. The staging stays the same during the playback towards a step. */
 export interface Staging {
-  /** A lesson shows the least. In a run that the user acts on, every message and link stays within reach. */
+  /** What the stage is used for. A lesson shows the least, and free play keeps every message and link within the user's reach. */
   readonly use: 'lesson' | 'comparison' | 'free play';
-  /** The highlights that the step names. */
+  /** The highlights that the author has named for the current step. */
   readonly named: readonly Highlight[];
-  /** The marks that have not been introduced yet. */
+  /** The marks that are hidden because the lesson has not introduced them yet. */
   readonly withheld: readonly Highlight[];
-  /** Of its scenario's internals, those that the step is about; absent for all. */
+  /** Limits the scenario's internal details to those that the current step is about; absent if all are shown. */
   readonly internals?: readonly Internal[];
   readonly unusedCards: readonly CardName[];
-  /** Whether any step has metrics, for which the stage then keeps room. */
+  /** Whether any step shows metrics, so that the stage keeps room for their tiles. */
   readonly hasTiles: boolean;
-  /** How many records its longest log will have; null if no lesson about one partition says so. */
+  /** How many records the lesson's longest log will have; null outside a lesson, and in a run with several partitions. */
   readonly longestLog: number | null;
-  /** The highlights that any of its steps names. */
+  /** The highlights that any step of the lesson names. */
   readonly lessonHighlights: readonly Highlight[];
-  /** Whether leader epochs are drawn, each in its colour. A lesson leaves them out unless it is about them. */
+  /** Whether leader epochs are drawn, each in its colour. A lesson that is not about epochs leaves them out. */
   readonly coloursEpochs: boolean;
-  /** The run's only step is the outcome of a Try it. */
+  /** Set if the run is a position of a Try it, whose only step is the outcome. */
   readonly isTryIt?: boolean;
 }
 
-/** A metric on the stage. */
 export interface MetricTile {
-  /** Its JMX name. */
+  /** The metric's JMX name. */
   readonly name: string;
   readonly kind: MetricKind;
-  /** The broker that it is about; null for a metric of the controller. */
+  /** The broker that the metric is about; null for a metric of the controller. */
   readonly broker: BrokerId | null;
   readonly value: MetricValue;
-  /** The value before its latest change; null if it had none. */
+  /** The metric's value before its latest change; null if it has not changed or had no value. */
   readonly former: MetricValue;
-  /** Pinned by the user, and not named by the step. */
+  /** Whether the tile is shown only because the user pinned it, and not because the step names it. */
   readonly isPinned: boolean;
 }

@@ -8,15 +8,15 @@ export interface WorkEntries {
 export interface WorkFile {
   readonly type: 'workFile';
   readonly text: string;
-  /** The titles of the runs and lessons that could not be opened again, and so are not in the file. */
+  /** The titles of the runs and lessons that are missing from the file, because they could not be opened again. */
   readonly leftOut: readonly string[];
 }
 
-/** What a work file has changed in the worker's database. */
+/** The response to `mergeWork`: what became of a work file's runs, lessons and exercises in the worker's database. */
 export interface MergedWork {
   readonly type: 'mergedWork';
   readonly runs: readonly Merged[];
   readonly lessons: readonly Merged[];
-  /** How many more of MiniKafka's exercises are solved. */
+  /** How many of MiniKafka's exercises the work file has newly marked as solved. */
   readonly exercises: number;
 }

@@ -6,7 +6,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import type { FetchRow } from '../protocol';
 import { replicaBrokers, replicaState } from './replica-states';
 
-/** The events of a fetch, and the two effects that a fetch can have in a frame of their own. */
+/** The kind of row for each event of a fetch, and for a truncation or commit that a fetch causes in a separate frame. */
 const KINDS: Partial<Record<EventType, FetchRow['kind']>> = {
   FollowerProgressed: 'request',
   FetchAnswered: 'response',
@@ -18,13 +18,16 @@ const KINDS: Partial<Record<EventType, FetchRow['kind']>> = {
   HighWatermarkAdvanced: 'commit',
 };
 
-/** A fetch that changes nothing has frames only in a run that shows background traffic. Its last one gets a row. */
+/**
+ * The kinds of row for a fetch that changes nothing. Such a fetch has frames only if the run shows background traffic, and its
+ * last frame gets the row.
+ */
 const BACKGROUND_KINDS: Partial<Record<string, FetchRow['kind']>> = {
   fetchedNothing: 'empty',
   fetchFailedAgain: 'failure',
 };
 
-/** Undefined for a frame that has no row in the table of fetches. */
+/** The kind of a frame's row in the table of fetches; undefined if the frame has no row. */
 export function fetchKindAt(
   { kinds, changes }: Rows,
   frame: FrameIndex,
@@ -39,7 +42,7 @@ export function fetchRowAt(track: TrackHandle, frame: FrameIndex): FetchRow {
   const isEmpty = event.type === 'FollowerFetched' && event.batches.length === 0;
   const kind = isEmpty ? 'empty' : (fetchKindAt(track.rows, frame) ?? 'empty');
   const brokerId = track.rows.subjects[frame] ?? view.partition.leader;
-  // A deposed leader serves fetches too, from its own view of the followers.
+  // A deposed leader serves fetches too, so the followers' offsets come from the leader that the event names.
   const named = kind === 'commit' ? brokerId : 'leader' in event ? event.leader : null;
   const followers = brokerOf(view, named ?? view.partition.leader)?.internals?.followers ?? [];
   const replicas = replicaBrokers(view).map((broker) => {

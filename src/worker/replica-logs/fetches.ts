@@ -6,14 +6,14 @@ import { checkFrame } from '../validation/check-frame';
 import { fetchKindAt, fetchRowAt } from './fetch-row';
 import { rangeAround } from './table-window';
 
-/** What is known of a track's fetches, so that following the playhead neither searches nor replays the run again. */
+/** A cached index of a track's fetches, so that following the playhead neither searches nor replays the run again. */
 interface FetchIndex {
-  /** The frames that have a row, ascending. */
+  /** The frames that have a row in the table of fetches, ascending. */
   readonly frames: FrameIndex[];
   /** The last command and the last frame of the track when it was indexed. */
   commandNumber: CommandNumber;
   frame: FrameIndex;
-  /** The rows of the newest window, by frame. */
+  /** The rows of the latest response, by frame. */
   rows: Map<FrameIndex, FetchRow>;
 }
 
@@ -46,7 +46,7 @@ function updatedIndex(track: TrackHandle): FetchIndex {
     rows: new Map(),
   };
   indexes.set(track, index);
-  // A track changes only at its end: its last command gets longer or shorter, which replaces that command's last frame.
+  // A track changes only at its end. If its last command gets longer or shorter, that command's last frame is replaced.
   const changedFrom = Math.min(index.frame, track.lastFrameOf(index.commandNumber));
   while ((index.frames.at(-1) ?? -1) >= changedFrom) index.rows.delete(index.frames.pop() ?? -1);
   const { rows, frameCount } = track;

@@ -11,7 +11,7 @@ import { sameData } from '#core/same-data';
 import { anyTrouble, StoreProblem } from '../storage/store-problem';
 import { headKey, storedReplicas } from '../storage/stored-format';
 
-/** Up to which command an open run's logs are stored, as the store itself says. */
+/** Reads from the store up to which command an open run's logs are stored. */
 export async function storedLogsResponse({ runs, repository }: RunContext, { runId }: OfRun) {
   const stored = await storedLogsOf(repository.store, runs.get(runId).open);
   return { type: 'storedLogs', stored } as const;
@@ -49,7 +49,7 @@ export async function compareLogsResponse(context: RunContext, { runId }: OfRun)
     const trouble = anyTrouble(error, runId);
     const kind = trouble.kind === 'different' ? 'different' : 'unreadable';
     comparison = { kind, sentence: trouble.sentence };
-    // As on opening, the run goes on in memory, because the next write would repair the difference silently.
+    // As on opening, the run continues in memory, because the next write would silently repair the difference.
     if (error instanceof StoreProblem && active.role === 'writer') {
       fallBackToMemory(repository, active.open, trouble);
       active.open.retry = null;
@@ -78,7 +78,7 @@ async function comparisonOf(store: RunStore | null, open: OpenRun): Promise<LogC
   return { kind: 'equal', commandNumber: stored.commands.length, logs: replicas.length, records };
 }
 
-/** The first part of a track that has exactly these commands; null if it has none. */
+/** The beginning of a track that has exactly these commands; null if the track does not begin with them. */
 function partWith(track: TrackHandle, commands: readonly Command[]): TrackHandle | null {
   const { length } = commands;
   const [last, own] = [commands.at(-1), track.commands[length - 1]];

@@ -4,7 +4,7 @@ import { wrongInput } from '../validation/rejection';
 /** Rows per response: twice as many as the page shows at most, so that scrolling seldom waits. */
 export const WINDOW_ROWS = 48;
 
-/** The rows that a request asks for; `to` is exclusive. */
+/** The range of rows that is centred on the row or landmark `around`. `to` is exclusive. */
 export function rangeAround(
   around: TableParams['around'],
   { total, landmarks }: Pick<TableWindow<unknown>, 'total' | 'landmarks'>,

@@ -22,9 +22,9 @@ import type { TabMessage } from '../tabs/tab-message';
 import type { Role, TabCoordinator } from '../tabs/tabs';
 
 interface Listeners {
-  /** This tab got the lock of a run that it was following. */
+  /** Called when this tab gets the lock of a run that it was following. */
   promoted(active: ActiveRun): void;
-  /** One session changed a run that another session of this worker also shows. */
+  /** Called when one session has changed a run that another session of this worker also shows. */
   sharedRunChanged(active: ActiveRun): Promise<void>;
 }
 
@@ -68,7 +68,7 @@ export class ActiveRuns {
     if (!active.open.isEphemeral) this.lastOpenedId = active.open.run.runId;
   }
 
-  /** Releases one reference. The last one frees the run's memory and its lock. */
+  /** Releases one reference to a run. Releasing the last one frees the run's memory and its lock. */
   release(active: ActiveRun): void {
     active.references -= 1;
     if (active.references > 0) return;
@@ -77,8 +77,8 @@ export class ActiveRuns {
   }
 
   /**
-   * Opens a stored run, or `fresh` if nothing is stored under the id. `frameOf` chooses the playhead; null leaves it
-   * where it was.
+   * Opens a stored run, or `fresh` if nothing is stored under the id. `frameOf` chooses the frame of the playhead, or returns
+   * null to leave the playhead where it was.
    */
   async open(
     runId: string,
@@ -106,13 +106,13 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Replaces an open run with what is stored. */
+  /** Replaces an open run with its stored version. */
   async reload(active: ActiveRun): Promise<void> {
     const { run, fullTrack } = active.open;
     active.open = await this.load(run.runId, { run, commands: fullTrack.commands }, active.role);
   }
 
-  /** Opens and stores a run that was just created. Frames before `from` solve no exercise. */
+  /** Opens and stores a run that was just created. Frames before `from` do not count as solving an exercise. */
   async add(
     run: Run,
     track: TrackHandle,
@@ -127,7 +127,7 @@ export class ActiveRuns {
     open.playhead = playhead;
     open.isEphemeral = isEphemeral;
     if (run.forkedFrom !== null) this.repository.edits.endRedo(run.forkedFrom.runId);
-    // Undoing the edit of a fault returns to the parent as it is now.
+    // The edit of a fault leaves the parent as it is, because undoing the edit returns to that parent.
     const parent = isEdit ? null : this.parentWithUndoneCommands(run);
     const puts = [
       ...sessionPut(run.runId),
@@ -143,7 +143,7 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Opens a run that is never stored, so that it needs no lock. It replaces an open one with the same id. */
+  /** Opens a run that is never stored and therefore needs no lock. An open run with the same id is replaced. */
   addUnstored(open: OpenRun, release = (): void => undefined): ActiveRun {
     const lock = { role: 'writer', release } as const;
     const active = this.find(open.run.runId) ?? {
@@ -158,7 +158,7 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Opens a variation of a run that is never stored. It keeps that run open, for the next draft and for Escape. */
+  /** Opens a draft, which is an unstored variation of `parent`. The draft keeps its parent open, for the next draft and for Escape. */
   addDraft(parent: ActiveRun, runId: string, track: TrackHandle, playhead: FrameIndex): ActiveRun {
     const draftOf = parent.open.run;
     const open = newRun(this.repository, { ...draftOf, runId }, track);
@@ -184,12 +184,12 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Stores an ephemeral run, which is an ordinary one from then on. */
+  /** Stores an ephemeral run, which is an ordinary run from then on. A draft, a Try it and a what-if are never stored. */
   async keep(active: ActiveRun): Promise<void> {
     const { open } = active;
     if (!open.isEphemeral || open.narration !== undefined || open.draftOf !== undefined) return;
     open.isEphemeral = false;
-    // Other runs may have been created since this one was named.
+    // The title and the sequence number are chosen again, because other runs may have been created since this one.
     const { repository } = this;
     open.run = {
       ...open.run,
@@ -211,7 +211,7 @@ export class ActiveRuns {
     await this.announce(active);
   }
 
-  /** Undoes or redoes commands so that the run ends with `commandNumber`. Only the number of undone commands is changed. */
+  /** Undoes or redoes commands so that the run ends with `commandNumber`. Undone commands stay stored, and only their count changes. */
   async showUpTo(active: ActiveRun, commandNumber: CommandNumber): Promise<ActiveRun> {
     const { open } = active;
     showUpTo(open, commandNumber);
@@ -222,7 +222,7 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Resolves when the playhead is stored. Of several that wait, only the latest is written. */
+  /** Moves the playhead, and resolves when it is stored. If several writes of the playhead wait, only the latest is made. */
   async savePlayhead({ open, role }: ActiveRun, frame: FrameIndex): Promise<void> {
     open.playhead = frame;
     if (role === 'reader' || open.isEphemeral) return;
@@ -260,10 +260,13 @@ export class ActiveRuns {
     return active;
   }
 
-  /** Becomes the writer of a run that this tab followed, and reloads it. False if it does not have the lock. */
+  /**
+   * Makes this tab the writer of a run that it followed, and reloads the run. Returns false unless this tab was just given the
+   * lock.
+   */
   async takeOver(active: ActiveRun): Promise<boolean> {
     const { run, fullTrack, playhead } = active.open;
-    // The run may have been closed and opened again since the promotion.
+    // The run may have been closed and opened again since this tab was given its lock.
     if (!active.isPromoted) return false;
     active.isPromoted = false;
     active.role = 'writer';
@@ -273,20 +276,23 @@ export class ActiveRuns {
       loaded.playhead = Math.min(playhead, loaded.track.frameCount - 1);
       if (this.repository.memory.has(run.runId)) await saveRun(this.repository, active, []);
     } catch (error) {
-      // After Cancel the run stays as it was followed, and a command starts a branch.
+      // After Cancel this tab stays a reader of the run, so a command starts a branch.
       if (error instanceof Rejection && error.of.kind === 'cancelled') active.role = 'reader';
       else fallBackToMemory(this.repository, active.open, anyTrouble(error, run.runId));
     }
     return true;
   }
 
-  /** Branching ends redo on the parent, which shows its undone commands again. Null if there are none to show. */
+  /**
+   * The parent of a new branch, if this tab writes it and it has undone commands; otherwise null. Branching ends redo, so that
+   * parent must show those commands again.
+   */
   private parentWithUndoneCommands({ forkedFrom }: Run): ActiveRun | null {
     const parent = forkedFrom === null ? null : this.find(forkedFrom.runId);
     return parent?.role === 'writer' && undoneCount(parent.open) > 0 ? parent : null;
   }
 
-  /** A run that is open already is reloaded whatever its size. */
+  /** Loads a run for a writer or a reader. The size limits are ignored by default, because a reload must not reject an open run. */
   private async load(
     runId: string,
     fresh: RunSource | null,
@@ -299,7 +305,7 @@ export class ActiveRuns {
     return open;
   }
 
-  /** Requests the run's lock before loading it, so that the load includes all that the previous writer stored. */
+  /** Locks, loads and registers a run. The lock comes first, so that the load includes all that the previous writer stored. */
   private async activate(
     runId: string,
     puts: Puts,
@@ -342,7 +348,7 @@ export class ActiveRuns {
   }
 }
 
-/** Moves the playhead to a frame (null leaves it), but never into undone commands. */
+/** Moves the playhead to a frame, but never into undone commands. With null, the playhead stays where it is. */
 function movePlayhead(open: OpenRun, frame: FrameIndex | null): void {
   open.playhead = Math.min(frame ?? open.playhead, open.track.frameCount - 1);
 }

@@ -1,4 +1,4 @@
-/** Chooses among the steps of a run's story, for the editor and what-ifs, which have room for few. */
+/** Chooses the most important steps of a run's story, for the editor and what-ifs, which have room for only a few. */
 import { isWait } from '#core/command';
 import type { FrameIndex, Ms, CommandNumber } from '#core/ids';
 import { timeOf } from '#engine/frame-at-time';
@@ -15,17 +15,17 @@ import { startMsOf } from '../frames/frame-answer';
 import t from '#messages/own-lessons';
 
 interface Part {
-  /** The commands up to this one have their steps already. */
+  /** Steps are chosen only after this command, because the commands up to it already have steps. */
   readonly after: CommandNumber;
   readonly most: number;
-  /** Frames that the run is shown for, whether or not a step has them. */
+  /** Frames that must be shown, whether or not a step of the story contains them. */
   readonly needed?: readonly FrameIndex[];
   readonly isRelevant?: (step: StoryStep) => boolean;
 }
 
 /**
- * The stretches of the chosen steps, in order. If there are too many, the needed ones and the last stay. Then come the
- * user's faults and repairs with the first step of each kind, the gravest first.
+ * The frame ranges of the chosen steps, in order. If there are too many steps, the needed ones and the last one are kept first.
+ * Next come the user's faults and repairs and the first step of each kind, the most serious first.
  */
 export function momentsOf(
   track: TrackHandle,
@@ -54,7 +54,7 @@ export function momentsOf(
   );
 }
 
-/** A first caption and name for the step that ends a stretch. A time counts from `sinceMs`. */
+/** A proposed caption and name for the step that ends a range of frames. If the name is a time, it counts from `sinceMs`. */
 export function wordsFor(
   track: TrackHandle,
   stretch: Stretch,
@@ -68,7 +68,7 @@ export function wordsFor(
   return { name, text: text.slice(0, LESSON_TEXT_MAX) };
 }
 
-/** For an event that is no step of the story: what a producer hears, or else the command that was given. */
+/** A name for an event that is no step of the story: that a write was acknowledged, or else the name of the event's command. */
 function nameOfAction(track: TrackHandle, frame: FrameIndex | null): string | null {
   if (frame === null) return null;
   if (ACKNOWLEDGEMENTS.includes(track.rows.kinds[frame] ?? 'Routine')) return t().acknowledgedName;

@@ -12,15 +12,14 @@ import { notFound } from '../validation/rejection';
 import type { Run } from '../storage/run';
 import type { Scenarios } from '../scenarios/scenarios';
 
-/** A run that has no id yet. */
 export type NewRun = Omit<Run, 'runId' | 'kind' | 'createdSeq'>;
 
-/** A new run, replayed. Frames before `from` are a scenario's and solve nothing. */
+/** A new run that has been replayed. Frames before `from` are a scenario's, and do not count as solving an exercise. */
 export interface CreatedRun {
   readonly run: Run;
   readonly track: TrackHandle;
   readonly from: FrameIndex;
-  /** Where it is shown first. */
+  /** The frame at which the run opens. */
   readonly playhead: FrameIndex;
 }
 
@@ -68,7 +67,7 @@ export async function replayNew(
   commands: readonly Command[],
 ): Promise<CreatedRun> {
   const track = await replayInput({ run, commands });
-  // A lesson under its own settings is no solution; what is given after it may be one.
+  // A lesson's own commands under its own settings solve no exercise, but the commands after them may.
   const shared = sharedCommands(await scenarios.find(run.scenarioId), track);
   const from = track.commandStarts[shared + 1] ?? track.frameCount;
   return { run, track, from, playhead: 0 };

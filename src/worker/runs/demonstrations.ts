@@ -1,4 +1,4 @@
-/** One way to meet each of the sandbox's goals. Apart from waits, it gives only commands that have a control on the stage. */
+/** Finds commands that meet each of the sandbox's goals. Apart from waits, each command has a control on the stage. */
 import type { Command } from '#core/command';
 import type { BrokerId, Ms } from '#core/ids';
 import type { SandboxGoal } from '#core/sandbox-goal';
@@ -11,16 +11,19 @@ import { KAFKA_FAULTS as faults, modelOf } from '#models/index';
 import type { Demonstration } from '../protocol';
 import { HORIZONS_MS, Script } from './script';
 
-/** Long enough for a response, or for the brokers to hear of an election. */
+/** A wait that is long enough for a response to arrive, or for the brokers to learn of an election. */
 const SETTLE_MS = 500;
-/** A cluster can look healthy while an earlier fault still has effects to come, so each further attempt lets it rest longer. */
+/**
+ * How long each attempt waits after the repairs. A cluster can look healthy while an earlier fault still has effects to come,
+ * so each attempt waits longer.
+ */
 const RESTS_MS = [0, 15_000, 45_000];
 
 interface Roles {
   readonly leader: BrokerId;
-  /** Those in the ISR. */
+  /** The followers that are in the ISR. */
   readonly followers: readonly BrokerId[];
-  /** The last of them. */
+  /** The last of `followers`, for the moves that need only one follower. */
   readonly follower: BrokerId;
 }
 
@@ -37,7 +40,10 @@ function sendRecord(script: Script, acks: '1' | 'all' = 'all', more: object = {}
   script.give(aimed(script, { type: 'send', client: producer.name }));
 }
 
-/** A simulated producer takes up another acks only once its writes in flight have finished, so this comes before any fault. */
+/**
+ * Changes the simulated producer's acks. Call this before any fault, because the change applies only once the writes in flight
+ * finish.
+ */
 function useAcks(script: Script, acks: '1' | 'all'): void {
   const [producer] = script.view.clients?.producers ?? [];
   if (producer === undefined || String(producer.settings['acks']) === acks) return;
@@ -60,7 +66,7 @@ function disconnect(script: Script, leader: BrokerId, followers: readonly Broker
     script.cause(faults.disconnection(script.view, follower, leader));
 }
 
-/** The leader appends a record that no follower gets, and crashes. */
+/** Makes the leader append a record that no follower gets, and then crashes the leader. */
 function strandRecord(script: Script, { leader, followers }: Roles, acks: '1' | 'all'): void {
   const endOf = (view: ClusterView): number => brokerOf(view, leader)?.log.endOffset ?? 0;
   if (acks === '1') useAcks(script, acks);
@@ -108,7 +114,7 @@ const KAFKA_MOVES: Record<SandboxGoal, Moves> = {
   },
   fenced(script, roles) {
     const { leader, follower } = roles;
-    // Whoever has missed the election keeps fetching from the old leader. That is the consumer, or else a follower.
+    // A node that has missed the election keeps fetching from the old leader. That node is the consumer, or else a follower.
     const hasConsumer = script.view.clients?.consumers.some(({ polling }) => polling) === true;
     const link = script.cause(faults.disconnection(script.view, leader, 'controller'));
     if (!hasConsumer) script.cause(faults.disconnection(script.view, follower, 'controller'));
@@ -207,8 +213,8 @@ function recover(script: Script, restMs: Ms): void {
 }
 
 /**
- * How a goal is met after `commandNumber`, up to the moment at which it is; null if the controls cannot meet it. `track` is not
- * changed. The commands concern the partition that it shows, or else the first.
+ * The commands that meet a goal after `commandNumber`, up to the moment at which it is met; null if the controls cannot meet
+ * it. The commands concern the partition that `track` shows, or else the first partition. `track` is not changed.
  */
 export function demonstrationOf(
   track: TrackHandle,
@@ -251,7 +257,7 @@ function attempt(
   if (frame === undefined) return null;
   const end = Math.max(frame, stepFrom(copy.story, frame)?.shownAt ?? 0);
   const timeAt = (index: number): Ms => copy.rows.nowMs[index] ?? 0;
-  // Waits that follow each other become one, and the last ends with the goal's step.
+  // The commands in a range, with consecutive waits merged into one. The last wait ends with the step that meets the goal.
   const between = (from: number, to: number): readonly Command[] =>
     copy.commands.slice(from, to).reduce<Command[]>((all, command, index) => {
       if (command.type !== 'advanceClock' || !capabilities.network) return [...all, command];

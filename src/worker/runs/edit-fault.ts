@@ -27,7 +27,7 @@ export async function editFault(
     : await context.loader.addEdited(parent, track, { commandNumber, playhead });
 }
 
-/** `commandNumber` is the last one that both runs share. */
+/** Replays a run with one fault edited. The returned `commandNumber` is the last command that both runs share. */
 async function replayEdited(original: TrackHandle, edit: FaultEdit) {
   const faults = faultsOf(original);
   const fault = faults.find(({ position }) => position === edit.position);
@@ -39,7 +39,7 @@ async function replayEdited(original: TrackHandle, edit: FaultEdit) {
     activity: worker().runningCommand,
     pathOf: () => 'command',
   });
-  // A fault without an effect has no bar, so it could not be dragged back.
+  // Rejects an edit that leaves a fault without effect, because that fault would lose its bar and could not be dragged back.
   if (!edit.isDraft && edit.span !== null && faultsOf(track).length < faults.length)
     throw new CannotVary(t().faultsCollide);
   return { track, commandNumber };
@@ -58,13 +58,13 @@ function variationsOf(
   const move = { kind: 'move', position, atMs: fromMs } as const;
   if (lengthMs === fault.toMs - fault.fromMs) return [move];
   if (toMs === null) return [move, { kind: 'resize', position, forMs: null }];
-  // A bar ends with the last command of its repair, and a variation places the first.
+  // A bar ends at the last command of the repair, but a variation places the first, so the repair's duration is subtracted.
   const isRepaired = fault.toMs !== Infinity;
   const repairMs = isRepaired
     ? fault.toMs - startMsOf(track, fault.repairedBy[0]?.position ?? position)
     : (spreadFrom(0, fault.repair).at(-1)?.atMs ?? 0);
   const resize = { kind: 'resize', position, forMs: Math.max(0, lengthMs - repairMs) } as const;
-  // A repair that was only begun gives way to a whole one.
+  // An unfinished repair is removed first, so that a complete repair replaces it.
   return isRepaired ? [move, resize] : [move, { ...resize, forMs: null }, resize];
 }
 

@@ -1,13 +1,13 @@
 import type { CommandNumber } from '#core/ids';
 import { undoTarget, type OpenRun } from './open-run';
 
-/** Leads to another run from a run that has this many commands. */
+/** Points to the run that undo or redo opens. `commandCount` is how many commands the run that holds the link had at that time. */
 interface Link {
   readonly runId: string;
   readonly commandCount: CommandNumber;
 }
 
-/** Editing a fault makes a branch, so its undo and redo go from one run to another. They last as long as the tab. */
+/** The undo history of fault edits. An edit makes a branch, so undo and redo switch between runs. The history is not stored. */
 export class EditHistory {
   private readonly originals = new Map<string, Link>();
   private readonly undone = new Map<string, Link>();
@@ -26,7 +26,7 @@ export class EditHistory {
     this.undone.delete(runId);
   }
 
-  /** The run that undo opens; null if it would undo a command, or nothing. */
+  /** The id of the run that undo opens; null if undo would take back a command instead, or do nothing. */
   undoOf(open: OpenRun): string | null {
     const link = this.originals.get(open.run.runId);
     return link && undoTarget(open) < link.commandCount && this.exists(link.runId)
@@ -34,7 +34,7 @@ export class EditHistory {
       : null;
   }
 
-  /** The same for redo. */
+  /** The id of the edited run that redo opens; null if there is no edit to redo. */
   redoOf({ run, track }: OpenRun): string | null {
     const link = this.undone.get(run.runId);
     return link?.commandCount === track.commands.length && this.exists(link.runId)

@@ -10,14 +10,14 @@ import { HORIZONS_MS, Script } from './script';
 
 /** An experiment is a few ordinary commands. Their times are found by running the model ahead, on a copy. */
 
-/** Long enough for a write or two, so that each stage of an experiment can be seen. */
+/** The pause between the stages of an experiment. It is long enough for a write or two, so that each stage can be seen. */
 const HOLD_MS = 3_000;
 /** How long a cluster that does not recover is watched: longer than it takes to fence a broker. */
 const UNRECOVERED_MS = 12_000;
 const SLOW_LINK_MS = 2_000;
 const SLOW_FOR_MS = 12_000;
 
-/** Lets the writes in flight finish, because a producer takes up a changed setting only then. A stuck write stays. */
+/** Lets the writes in flight finish, because a producer applies a changed setting only then. A stuck write is left pending. */
 function finishWrites(script: Script): void {
   const producersOf = ({ clients }: ClusterView) => clients?.producers ?? [];
   const newest = Math.max(
@@ -54,7 +54,7 @@ function awaitRecovery(script: Script): void {
   if (!hasRecovered) script.wait(UNRECOVERED_MS);
 }
 
-/** Leaves the cluster whole, so that the next experiment can follow. */
+/** Repairs the old leader's fault after the failover, and waits until that broker is in sync, so that another experiment can follow. */
 function repairAfterFailover(script: Script, leader: BrokerId, { repair }: PossibleFault): void {
   script.waitUntil(({ partition }) => partition.leader !== leader);
   script.wait(HOLD_MS);
@@ -62,19 +62,19 @@ function repairAfterFailover(script: Script, leader: BrokerId, { repair }: Possi
   script.waitUntilInSync(leader);
 }
 
-/** The directory with a broker's replica, as a command names it. */
+/** The fields by which a command names the log directory that holds a broker's replica. */
 function diskOf({ view }: Script, broker: BrokerId) {
   const dir = brokerOf(view, broker)?.logDir;
   return { broker, ...(dir !== undefined && { dir }) };
 }
 
-/** Each returns false if the cluster never reaches a state that it needs. */
+/** The script of each experiment. A script returns false if the cluster never reaches a state that the experiment needs. */
 const SCRIPTS: Record<Experiment, (script: Script, subject: BrokerId) => boolean> = {
   worstMomentCrash(script, leader) {
     const endOf = (view: ClusterView): number => brokerOf(view, leader)?.log.endOffset ?? 0;
     const start = endOf(script.view);
     if (!script.waitUntil((view) => endOf(view) > start)) return false;
-    // The leader has just appended a record. The crash takes the fetch responses with it, but not the producer's.
+    // The leader has just appended a record. The crash drops the fetch responses, but the producer still gets its response.
     const dropped = script.cause(faults.allConnectionsDropped(leader));
     const responses = script.view.messages.filter(
       ({ from, to }) => from === leader && to === 'client',
@@ -122,7 +122,7 @@ const SCRIPTS: Record<Experiment, (script: Script, subject: BrokerId) => boolean
     script.waitUntil(({ partition }) => partition.leader !== leader);
     script.wait(HOLD_MS);
     script.give(...full.repair.filter(({ type }) => type === 'repairLogDir'));
-    // A broker that has kept running takes the directory back only when it starts again (SF-7).
+    // A broker that has kept running uses the repaired directory again only after a restart (SF-7).
     if (stateIn(script.view) === 'running') {
       script.cause(faults.shutdown(script.view, leader));
       if (!script.waitUntil((view) => stateIn(view) === 'stopped')) return false;
@@ -145,8 +145,8 @@ const SCRIPTS: Record<Experiment, (script: Script, subject: BrokerId) => boolean
 };
 
 /**
- * The commands of an experiment that starts after `commandNumber`; null if it cannot be run there. `track` is not changed. It
- * concerns the partition which `track` shows, or else the first in which `broker` has the role that it needs.
+ * The commands of an experiment that starts after `commandNumber`; null if it cannot be run there. The experiment concerns the
+ * partition that `track` shows, or else the first in which `broker` has the required role. `track` is not changed.
  */
 export function experimentCommands(
   track: TrackHandle,

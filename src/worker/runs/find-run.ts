@@ -5,8 +5,8 @@ import { replay } from './replay';
 import type { RunContext } from './run-context';
 
 /**
- * A run by its id or its scenario's id; null if there is none. It is not opened, so neither its playhead nor its lock is
- * affected. Rejects with UnusableRun if it is damaged.
+ * Finds a run by its id or its scenario's id; null if there is none. The run is not opened, so its playhead and lock are not
+ * affected. Rejects with UnusableRun if the run is damaged.
  */
 export async function findRun(
   {

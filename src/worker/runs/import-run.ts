@@ -13,7 +13,7 @@ import type { Run } from '../storage/run';
 import type { Scenarios } from '../scenarios/scenarios';
 import { pause } from '../tasks/long-task';
 
-/** Characters of a file that take a noticeable time to read. */
+/** A file with more characters than this takes a noticeable time to read. */
 const LONG_TEXT = 500_000;
 
 /** The run in a file, replayed. Rejects with a Rejection that gives the line, the column and the cause. */
@@ -22,7 +22,7 @@ export async function importedRun(
   source: Source,
   named: (run: NewRun) => Run,
 ): Promise<CreatedRun> {
-  // Reading cannot pause, so the page is told beforehand.
+  // Reading a file cannot pause, so the progress is reported beforehand.
   if (source.text.length > LONG_TEXT) await pause({ activity: worker().readingFile, share: null });
   try {
     const { commands, ...head } = readAs('run', source);
@@ -45,7 +45,7 @@ export async function importedRun(
   }
 }
 
-/** More would not fit in the banner. */
+/** The most warnings that an import lists. More would not fit in the banner. */
 const WARNINGS_MAX = 3;
 const SKIPPED: readonly EventType[] = [
   'CommandNotApplicable',
@@ -53,9 +53,9 @@ const SKIPPED: readonly EventType[] = [
   'ClientConfigRejected',
 ];
 
-/** Where a run differs from what its file says; empty if nowhere. */
+/** A warning about the values that were raised and the commands that were skipped in an imported run; empty if there are none. */
 export function importWarning(track: TrackHandle, text: string): string {
-  // Whoever exported a run has already seen its skipped commands.
+  // Only a typed file gets warnings on skipped commands, because whoever exported a run has already seen them.
   const isTyped = !text.includes('isrscope-run/');
   const skipped = track.rows.kinds
     .flatMap((kind, frame) => (isTyped && SKIPPED.includes(kind) ? frame : []))

@@ -16,7 +16,7 @@ import type { RunContext } from './run-context';
 
 /** The requests of live play. The page has the clock run a little ahead of the playhead, and trims the rest on a pause. */
 
-/** A tick ends early once it has made this many frames, so that other requests do not wait long for it. */
+/** One `advanceLive` request ends early once it has made this many frames, so that other requests do not wait long. */
 const TICK_FRAMES = 500;
 
 type LiveResponse = RunSnapshot & { readonly type: 'live' };
@@ -45,7 +45,7 @@ export async function advanceLive(
   });
 }
 
-/** Drops what was computed after the moment shown. */
+/** Trims live play back to the moment that the page shows, and stores the result. */
 export async function trimLive(
   context: RunContext,
   { runId, at }: { runId: string; at: LiveMoment },
@@ -54,7 +54,7 @@ export async function trimLive(
   return await change(context, active, () => trimUnstored(active, at));
 }
 
-/** Trims a run, and returns its last frame. The run's next change stores the result, so a command costs one transaction. */
+/** Trims live play without storing, and returns the run's last frame. The run's next change stores both in one transaction. */
 export function trimUnstored(active: ActiveRun, at: LiveMoment): FrameIndex {
   const { open } = active;
   checkCanRunLive(active);
@@ -65,7 +65,7 @@ export function trimUnstored(active: ActiveRun, at: LiveMoment): FrameIndex {
   return open.playhead;
 }
 
-/** Where playback continues when it has fallen behind cluster time `toMs`. */
+/** Finds the frame at which live playback continues when it has fallen behind cluster time `toMs`. */
 export function skipAheadResponse(
   track: TrackHandle,
   { from, toMs }: { from: FrameIndex; toMs: Ms },

@@ -16,7 +16,7 @@ import { RUN_FRAMES_MAX, RUN_WORK_MAX } from '#core/limits';
 import { number } from '#i18n/format';
 import { isolate } from '#i18n/user-text';
 
-/** A run that was just made or is not stored yet; it gets a writer where there is a store. */
+/** The open form of a run that is not stored yet. The run gets a writer if the browser has a store. */
 export function newRun(repository: RunRepository, run: Run, track: TrackHandle): OpenRun {
   const { store, trouble } = repository;
   const writer = store === null ? null : new RunWriter(store.keyValue, run.runId, null);
@@ -101,7 +101,7 @@ async function compared(
   return open;
 }
 
-/** Replays a stored run. Input that the model rejects counts as damage to the head. */
+/** Replays a stored run. If the model rejects the stored input, the run is reported as damaged. */
 async function replayStored(
   { head, commands }: StoredRun,
   ignoresSize: boolean,
@@ -119,7 +119,7 @@ async function replayStored(
   }
 }
 
-/** Says why a stored run stays closed. The page offers to open, export or delete it. */
+/** The Rejection that says why a stored run was not opened. The page then offers to open, export or delete the run. */
 function notOpened(head: Head, cause: 'frames' | 'work' | 'cancelled'): Rejection {
   const title = isolate(head.title);
   const kind = cause === 'cancelled' ? cause : 'limit';
@@ -153,7 +153,7 @@ function solvedBy(repository: RunRepository, run: Run): OpenRun['solved'] {
   return new Map(own.map(([exerciseId, { frame }]) => [exerciseId, frame]));
 }
 
-/** The run that a head describes. */
+/** The `Run` fields of a stored head, without the storage version and the counts. */
 export function runOf(head: Head): Run {
   const { runId, kind, title, scenarioId, modelId, config, forkedFrom, createdSeq } = head;
   return { runId, kind, title, scenarioId, modelId, config, forkedFrom, createdSeq };

@@ -11,33 +11,33 @@ import type { RunLock, Role } from '../tabs/tabs';
 /** A run that is loaded in this tab: its identity, its frames and its storage. */
 export interface OpenRun {
   run: Run;
-  /** What is shown: the run without its undone commands. */
+  /** The track that the page sees: the run without its undone commands. */
   track: TrackHandle;
   /** The run as it is stored, including undone commands. It is `track` itself if there are none. */
   fullTrack: TrackHandle;
   playhead: FrameIndex;
   /** Exercises that this run solves, with the first frame at which it does. */
   solved: ReadonlyMap<string, FrameIndex>;
-  /** Where it is written; null for a reader and for a run that goes on in memory. */
+  /** Stores the run's changes; null in a tab that only reads the run, and for a run that continues in memory. */
   writer: RunWriter | null;
   /** The writer to retry with when the run is reopened, if a write failed; otherwise null. */
   retry: RunWriter | null;
   trouble: StorageTrouble | null;
   /** An ephemeral run is neither stored nor listed until the user acts on it. */
   isEphemeral: boolean;
-  /** Only for a draft, which stays ephemeral: the run whose fault is being dragged. */
+  /** Present only for a draft, which is never stored: the original run whose fault is being dragged. */
   readonly draftOf?: Run;
-  /** Only for a position of a Try it or a what-if, which stay ephemeral. */
+  /** The run's own steps and script. Present only for a position of a Try it or a what-if, which are never stored. */
   readonly narration?: Narration;
 }
 
-/** Takes the place of what a lesson says about its own run. */
+/** The steps and script of a Try it or a what-if, which replace those of the lesson that the run comes from. */
 export interface Narration {
-  /** `shown` is the run, or one of its partitions. */
+  /** The script for the pictures of `shown`, which is the whole run or one of its partitions. */
   scriptFor(shown: TrackHandle): Script;
-  /** Only for a what-if: its question, after those that it builds on. */
+  /** Present only for a what-if: the earlier questions that it builds on, followed by its own question. */
   readonly asked?: readonly WhatIfAbout[];
-  /** In the language that is chosen by then. */
+  /** The fields that override the run's info, with texts in the language that is chosen at the time of the call. */
   info(): Pick<RunInfo, 'language' | 'steps' | 'tryIt' | 'whatIf'>;
 }
 
@@ -49,12 +49,15 @@ export function undoneCount({
   return fullTrack.commands.length - track.commands.length;
 }
 
-/** The last command of the run after an undo; -1 if there is no command to undo. Live play goes with the command before it. */
+/**
+ * The number of the run's last command after an undo; -1 if there is nothing to undo. Live play is undone with the command
+ * before it.
+ */
 export function undoTarget({ track }: OpenRun): CommandNumber {
   return track.commands.findLastIndex((command) => !isLive(command));
 }
 
-/** The last command of the run after a redo. */
+/** The number of the run's last command after a redo. Live play is redone with the command before it. */
 export function redoTarget({ track, fullTrack }: OpenRun): CommandNumber {
   const commandNumber = track.commands.length + 1;
   return isLive(fullTrack.commands[commandNumber]) ? commandNumber + 1 : commandNumber;
@@ -82,7 +85,7 @@ export interface ActiveRun {
   open: OpenRun;
   readonly lock: RunLock;
   role: Role;
-  /** This tab holds the lock, and has yet to reload the run as its writer. */
+  /** True while this tab has been given the run's lock, but has not yet reloaded the run as its writer. */
   isPromoted: boolean;
   /** How many `opened` responses the page has not yet released with `closeRun`. */
   references: number;
@@ -93,7 +96,7 @@ export function draftId(originalId: string, unique: string): string {
   return `draft-${unique}-of-${originalId}`;
 }
 
-/** Null unless this is a {@link draftId}. */
+/** The id of a draft's original run; null unless `runId` is a {@link draftId}. */
 export function originalOfDraft(runId: string): string | null {
   return /^draft-\w+-of-(.+)$/.exec(runId)?.[1] ?? null;
 }

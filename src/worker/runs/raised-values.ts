@@ -13,7 +13,7 @@ interface ClientSetup {
   readonly intervalMs?: number;
 }
 
-/** A sentence for each value of a client that the run uses in place of the given one. */
+/** A sentence for each client setting whose value is below the model's minimum, and is therefore raised. */
 export function raisedValuesOf({ config, commands }: TrackHandle): readonly string[] {
   const setups: readonly ClientSetup[] = [
     ...('clients' in config ? [...config.clients.producers, ...config.clients.consumers] : []),

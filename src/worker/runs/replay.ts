@@ -29,7 +29,7 @@ export async function replayInput(
   }
 }
 
-/** Like {@link replayInput} without a pause, for a caller that has loaded the run's model. */
+/** Like {@link replayInput}, but synchronous and without pauses, for a caller that has loaded the run's model. */
 export function replayInputSync(
   model: TimelineModel<unknown>,
   source: RunSource,

@@ -8,20 +8,20 @@ import { isPauseDue, pause } from '../tasks/long-task';
 import t from '#messages/worker';
 import { CLUSTER_COMMAND_MS_MAX, RUN_FRAMES_MAX } from '#core/limits';
 
-/** For the estimate of progress, a command costs as much as this much cluster time. */
+/** In the estimate of progress, each command counts as this much cluster time. */
 const COMMAND_COST_MS = 100;
 
-/** The frames from which their rate is trusted. */
+/** How many frames must be recorded before their rate is used to estimate the run's final size. */
 const FRAMES_FOR_ESTIMATE = 10_000;
 
 export interface RunOptions {
-  /** What the progress message says. */
+  /** The text of the progress message. */
   readonly activity: string;
-  /** Names a command in an error. */
+  /** Gives the field path by which an error names the command at an index. */
   readonly pathOf: (index: number) => string;
-  /** For a stored run that is larger than a run may now become. */
+  /** Skips the limits on frames and work, so that a stored run which exceeds them can still be opened. */
   readonly ignoresSize?: boolean;
-  /** Asked before each command for who gets its frames as they are recorded. */
+  /** Called before each command. It may return a listener, which gets that command's frames as they are recorded. */
   readonly listen?: (track: TrackHandle) => ((frame: Frame) => void) | undefined;
 }
 
@@ -38,7 +38,7 @@ export async function runCommands(
     if (isPauseDue()) await pause(progress);
 }
 
-/** The work of {@link runCommands}, which yields wherever it can be paused or left. */
+/** The work of {@link runCommands} as a generator, which yields its progress wherever it can be paused or abandoned. */
 export function* runningCommands(
   track: TrackHandle,
   commands: readonly Command[],
@@ -71,7 +71,10 @@ export function* runningCommands(
   }
 }
 
-/** Counting stops before a later command that is so long that `checkGrowth` may have a better reason to reject it. */
+/**
+ * The index at which to stop counting frames: before the next overlong command, which `checkGrowth` may reject with a better
+ * reason.
+ */
 function endOfCount(commands: readonly Command[], from: number): number {
   const end = commands.findIndex(
     (each, index) => index > from && spanOf(each) > CLUSTER_COMMAND_MS_MAX,

@@ -12,8 +12,8 @@ export interface RunContext {
   readonly runs: ActiveRuns;
   readonly loader: RunLoader;
   snapshot(active: ActiveRun): Promise<RunSnapshot>;
-  /** Tells the sessions that show a run that it, or its lesson, has changed. */
+  /** Notifies the sessions that show a run that the run or its lesson has changed. */
   announce(active: ActiveRun): Promise<void>;
-  /** Random hexadecimal digits. */
+  /** Random hexadecimal digits for a new id. */
   newId(): string;
 }

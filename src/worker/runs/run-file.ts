@@ -4,10 +4,7 @@ import { commandList } from '#models/command-schema';
 import { configSchemaFor } from '../validation/check-input';
 import type { RunSource } from '../storage/run';
 
-/**
- * A run as the text of a file: JSON, one command a line and fields in one order, so that two files can be
- * compared by line.
- */
+/** A run as the JSON text of a file. Each command has its own line and the fields have a fixed order, so that files can be diffed. */
 export function writeRunFile(source: RunSource): string {
   const { title, modelId, scenarioId } = source.run;
   const config = validate(configSchemaFor(source.run), source.run.config, 'config');

@@ -25,7 +25,7 @@ export function runInfo(
   active: ActiveRun,
   around: {
     repository: RunRepository;
-    /** What the run is taken from; null for one that began empty. */
+    /** The scenario that the run comes from; null for a run that began empty. */
     scenario: Scenario | null;
     grade: Grader;
   },
@@ -103,7 +103,7 @@ function violationsOf({ breaks, partitionNames }: TrackHandle, id: string) {
     });
 }
 
-/** Follows a run's parents until one is a scenario, has no parent, or was deleted. */
+/** A branch's oldest ancestor. The search follows the parents until one is a scenario, has no parent, or was deleted. */
 function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
   let origin: RunInfo['origin'] = null;
   // Damaged storage could hold a cycle of parents.
@@ -121,7 +121,10 @@ function originOf(run: Run, repository: RunRepository): RunInfo['origin'] {
   return origin;
 }
 
-/** What undo and redo would do. Only the writer of a user's run has them, and the scenario's commands stay. */
+/**
+ * The names of what undo and redo would affect. Only the writer of a user's run can undo, and never the scenario's `given`
+ * commands.
+ */
 function ends(
   { open, role }: ActiveRun,
   given: CommandNumber,

@@ -67,7 +67,10 @@ export class RunLoader {
     this.whatIfRun = whatIfRun;
   }
 
-  /** The run that was open last; the first scenario if there is none or it is damaged. Rejects if it is too large or the user cancels. */
+  /**
+   * Opens the run that was open last, or the first scenario if that run is missing or damaged. Rejects if the run is too large
+   * or the user cancels.
+   */
   async openLast(): Promise<ActiveRun> {
     const last = await this.repository.store?.lastOpened().catch(() => null);
     const open = this.runs.lastOpened?.open.run.runId ?? last ?? null;
@@ -76,14 +79,14 @@ export class RunLoader {
       return await this.openRun(open, null);
     } catch (error) {
       if (error instanceof Rejection && ['limit', 'cancelled'].includes(error.of.kind)) throw error;
-      // Whatever else is wrong with that run, the page must open.
+      // Whatever else is wrong with the last run, the page must open, so it gets the first scenario.
       const active = await this.openFirst();
       if (error instanceof Rejection) return active;
       return withTrouble(active, unplayable(error, open));
     }
   }
 
-  /** A scenario's own run at a frame, at a step label, or at its opening step; or a run of its Try it. */
+  /** Opens a scenario's own run at a frame, a step label or its opening step. If `at` is a Try it position, opens that run instead. */
   async openScenario(
     scenarioId: string,
     at: FrameIndex | string | null,
@@ -106,7 +109,7 @@ export class RunLoader {
     return this.runs.addUnstored({ ...open, playhead: 0, isEphemeral: true });
   }
 
-  /** An ephemeral copy of a scenario's run, which leaves the user's position in it and their last run as they are. */
+  /** Opens an ephemeral copy of a scenario's run. The user's position in the scenario and their last visit stay as they are. */
   async copyScenario(scenarioId: string, at: FrameIndex | string | null): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
     if (scenario === null) throw notFound('scenario', scenarioId);
@@ -119,7 +122,7 @@ export class RunLoader {
     });
   }
 
-  /** A stored run at a frame, or where it was left. One that cannot be used is shown as its scenario. */
+  /** Opens a run at a frame, or at its saved playhead. If the stored run is unusable, its scenario is opened instead. */
   async openRun(runId: string, frame: FrameIndex | null, ignoresSize = false): Promise<ActiveRun> {
     const originalId = this.runs.find(runId) === null ? originalOfDraft(runId) : null;
     if (originalId !== null) return await this.openRun(originalId, null, ignoresSize);
@@ -167,7 +170,6 @@ export class RunLoader {
     });
   }
 
-  /** Imports a run file as a user's run. */
   async importRun(source: Source): Promise<ActiveRun> {
     const { importedRun } = await loaded(import('./import-run'));
     return await this.add(await importedRun(this.scenarios, source, (run) => this.named(run)));
@@ -229,7 +231,7 @@ export class RunLoader {
     const isEnd = checkFrame(track, after, 'after') >= endsFrom(track) && !canRedo;
     if (isEnd && run.kind === 'own' && role === 'writer' && open.draftOf === undefined) {
       if (!(await open.writer?.isOutdated())) return await this.runs.extend(active, command);
-      // The branch's title must not repeat one that the other tab has used.
+      // Another tab has changed the run. The list is read again, so that the new branch's title repeats none of that tab's.
       await this.repository.refresh();
     }
     const wait = waitMs > 0 ? [checkCommand({ type: 'advanceClock', ms: waitMs }, 'waitMs')] : [];
@@ -270,7 +272,7 @@ export class RunLoader {
     return await this.runs.showUpTo(active, redoTarget(active.open));
   }
 
-  /** Throws a Rejection unless this is a user's run and this tab writes it. */
+  /** Returns the open run if the user may undo and redo in it. Throws a Rejection unless it is a user's run that this tab writes. */
   private async editable({ open, role }: ActiveRun): Promise<OpenRun> {
     if (role === 'reader') throw lockedByAnotherTab(this.repository.titleOf(open.run));
     if (open.run.kind !== 'own') throw nothingTo('nothingToTakeBack', 'scenarioNeverChanges');
@@ -282,7 +284,7 @@ export class RunLoader {
     return await this.openScenario(this.scenarios.firstId, null);
   }
 
-  /** It keeps the run that it is about open, so that the return to a talk replays nothing. */
+  /** Opens a what-if. The run that the question is about stays open too, so that returning to the talk needs no replay. */
   private async openWhatIf(asked: AskedWhatIf, frame: FrameIndex | null): Promise<ActiveRun> {
     const { runs } = this;
     let active = runs.find(whatIfId(asked));
@@ -311,7 +313,7 @@ export class RunLoader {
     return await this.runs.open(scenarioRunId(scenario), scenarioRun(scenario), frameOf);
   }
 
-  /** The scenario of a run that cannot be used, with the reason to show. */
+  /** Opens the scenario of an unusable run in that run's place, with the storage problem to show. */
   private async openInstead({ scenarioId, trouble }: UnusableRun): Promise<ActiveRun> {
     const scenario = await this.scenarios.find(scenarioId);
     const active =

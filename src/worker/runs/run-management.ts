@@ -14,7 +14,7 @@ import { StoreProblem } from '../storage/store-problem';
 import type { TabCoordinator } from '../tabs/tabs';
 import type { ActiveRuns } from './active-runs';
 
-/** Exports and deletes the runs of the list. */
+/** Exports and deletes the user's runs. */
 export class RunManagement {
   constructor(
     private readonly repository: RunRepository,
@@ -61,7 +61,7 @@ export class RunManagement {
     }
   }
 
-  /** The run's commands, or its id when only its raw stored values can be exported. */
+  /** A run with its commands, or only the run's id if it is damaged and can be exported only as raw stored values. */
   private async sourceOf(runId: string): Promise<RunSource | string> {
     const inMemory = this.runs.find(runId)?.open ?? this.repository.memory.get(runId);
     if (inMemory !== undefined) return { run: inMemory.run, commands: inMemory.track.commands };

@@ -14,17 +14,17 @@ import { browserTrouble } from '../storage/store-problem';
 import { headOf, type Head } from '../storage/stored-format';
 import { number } from '#i18n/format';
 
-/** An attempt at a challenge is stored like any run, and its id tells it apart. */
+/** The id of an attempt at a challenge starts with this. Nothing else distinguishes a stored attempt from other runs. */
 export const ATTEMPT_PREFIX = 'run-attempt-';
 
-/** The runs there are: those stored in this browser, and those of this tab that go on in memory. */
+/** The list of known runs: those stored in this browser, and those that continue in this tab's memory. */
 export class RunRepository {
-  /** Null if the browser denies storage; `trouble` then says why. */
+  /** The store of runs; null if the browser denies storage, and `trouble` then says why. */
   store: RunStore | null = null;
   trouble: StorageTrouble | null = null;
-  /** Runs that are not, or not wholly, stored; they last as long as the tab. */
+  /** The runs that could not be stored completely, by id. They last as long as the tab. */
   readonly memory = new Map<string, OpenRun>();
-  /** Where exercises were solved, by exercise. */
+  /** The run and frame that solved each exercise, by the exercise's id. */
   readonly solutions = new Map<string, Solution>();
   readonly edits = new EditHistory((runId) => this.has(runId));
   private stored = new Map<string, ListedRun>();
@@ -34,7 +34,7 @@ export class RunRepository {
     this.scenarios = scenarios;
   }
 
-  /** Opens the store and reads the list. Never rejects: a failure is recorded in `trouble`. */
+  /** Opens the store and reads the list of runs. Never rejects: a failure is recorded in `trouble`. */
   async start(openStore: () => Promise<KeyValue>, exerciseIds: readonly string[]): Promise<void> {
     try {
       const store = new RunStore(await openStore());
@@ -46,13 +46,13 @@ export class RunRepository {
     }
   }
 
-  /** Reads the list again: other tabs store runs too. When the browser does not read, the list stays. */
+  /** Reads the list of runs again, because other tabs store runs too. If the read fails, the old list stays. */
   async refresh(): Promise<void> {
     const list = await this.store?.list().catch(() => null);
     if (list !== undefined && list !== null) this.take(list);
   }
 
-  /** Takes over what was just stored. */
+  /** Updates the list of runs with a run that was just stored. */
   note(run: Run, open: OpenRun): void {
     this.stored.set(run.runId, {
       runId: run.runId,
@@ -74,14 +74,14 @@ export class RunRepository {
     return this.stored.has(runId) || this.memory.has(runId);
   }
 
-  /** The head of a known run; null for an unknown one and for one that cannot be used. */
+  /** A run's head, which is its metadata without the commands; null if the run is unknown or unusable. */
   head(runId: string): Head | null {
     const inMemory = this.memory.get(runId);
     if (inMemory !== undefined) return headOf(inMemory.run, inMemory.fullTrack);
     return this.stored.get(runId)?.head ?? null;
   }
 
-  /** What the list says of a stored run. */
+  /** A stored run's entry in the list, even if the run is damaged; null if no such run is stored. */
   listed(runId: string): ListedRun | null {
     return this.stored.get(runId) ?? null;
   }
@@ -123,18 +123,18 @@ export class RunRepository {
       }));
   }
 
-  /** A number for the next run that is made. */
+  /** The `createdSeq` for the next new run. */
   nextSeq(): number {
     return Math.max(0, ...this.heads().map(({ createdSeq }) => createdSeq)) + 1;
   }
 
-  /** A run's title; of a scenario's own run in the language that is chosen. */
+  /** A run's title. A scenario's own run has the scenario's title in the chosen language. */
   titleOf({ kind, title, scenarioId }: Pick<Run, 'kind' | 'title' | 'scenarioId'>): string {
     const scenario = kind === 'own' ? null : this.scenarios.cached(scenarioId);
     return scenario === null ? title : localizeScenario(scenario).title;
   }
 
-  /** Title of the next branch of a family: `Branch 2 of …`. */
+  /** An unused title for a new branch of a run, such as `Branch 2 of …`. */
   branchTitle(run: Run): string {
     const family = this.family(run);
     const titles = new Set(family.map(({ title }) => title));

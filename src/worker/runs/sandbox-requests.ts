@@ -11,7 +11,7 @@ import { partitionNamed } from '#engine/partitions/each-partition';
 import type { Requests } from '../protocol';
 import { LimitError } from '#core/model';
 
-/** Gives the commands of an experiment after frame `after`, and leaves the playhead there. */
+/** Gives the commands of an experiment after frame `after`, and leaves the playhead at that frame. */
 export async function runExperiment(
   { loader, runs }: RunContext,
   { runId, after, experiment, broker, partition }: Requests['experiment']['params'],
@@ -36,7 +36,7 @@ export async function runExperiment(
   try {
     for (const command of rest) await runs.extend(active, command);
   } catch (error) {
-    // The commands so far are stored, so the page has to show them.
+    // After Cancel or a limit, the commands given so far are already stored, so the page has to show them.
     if (!(error instanceof Cancelled || error instanceof LimitError)) throw error;
   }
   active.open.playhead = after;

@@ -7,10 +7,10 @@ import type { StorageTrouble } from '../protocol';
 import { anyTrouble } from '../storage/store-problem';
 import { exerciseKey, SESSION_KEY, undoneKey } from '../storage/stored-format';
 
-/** What is stored beside a run, in the same transaction. */
+/** Other keys and values to store in the same transaction as a run. */
 export type Puts = readonly (readonly [key: string, text: string])[];
 
-/** Stores the run with `puts`. Without a writer only the puts are stored, and a failure of that is not shown. */
+/** Stores a run together with `puts`. If the run has no writer, only `puts` are stored, and their failure is ignored. */
 export async function saveRun(
   repository: RunRepository,
   { open, role }: ActiveRun,
@@ -37,7 +37,7 @@ export async function saveRun(
   repository.note(run, open);
 }
 
-/** Falls back to memory for this run. Reopening the run tries to store it again. */
+/** Stops writing a run, and keeps it in this tab's memory. Reopening the run tries to store it again. */
 export function fallBackToMemory(
   repository: RunRepository,
   open: OpenRun,
@@ -49,14 +49,14 @@ export function fallBackToMemory(
   repository.memory.set(open.run.runId, open);
 }
 
-/** Records which run was open last. */
+/** The stored value that records which run was open last. */
 export function sessionPut(runId: string): Puts {
   return [[SESSION_KEY, JSON.stringify({ runId })]];
 }
 
 /**
- * Finds the exercises that the frames from `from` on solve, and returns the values to store. Only a user's run
- * can solve one.
+ * Records the exercises that a run solves at or after frame `from`, and returns the values to store. Only a user's run can
+ * solve an exercise.
  */
 export function recordSolutions(
   repository: RunRepository,
@@ -74,7 +74,7 @@ export function recordSolutions(
   return first.map(([id, frame]) => [exerciseKey(id), JSON.stringify({ runId, frame })]);
 }
 
-/** Records how many of a run's newest commands are undone. */
+/** The stored value that records how many of a run's newest commands are undone. */
 export function undonePut({ run }: OpenRun, undone: CommandNumber): Puts {
   return [[undoneKey(run.runId), String(undone)]];
 }

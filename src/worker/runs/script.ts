@@ -6,11 +6,11 @@ import type { ClusterView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
 
-/** How far to look ahead for a condition. Near at first, since that is cheap. */
+/** The successive distances for which to look ahead for a condition. The short ones come first, because they are cheap. */
 export const HORIZONS_MS = [1_000, 4_000, 16_000, 64_000];
 const FINISHED: readonly ProducedRecordState[] = ['acknowledged', 'failed', 'lost'];
 
-/** Gives commands to a copy of a run. */
+/** Gives commands to a copy of a run, for experiments and demonstrations. */
 export class Script {
   constructor(readonly track: TrackHandle) {}
 
@@ -31,7 +31,10 @@ export class Script {
     this.give({ type: 'advanceClock', ms });
   }
 
-  /** Runs the clock to the first moment at which a condition holds. If none is in sight, the clock stays. */
+  /**
+   * Runs the clock to the first moment at which a condition holds. If the look-ahead finds none, returns false and leaves the
+   * clock.
+   */
   waitUntil(holds: (view: ClusterView) => boolean, horizonsMs = HORIZONS_MS): boolean {
     if (holds(this.view)) return true;
     const found = this.firstAhead(holds, horizonsMs);
@@ -51,7 +54,7 @@ export class Script {
     return undefined;
   }
 
-  /** Whether a producer keeps writing to the partition. Its topic or its keys may lead it only to others. */
+  /** Whether a producer keeps writing to this partition. A producer's topic or keys may send all its records to other partitions. */
   expectsWrites(): boolean {
     const { partition } = this.track;
     const writersOf = ({ clients }: ClusterView) =>

@@ -1,4 +1,4 @@
-/** Where an attempt at a challenge stands, and how long the clock runs after an action. */
+/** Finds what still blocks an attempt at a challenge, and how long the clock runs after an action. */
 import type { Command } from '#core/command';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Scenario } from '#lessons/scenario';
@@ -6,10 +6,10 @@ import type { Obstacle } from '../protocol';
 import { progressOf } from './conclusion';
 import { whyFailed, whyNotReached } from './why-not-reached';
 
-/** Longer than any timeout that a challenge can be waiting for, in cluster time. */
+/** The longest wait for a cluster to settle, in cluster time. It exceeds every timeout that a challenge can be waiting for. */
 export const SETTLE_MS = 120_000;
 
-/** What is in the way at the end of a run. Null if the run has no challenge, or has solved it. */
+/** What keeps a run from the next part of its challenge's goal. Null if the run has no challenge, or has solved it. */
 export function obstacleOf(scenario: Scenario | null, track: TrackHandle): Obstacle | null {
   const { goal = [], avoid = [] } = scenario?.conclusion?.challenge ?? {};
   const progress = progressOf(scenario, track);
@@ -21,8 +21,8 @@ export function obstacleOf(scenario: Scenario | null, track: TrackHandle): Obsta
 }
 
 /**
- * Runs the clock until the cluster has settled, for at most the challenge's `waitMs`. That limit lets an early lesson
- * stop before a timeout that it has not taught. It does not apply when nothing but time is missing.
+ * The command that follows a learner's action. It runs the clock until the cluster has settled, for at most the challenge's
+ * `waitMs`, so that an early lesson stops before a timeout that it has not taught. The limit is lifted if only time is missing.
  */
 export function clockAfterAction(scenario: Scenario | null, track: TrackHandle): Command {
   const ms = scenario?.conclusion?.challenge?.waitMs ?? 0;
@@ -37,7 +37,7 @@ export function settle(limitMs: number): Command {
   return { type: 'runUntil', until: { kind: 'settled' }, limitMs };
 }
 
-/** A copy of a run after more actions, each followed by its clock. */
+/** A copy of a run after more of a learner's actions, each followed by the clock command of the challenge. */
 export function afterActions(
   scenario: Scenario,
   before: TrackHandle,

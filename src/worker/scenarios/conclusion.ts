@@ -30,19 +30,19 @@ interface Progress {
   /** The frame of each milestone that the run has reached. */
   readonly reachedAt: readonly FrameIndex[];
   readonly solvedAt: FrameIndex | null;
-  /** The frame at which a count that the challenge avoids rose. Nothing after it counts. */
+  /** The frame at which the attempt failed, because a count that the challenge forbids rose. Later frames are ignored. */
   readonly failedAt: FrameIndex | null;
-  /** Whether it is a stored solution of the challenge that an earlier release had here. */
+  /** Whether the run is a stored solution of an earlier release's version of this challenge. */
   readonly solvedReleased?: boolean;
 }
 
-/** The command that the learner starts after; undefined if the lesson no longer has it. */
+/** The number of the command after which a challenge starts; undefined if the lesson no longer has the step that it names. */
 export function startCommandOf(scenario: Scenario): CommandNumber | undefined {
   const from = scenario.conclusion?.challenge?.from;
   return from === undefined ? scenario.steps.length : commandNumberOfLabel(scenario)(from);
 }
 
-/** How far a run has got in a lesson's challenge. Null without one, and for a branch that left the lesson before it. */
+/** How far a run has got in a lesson's challenge. Null if there is no challenge, or if the run branched off before its start. */
 export function progressOf(scenario: Scenario | null, track: TrackHandle): Progress | null {
   if (scenario?.conclusion?.challenge === undefined) return null;
   const { id, modelId } = scenario;

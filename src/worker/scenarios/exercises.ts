@@ -2,7 +2,7 @@ import type { Exercise } from '#lessons/exercise';
 import type { FrameIndex } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
 
-/** Frames looked at in one go; more are only in runs that were imported, and nobody solved them here. */
+/** The most frames to search for a solution in one call. Only imported runs have more, and nobody solved those here. */
 const FRAMES_MAX = 20_000;
 const FRAMES_AT_ONCE = 500;
 

@@ -25,17 +25,16 @@ export interface Lesson {
   readonly questions: readonly Omit<QuestionInfo, 'leadUp'>[];
   /** The language of the narration and the questions. */
   readonly language: Language;
-  /** What the scenario is taken from. */
+  /** The sources that the scenario is based on. */
   readonly sources: readonly Source[];
-  /** Whether the scenario says that this invariant breaks and the run is still the scenario's at that frame. */
+  /** Whether a violation is expected: the scenario declares it, and the run still follows the scenario at that frame. */
   isExpected(invariant: string, frame: FrameIndex): boolean;
 }
 
 /**
- * The lesson of a run. Leading commands that match the scenario get its labels, narration and questions. A run
- * with another configuration gets none, because those texts depend on the scenario's numbers. The run's story
- * tells the rest. Throws if no choice of a built-in question is correct, which
- * is a bug.
+ * The steps and questions of a run. Leading commands that match the scenario get its labels, captions and questions. A run with
+ * another configuration gets none, because those texts depend on the scenario's numbers. The run's story supplies the later
+ * steps. Throws if no choice of a built-in question is correct, which is a bug.
  */
 export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: Grader): Lesson {
   const taught = isConfigured(scenario, track) ? scenario : null;
@@ -56,19 +55,19 @@ export function lessonOf(scenario: Scenario | null, track: TrackHandle, grade: G
   };
 }
 
-/** The built-in scenarios announce each step under a label. The home page and a user's captions have none. */
+/** Delays each caption until its event, in a user's lesson and the home page's run. Other scenarios announce their steps beforehand. */
 function timed(scenarioId: string, track: TrackHandle, steps: readonly StepInfo[]) {
   if (scenarioId === ONE_MINUTE.scenarioId)
     return withEventFrames(track, steps, { keepsPrevious: true });
   return isUserLessonId(scenarioId) ? withEventFrames(track, steps) : steps;
 }
 
-/** How many leading commands of the run are the scenario's; none with another configuration. */
+/** How many leading commands of the run are the scenario's; 0 if the run has another configuration. */
 export function sharedCommands(scenario: Scenario | null, track: TrackHandle): CommandNumber {
   return isConfigured(scenario, track) ? equalCommands(scenario, track) : 0;
 }
 
-/** How many leading commands of the run the scenario gave, under whatever configuration: undo ends there. */
+/** How many leading commands of the run came from the scenario, under any configuration. Undo stops at that command. */
 export function scenarioCommandCount(scenario: Scenario | null, track: TrackHandle): CommandNumber {
   if (scenario === null) return 0;
   const equal = equalCommands(scenario, track);
@@ -112,7 +111,7 @@ export function scenarioSteps(
   });
 }
 
-/** A step that its author has left without text is told as any run would be. An opening without a name gets one. */
+/** Gives a step without a text the caption that the run's story would have, and gives an unnamed opening step a name. */
 function withCaption(track: TrackHandle, info: StepInfo, previous: StepInfo | undefined): StepInfo {
   if (previous === undefined) return info.name === 'start' ? { ...info, name: t().opening } : info;
   if (info.text !== null) return info;
@@ -136,7 +135,7 @@ function userCommands(track: TrackHandle, after: CommandNumber): readonly StepIn
   });
 }
 
-/** The timeline shows a step's name at its end, so an event's name would be in the wrong place. */
+/** Names a wait by its duration. The timeline shows the name at the wait's end, where an event's name would be misplaced. */
 function nameOfWait(track: TrackHandle, commandNumber: CommandNumber): string {
   const endOf = (one: CommandNumber): number => track.rows.nowMs[track.lastFrameOf(one)] ?? 0;
   return `+${roundedDuration(endOf(commandNumber) - endOf(commandNumber - 1))}`;
@@ -175,7 +174,7 @@ function questionsOf(
     const from = track.commandStarts[commandNumber] ?? 0;
     const answeredAt = track.lastFrameOf(commandNumber);
     const frames = track.frames({ from, to: answeredAt + 1 });
-    // The editor and the command line report such a question to its author.
+    // A question without a right choice is skipped. The editor and the command line report it to the lesson's author.
     if (isUserLessonId(scenario.id) && rightChoiceOf(scenario, question, frames) === -1) return [];
     const graded = grade(scenario, question, frames);
     const { ask, about } = question;

@@ -5,7 +5,7 @@ import { PARTITION_COUNTS, type Expectation, type Milestone } from '#lessons/sce
 import challengeVerdict from '#messages/challenge-verdict';
 import t from '#messages/milestone-labels';
 
-/** A milestone's line in the checklist, for a lesson that has no words for it. */
+/** A milestone's line in a challenge's checklist, for a lesson that has no text of its own for that line. */
 export function labelOf(milestone: Milestone): string {
   return capitalized(inPartition(partitionNamedBy(milestone), clauseOf(milestone)));
 }
@@ -88,7 +88,7 @@ function clauseOfState(expect: Expectation): string {
       );
 }
 
-/** A line must not seem true while conditions that it has no words for are still unmet. */
+/** Adds a reference to the task if the clause leaves conditions out, so that the line does not seem true while they are unmet. */
 function qualified(clause: string, unworded: object): string {
   return Object.keys(unworded).length === 0 ? clause : t().asInTask(clause);
 }

@@ -5,8 +5,8 @@ import { sameData } from '#core/same-data';
 const SETTLE_IN_0_3: Command = { type: 'runUntil', until: { kind: 'settled' }, limitMs: 120_000 };
 
 /**
- * The released challenges whose solutions do not solve today's, and how their clock ran after an action. Today's
- * challenge must run its clock differently, since nothing else tells the attempts apart.
+ * The challenges of earlier releases whose solutions do not solve the current version, each with its goal and the clock command
+ * that followed an action. The current version must use another clock command, since nothing else tells their attempts apart.
  */
 const RELEASED = new Map<string, { clock: Command; goal: readonly Milestone[] }>([
   [
@@ -47,7 +47,7 @@ const RELEASED = new Map<string, { clock: Command; goal: readonly Milestone[] }>
   ],
 ]);
 
-/** The goal that a stored attempt was made for, if that was an earlier release's. */
+/** The goal of an earlier release's challenge, if a stored attempt was made for that release; otherwise null. */
 export function releasedGoalOf(
   scenarioId: string,
   attempt: readonly Command[],
@@ -60,8 +60,8 @@ export function releasedGoalOf(
 }
 
 /**
- * Whether a write may be sent before its leader is deposed. Work that was handed in under the stricter rule keeps its
- * grade, so this takes an attempt whose clock ran as only today's challenge runs it, for up to `waitMs`.
+ * Whether a goal accepts a write that was sent before its leader was deposed. Work that was handed in under the stricter rule
+ * keeps its grade, so this holds only for an attempt whose clock ran as the current challenge runs it, for up to `waitMs`.
  */
 export function acceptsEarlyWrite(attempt: readonly Command[], waitMs: number): boolean {
   return attempt.some(

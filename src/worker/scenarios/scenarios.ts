@@ -6,7 +6,7 @@ import { LessonStore } from '../storage/lesson-store';
 import { Rejection } from '../validation/rejection';
 import type { KeyValue } from '../storage/key-value';
 
-/** A loader for each scenario, by id, in the order of the list. */
+/** A loader for each scenario, by id, in the order of the catalogue. */
 export type ScenarioLoaders = ReadonlyMap<string, () => Promise<Scenario>>;
 
 /** Loads built-in scenarios and the user's lessons on demand, and caches them. A load that failed is tried again on the next use. */
@@ -15,7 +15,7 @@ export class Scenarios {
   /** The user's lessons and those from links. */
   readonly lessonStore: LessonStore;
 
-  /** `keyValue` returns null if the browser denies storage. The `unlisted` scenarios are made in the current language. */
+  /** `keyValue` returns null if the browser denies storage. `unlisted` scenarios are built again when the language changes. */
   constructor(
     private readonly loaders: ScenarioLoaders,
     keyValue: () => KeyValue | null = () => null,
@@ -29,13 +29,13 @@ export class Scenarios {
     return (await this.lessonStore.list()).flatMap(({ lesson }) => lesson ?? []);
   }
 
-  /** The scenario that opens when a run is needed and there is no other. */
+  /** The id of the default scenario, which opens when there is no other run to show. */
   get firstId(): string {
     const [first = ''] = this.loaders.keys();
     return first;
   }
 
-  /** A scenario that has been loaded; null for any other. */
+  /** The scenario with this id if it is already loaded; otherwise null. */
   cached(id: string | null): Scenario | null {
     return id === null ? null : (this.cache.get(id) ?? this.lessonStore.cached(id));
   }
@@ -60,7 +60,7 @@ export class Scenarios {
     }
   }
 
-  /** Those of some scenarios that can be loaded; by default all, in the order of the list. */
+  /** Loads the scenarios with these ids, by default all built-in ones in order. A scenario that fails to load is left out. */
   async loadAll(ids: readonly string[] = [...this.loaders.keys()]): Promise<readonly Scenario[]> {
     const found = await Promise.all(ids.map((id) => this.find(id).catch(() => null)));
     return found.filter((scenario) => scenario !== null);

@@ -15,7 +15,10 @@ export function solves(
   return (progressOf(lesson, track)?.solvedAt ?? null) !== null;
 }
 
-/** The attempt of a learner who makes no move. Its clock stops at the start, and once the cluster has settled. */
+/**
+ * The attempt of a learner who makes no move and only waits. The clock stops once at the start, and again when the cluster has
+ * settled.
+ */
 export function afterWaiting(start: TrackHandle): TrackHandle {
   const track = start.upTo(start.commands.length);
   track.perform({ type: 'advanceClock', ms: 0 });
@@ -23,10 +26,10 @@ export function afterWaiting(start: TrackHandle): TrackHandle {
   return track;
 }
 
-/** The editor asks with every key that is typed, and texts do not change the answer. */
+/** Caches `hasWrongSolution` by run. The editor asks after every keystroke, and editing a text does not change the answer. */
 const checked = new WeakMap<TrackHandle, { key: string; isWrong: boolean }>();
 
-/** `track` is the lesson's own run. */
+/** Whether a challenge's solution fails to solve it, or waiting alone solves it. `track` is the lesson's own run. */
 export function hasWrongSolution(lesson: Scenario, track: TrackHandle): boolean {
   const { solution, goal, avoid, waitMs } = lesson.conclusion?.challenge ?? {};
   const commandNumber = startCommandOf(lesson);

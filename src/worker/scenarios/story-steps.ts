@@ -6,10 +6,13 @@ import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
 import type { StepInfo } from '../protocol';
 
-/** Every change of a run sends its steps to the page, so only the newest are listed. All have their captions. */
+/**
+ * The most steps in a run's info, which is sent to the page after every change. Older steps are not listed, but keep their
+ * captions.
+ */
 export const LISTED_STEPS_MAX = 500;
 
-/** These are causes or ordinary business, and no consequence of a fault. */
+/** The kinds of step at which live play never stops, because they are causes or normal operation, and not consequences of a fault. */
 const NO_DISCOVERIES: readonly StepKind[] = [
   'fault',
   'repair',
@@ -52,7 +55,7 @@ export function storyStepsOf(track: TrackHandle, after: FrameIndex): readonly St
   });
 }
 
-/** The steps with captions that wait for their last key event, instead of announcing it. */
+/** Sets each step's `eventAt` to its last key event, so that the caption appears with that event instead of announcing it. */
 export function withEventFrames(
   track: TrackHandle,
   steps: readonly StepInfo[],

@@ -1,9 +1,10 @@
 /**
- * Judges the last move of an attempt by replay. Moves that are made while the clock stands count as one. A **way** is a list of moves that completes the goal's next part.
+ * Judges the last move of an attempt by replay. Moves with no wait between them count as one.
+ * A **way** is a list of moves that completes the goal's next part.
  *
- * - A move is right if it completes a part, shortens the way, or opens an equally short one that does not undo it.
- * - It is wrong if it undoes a part, or leaves only longer ways.
- * - It is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
+ * - A move is right if it completes a part, shortens the way, or opens an equally short one that does not undo the move.
+ * - A move is wrong if it undoes a part, or leaves only longer ways.
+ * - A move is neutral if the shortest ways would have worked without it, or if no way is found before or after it.
  *
  * Ways are made of the repairs of the faults on the stage, the lesson's own moves and a write, in that order and with
  * any of them left out. So a pause that does the work of a crash is right too. A first command that none of these can
@@ -22,7 +23,7 @@ import { solves } from './solution';
 
 const WRITE: Command = { type: 'produce', acks: 'all', values: ['x'] };
 
-/** Bounds the work for one state. It covers every choice among six moves. */
+/** The most replays in one search for moves that reach the goal. That is enough for every subset of six moves. */
 const REPLAYS_MAX = 63;
 
 /** The verdict at the end of a run. Null if the run has no challenge, or has solved it. */
@@ -30,14 +31,14 @@ export function verdictOf(scenario: Scenario | null, track: TrackHandle): Verdic
   const obstacle = obstacleOf(scenario, track);
   if (scenario === null || obstacle === null) return null;
   const made = movesOfSolution(scenario, track);
-  // The model's remedy concerns one fact of the goal, and could lead away from a solution that is known to work.
+  // The attempt follows the known solution, so the model's remedy is dropped: it concerns one fact, and could lead elsewhere.
   if (made !== null)
     return { ...obstacle, remedy: null, needs: 'action', move: made > 0 ? 'right' : 'neutral' };
   const move = obstacle.needs === 'newAttempt' ? 'wrong' : judgeLastMove(scenario, track);
   return { ...obstacle, move };
 }
 
-/** How many moves of the challenge's solution an attempt has made. Null if it made others, or if the rest would fail. */
+/** How many moves of the challenge's solution an attempt has made. Null if it made other moves, or if the remaining ones would fail. */
 function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null {
   const solution = scenario.conclusion?.challenge?.solution;
   if (solution === undefined) return null;
@@ -52,7 +53,7 @@ function movesOfSolution(scenario: Scenario, track: TrackHandle): number | null 
 function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] {
   const last = after.commands.findLastIndex((command) => !isWait(command));
   const start = startCommandOf(scenario) ?? 0;
-  // That command is the lesson's own if the learner has only waited.
+  // If the last action is the lesson's own, the learner has only waited.
   if (last < start) return 'neutral';
   const first = Math.max(start, after.commands.slice(0, last).findLastIndex(isWait) + 1);
   const before = after.upTo(first);
@@ -74,7 +75,7 @@ function judgeLastMove(scenario: Scenario, after: TrackHandle): Verdict['move'] 
   return hasWay || shortest === undefined ? 'neutral' : 'wrong';
 }
 
-/** The ways with at most `longest` moves, the shortest first. */
+/** The lists of at most `longest` moves that complete the goal's next part, the shortest first. */
 function* waysFrom(
   scenario: Scenario,
   start: TrackHandle,
@@ -101,7 +102,7 @@ function* waysFrom(
   }
 }
 
-/** What ends the faults that last. A process comes last, since it needs its links and its disk to start. */
+/** The commands that end the lasting faults. Starting or resuming a process comes last, since it needs its links and its disk. */
 function repairsOf(track: TrackHandle): readonly Command[] {
   const isOfProcess = ({ type }: Command): number => Number(type === 'start' || type === 'resume');
   return faultsOf(track)

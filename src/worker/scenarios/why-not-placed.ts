@@ -1,11 +1,11 @@
-/** Advice on the facts that a person arranges: where replicas are, whether they are throttled, and who serves a consumer. */
+/** Advice on the parts of a goal that an operator arranges: where replicas are, their throttle, and which replica serves a consumer. */
 import type { EndPoint } from '#core/ids';
 import type { ClusterView } from '#core/view';
 import type { WhyNot } from '#core/why-not';
 import type { Expectation } from '#lessons/scenario';
 import t from '#messages/challenge-verdict';
 
-/** `unmet` has the fields of the facts that are not so. Null if there is no advice on any of them. */
+/** Advice on an unmet expectation. `unmet` names its fields that do not hold yet. Null if there is no advice on any of them. */
 export function whyNotPlaced(
   { replicas = [], throttled, isr, readReplicas = {} }: Expectation,
   unmet: readonly string[],
@@ -41,7 +41,7 @@ export function whyNotPlaced(
   return null;
 }
 
-/** Why an operator's request would not be carried out. */
+/** Why the controller cannot carry out an operator's request; null if it is running and reachable. */
 function controllerFault(view: ClusterView): WhyNot | null {
   const { controller } = view;
   if (controller?.state === 'paused') return act(t().controllerPaused, t().resumeController);

@@ -26,7 +26,7 @@ import t from '#messages/challenge-verdict';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
 
-/** Why an attempt has failed at a frame; null if none of the counts has risen there. */
+/** Why an attempt has failed at a frame; null if none of the partition counts in `avoid` rose there. */
 export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame): Obstacle | null {
   const count = risenCount(avoid, frame);
   if (count === undefined) return null;
@@ -41,7 +41,7 @@ export function whyFailed(avoid: readonly PartitionCount[], frame: LessonFrame):
   };
 }
 
-/** What is missing at the end of a run. `avoid` has the counts that the advice must not raise. */
+/** Why a milestone is not reached at the end of a run. `avoid` has the partition counts that the advice must not raise. */
 export function whyNotReached(
   milestone: Milestone,
   track: TrackHandle,
@@ -79,7 +79,10 @@ function whyNotInState(expect: Expectation, track: TrackHandle): Obstacle {
   return withoutAdvice(t().notReached);
 }
 
-/** Why the first partition that a count includes is still in it; null if there is none. */
+/**
+ * Why the first partition in a count, such as the under-replicated ones, is still counted; null if none is, or the reason is
+ * unknown.
+ */
 function whyCounted(count: PartitionCount, track: TrackHandle): Obstacle | null {
   const frame = lastFrameOf(track);
   const partition = partitionViewsOf(frame).findIndex((view) => isCounted(count, view));
@@ -89,7 +92,7 @@ function whyCounted(count: PartitionCount, track: TrackHandle): Obstacle | null 
   return known === null ? null : withPartitionName(known, own);
 }
 
-/** Without a name, the first partition. */
+/** Why a milestone is not reached in the named partition, or in the first partition if there is no name. */
 function whyNotInNamed(
   milestone: Milestone,
   track: TrackHandle,
@@ -101,7 +104,7 @@ function whyNotInNamed(
   return withPartitionName(whyNotInPartition(milestone, own), own);
 }
 
-/** `track` shows one partition. */
+/** Why a milestone is not reached in the one partition that `track` shows. */
 function whyNotInPartition(milestone: Milestone, track: TrackHandle): Obstacle {
   const frame = lastFrameOf(track);
   const unmet = milestone.of === 'state' ? unmetFacts(milestone.expect, frame) : [];

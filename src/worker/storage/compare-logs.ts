@@ -20,8 +20,8 @@ import { batchList, brokerMetadata } from './stored-schemas';
 import { damageOf, StoreProblem } from './store-problem';
 
 /**
- * Compares the stored logs and metadata of a run with the replayed ones. Throws a StoreProblem with the first
- * difference, both values and where it is, or with the first damage. Reads only.
+ * Compares the stored logs and metadata of a run with the replayed ones, and writes nothing. Throws a StoreProblem for the
+ * first damage or difference, with its place and both values.
  */
 export async function compareStored(
   keyValue: KeyValue,
@@ -50,19 +50,19 @@ function readMetadata(runId: string, key: string, text: unknown): BrokerMetadata
 
 interface LogToCompare extends StoredReplica {
   readonly runId: string;
-  /** Number of stored batches, as the metadata says. */
+  /** How many batches the stored metadata says that the log has. */
   readonly stored: number;
   readonly known: SegmentTexts;
 }
 
 async function compareLog(keyValue: KeyValue, log: LogToCompare): Promise<void> {
   const { runId, id } = log;
-  // One more than replayed is enough to find a difference, whatever number is stored.
+  // Reading one segment more than the replay has is enough to find a difference, however large the stored count is.
   const segments = Math.min(segmentsFor(log.stored), segmentsFor(log.log.batches.size) + 1);
   const keys = Array.from({ length: segments }, (_, at) => logKey(runId, id, at));
   const texts = await keyValue.read(keys);
   for (const [segment, key] of keys.entries()) {
-    // Equal texts are equal logs; only other texts are worth reading.
+    // Equal texts mean equal segments, so only a text that differs is parsed.
     if (texts[segment] === log.known.of(log.log.batches, segment)) continue;
     const start = segment * SEGMENT_SIZE;
     const batches = readBatches(runId, key, texts[segment]);
@@ -106,7 +106,7 @@ function compareBatches(
   }
 }
 
-/** The batch with its fields in one order. */
+/** A batch's fields in a fixed order, so that two batches can be compared as JSON. */
 function canonical(batch: Batch | undefined): unknown {
   if (batch === undefined) return null;
   const { baseOffset, nextOffset, leaderEpoch, values, producer, sizeInBytes } = batch;
@@ -157,7 +157,7 @@ function difference(
   return new StoreProblem('different', runId, { field, reason: t().differs, ...values });
 }
 
-/** Texts of replayed segments. Copies of a log share their batches, so most segments are written once. */
+/** Caches the texts of replayed log segments. Replicas share their batches, so most segments are serialized only once. */
 class SegmentTexts {
   private readonly made = new Map<number, { batches: readonly Batch[]; text: string }>();
 

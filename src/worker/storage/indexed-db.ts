@@ -4,7 +4,7 @@ import { Superseded, type Change, type KeyValue } from './key-value';
 
 const DATABASE = 'isrscope';
 const STORE = 'keyval';
-/** The worker handles no request before its store is open, so it must not wait for ever. */
+/** How long to wait for the database to open. The worker handles no request before that, so the wait needs a limit. */
 const OPEN_TIMEOUT_MS = 10_000;
 
 /** The errors of a transaction whose connection was closed before it started or while it ran. */
@@ -14,8 +14,8 @@ const CONNECTION_ERRORS = ['InvalidStateError', 'UnknownError', 'AbortError'];
 export class IndexedDbKeyValue implements KeyValue {
   private connection: IDBDatabase;
   /**
-   * One transaction at a time. If a reload ends a worker that has two, WebKit may never start another transaction on
-   * the database, in any tab: https://bugs.webkit.org/show_bug.cgi?id=324094
+   * Runs one transaction at a time. If a reload ends a worker that has two, WebKit may never start another transaction on the
+   * database, in any tab: https://bugs.webkit.org/show_bug.cgi?id=324094
    */
   private readonly queue = new RequestQueue(Promise.resolve());
 
@@ -81,7 +81,7 @@ export class IndexedDbKeyValue implements KeyValue {
   }
 }
 
-/** Settles once the transaction has ended, which is later than the result of its last request. */
+/** Runs a transaction. The promise settles once the transaction has ended, which is later than the result of its last request. */
 async function transact<Result>(
   database: IDBDatabase,
   mode: IDBTransactionMode,

@@ -1,13 +1,12 @@
-/** Texts by key with all-or-nothing writes: all that the run store needs of a browser. */
+/** A store of texts by key, with atomic writes. This is all that the run store needs from a browser. */
 export interface KeyValue {
   keys(): Promise<readonly string[]>;
   /** Values in the order of `keys`; undefined for a missing key. The caller must validate them. */
   read(keys: readonly string[]): Promise<readonly unknown[]>;
-  /** One transaction: when it rejects, nothing of it was written. Rejects with Superseded when a guard does not hold. */
+  /** Writes a change in one transaction, so a rejection means that nothing was written. Rejects with Superseded if a guard fails. */
   write(change: Change): Promise<void>;
 }
 
-/** What one transaction changes. */
 export interface Change {
   readonly puts: readonly (readonly [key: string, text: string])[];
   readonly deletes: readonly string[];
@@ -18,7 +17,7 @@ export interface Change {
   }[];
 }
 
-/** Somebody else wrote in the meantime; the change was not made. */
+/** A write's guard failed because another tab wrote in the meantime, so the change was not made. */
 export class Superseded extends Error {
   constructor(readonly value: unknown) {
     super('stored by another tab in the meantime');

@@ -4,7 +4,7 @@ import { loaded } from '../validation/rejection';
 import type { KeyValue } from './key-value';
 import { LESSON_KEY_PREFIX as PREFIX } from './stored-format';
 
-/** A stored lesson. One that cannot be read stays as it is, and `problem` says why. */
+/** A stored lesson. If its text cannot be read, the text is kept unchanged, `lesson` is null and `problem` says why. */
 export interface StoredLesson {
   readonly id: string;
   readonly text: string;
@@ -22,7 +22,7 @@ export class LessonStore {
 
   constructor(private readonly keyValue: () => KeyValue | null) {}
 
-  /** A lesson as it was read or written last. */
+  /** A lesson as this tab last read or wrote it, without going to the store; null if unknown. */
   cached(id: string): Scenario | null {
     return this.parsed.get(id)?.lesson ?? null;
   }
@@ -36,7 +36,7 @@ export class LessonStore {
     return this.parsed.get(id) ?? null;
   }
 
-  /** All lessons, by title. */
+  /** All stored lessons, sorted by title. */
   async list(): Promise<readonly StoredLesson[]> {
     const keys = await this.keyValue()
       ?.keys()
@@ -61,14 +61,14 @@ export class LessonStore {
     else this.unstored.add(id);
   }
 
-  /** Rejects with the browser's error, and then the lesson stays. */
+  /** Deletes a lesson. If the browser fails, this rejects with the browser's error and the lesson stays. */
   async delete(id: string): Promise<void> {
     await this.keyValue()?.write({ puts: [], deletes: [PREFIX + id] });
     this.parsed.delete(id);
     this.unstored.delete(id);
   }
 
-  /** If the browser cannot read, the lessons stay as they were last seen. */
+  /** Reads these lessons from the store again. If the read fails, the cached lessons stay. */
   private async refresh(wanted: readonly string[]): Promise<void> {
     const ids = wanted.filter((id) => this.isStored(id));
     if (ids.length === 0) return;

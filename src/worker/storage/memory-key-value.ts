@@ -1,6 +1,6 @@
 import { Superseded, type Change, type KeyValue } from './key-value';
 
-/** Keeps texts as long as the worker lives. */
+/** A store in memory, whose values last as long as the worker. */
 export class MemoryKeyValue implements KeyValue {
   readonly values = new Map<string, unknown>();
 

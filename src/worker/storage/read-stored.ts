@@ -16,7 +16,7 @@ import {
 } from './stored-schemas';
 import { damageOf, StoreProblem } from './store-problem';
 
-/** The commands of a segment. Throws StoreProblem with the key and field at fault. */
+/** Parses one stored segment of a run's commands. Throws StoreProblem with the key and field at fault. */
 export function readSegment(
   runId: string,
   segment: { key: string; text: unknown; expected: number },
@@ -31,7 +31,7 @@ export function readSegment(
   }
 }
 
-/** A run's head. Throws StoreProblem: damaged, or of a newer version. */
+/** Parses a run's stored head. Throws StoreProblem if the head is damaged or has a newer version. */
 export function readHead(runId: string, text: unknown): Head {
   const key = headKey(runId);
   try {
@@ -54,8 +54,8 @@ export function readHead(runId: string, text: unknown): Head {
 }
 
 /**
- * A frame or a number of commands stored under a key of its own; null for none. A damaged one counts as none, so that
- * it hides nothing of the run, and `problem` says what is wrong.
+ * Parses a stored playhead or count of undone commands; `value` is null if none is stored. A damaged value counts as none, so
+ * that it hides no part of the run, and `problem` says what is wrong.
  */
 export function readCount(
   runId: string,
@@ -72,7 +72,7 @@ export function readCount(
   }
 }
 
-/** A head as a line of the list, also when it cannot be used. */
+/** A stored head as an entry in the list of runs. An unusable head gets an entry with its problem. */
 export function listed(runId: string, text: unknown): ListedRun {
   try {
     return { runId, head: readHead(runId, text), problem: null };
@@ -88,12 +88,12 @@ export function listed(runId: string, text: unknown): ListedRun {
   }
 }
 
-/** The run that was open last; null when that cannot be read. */
+/** The id of the run that was open last; null if the stored value is damaged. */
 export function readSession(text: unknown): string | null {
   return readOrNull(() => validateText(session, text, SESSION_KEY).runId);
 }
 
-/** Where an exercise was solved; a damaged value counts as not solved. */
+/** Parses where an exercise was solved. A damaged value gives null, so the exercise counts as not solved. */
 export function readSolution(key: string, text: unknown): Solution | null {
   return readOrNull(() => validateText(solution, text, key));
 }

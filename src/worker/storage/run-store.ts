@@ -15,12 +15,12 @@ import {
 import type { ListedRun, Solution, StoredRun } from './stored-run';
 
 /**
- * Reads what is stored and checks every value of it: damage and newer versions are thrown as StoreProblem with
- * the key and field, and nothing is ever repaired. Rejects with the browser's error when it does not read.
+ * Reads stored runs and validates every value. Damage or a newer version is thrown as a StoreProblem with the key and field,
+ * and nothing is ever repaired. If the browser fails to read, a method rejects with the browser's error.
  */
 export class RunStore {
   readonly keyValue: KeyValue;
-  /** Heads that were found sound, by key: the list is read often, and most of it is as it was. */
+  /** The heads that have passed validation, by key. The list is read often and changes little, so they are not validated again. */
   private sound: ReadonlyMap<string, { readonly text: unknown; readonly run: ListedRun }> =
     new Map();
 
@@ -45,7 +45,7 @@ export class RunStore {
     return lines.map(({ run }) => run);
   }
 
-  /** The run, or null when there is none of this id. */
+  /** Reads a stored run with its commands; null if no run has this id. */
   async read(runId: string): Promise<StoredRun | null> {
     const keys = [headKey(runId), playheadKey(runId), undoneKey(runId)] as const;
     const [headText, playheadText, undoneText] = await this.keyValue.read(keys);
@@ -63,7 +63,7 @@ export class RunStore {
     };
   }
 
-  /** Head and the commands after command `from`, or null when the run is not stored. */
+  /** Reads a run's head and the commands after command number `from`; null if the run is not stored. */
   async readSince(
     runId: string,
     from: number,
@@ -74,7 +74,7 @@ export class RunStore {
     return { head: found, commands: await this.readCommands(found, from) };
   }
 
-  /** Every key and value of a run as they are stored, for a file. */
+  /** The text of a file with every stored key and value of a run, unvalidated, so that a damaged run can be exported. */
   async raw(runId: string): Promise<string> {
     const keys = (await this.keysOf(runId)).toSorted();
     const values = await this.keyValue.read(keys);
@@ -82,18 +82,17 @@ export class RunStore {
     return `${JSON.stringify({ format: 'isrscope-stored/1', entries }, null, 2)}\n`;
   }
 
-  /** Deletes every key of a run. */
   async delete(runId: string): Promise<void> {
     await this.keyValue.write({ puts: [], deletes: await this.keysOf(runId) });
   }
 
-  /** The run that was open last; null when there is none or it cannot be read. */
+  /** The id of the run that was open last; null if there is none or the stored value is damaged. */
   async lastOpened(): Promise<string | null> {
     const [text] = await this.keyValue.read([SESSION_KEY]);
     return text === undefined ? null : readSession(text);
   }
 
-  /** Solutions of these exercises; a damaged one counts as not solved. */
+  /** The stored solutions of these exercises. A damaged solution counts as not solved. */
   async solutions(exerciseIds: readonly string[]): Promise<ReadonlyMap<string, Solution>> {
     const texts = await this.keyValue.read(exerciseIds.map(exerciseKey));
     const found = new Map<string, Solution>();

@@ -22,20 +22,20 @@ import {
 type Put = Change['puts'][number];
 
 /**
- * Writes one run. `commit` writes in one transaction what the run gained since the last commit that succeeded:
- * the head, the command segments that grew, the log segments and metadata that changed. A truncated log loses its later
- * segments in the same transaction. When a commit rejects nothing was written, and the next one covers it too.
+ * Writes one run. `commit` stores, in one transaction, all changes since the last successful commit: the head, the command
+ * segments that grew, and the log segments and metadata that changed. A truncated log loses its later segments in the same
+ * transaction. A commit that rejects has written nothing, and the next commit includes its changes.
  */
 export class RunWriter {
   private readonly keyValue: KeyValue;
   private readonly runId: string;
-  /** Commands that are stored; -1 when the run is not stored at all. */
+  /** How many commands are stored; -1 if the run is not stored at all. */
   private commandCount: number;
   /** Stored batches of each replica's log. */
   private batches = new Map<string, Vector<Batch>>();
-  /** Frames that are stored. */
+  /** How many frames the run had at the last commit. */
   private frames = 0;
-  /** Whether the last stored command is a live one, which can change while the number of commands does not. */
+  /** Whether the last stored command is live play, which can grow or shrink while the number of commands stays the same. */
   private endsLive = false;
   private writingPlayhead: Promise<void> | null = null;
   private nextPlayhead: FrameIndex | null = null;
@@ -56,7 +56,7 @@ export class RunWriter {
     const puts: Put[] = [[headKey(this.runId), JSON.stringify(headOf(run, track))]];
     const deletes: string[] = [];
     this.addCommands(track, puts);
-    // A tab without Web Locks may have undone commands meanwhile, and its count would now hide the new ones.
+    // Without Web Locks, another tab may have undone commands meanwhile, and its stored count would now hide the new commands.
     if (this.commandCount >= 0 && track.commands.length > this.commandCount)
       deletes.push(undoneKey(this.runId));
     for (const replica of storedReplicas(track)) {
@@ -64,7 +64,7 @@ export class RunWriter {
       puts.push([brokerKey(this.runId, replica.id), JSON.stringify(replica.metadata)]);
     }
     if (extra.playhead !== null) {
-      // One that still waits is older than this one.
+      // A playhead that still waits to be written is older than this one, so it is dropped.
       this.nextPlayhead = null;
       puts.push([playheadKey(this.runId), JSON.stringify(extra.playhead)]);
     }
@@ -82,14 +82,14 @@ export class RunWriter {
     return stored !== null && !this.isMine(stored[0]);
   }
 
-  /** Whether the stored head is as this writer left it: commands of another tab are never written over. */
+  /** Whether the stored head is as this writer left it. This check keeps a commit from overwriting another tab's commands. */
   private isMine(head: unknown): boolean {
     if (this.commandCount < 0) return head === undefined;
     if (typeof head !== 'string' || countIn(head, 'steps') !== this.commandCount) return false;
     return !this.endsLive || countIn(head, 'frames') === this.frames;
   }
 
-  /** Stores the playhead. One write at a time, the latest wins; rejects when the write does. */
+  /** Stores the playhead, and rejects if the write fails. Only one write runs at a time, and the latest frame wins. */
   async savePlayhead(frame: FrameIndex): Promise<void> {
     this.nextPlayhead = frame;
     this.writingPlayhead ??= this.writePlayheads().finally(() => {
@@ -123,10 +123,10 @@ export class RunWriter {
     }
   }
 
-  /** Lowest log end since the last commit: below it the stored log is as it was. */
+  /** The replica's lowest log end offset since the last commit. The stored log is unchanged below that offset. */
   private lowestEnd({ track, brokerId }: StoredReplica): Offset {
     if (this.commandCount < 0) return 0;
-    // The frame that closed a live command has been replaced.
+    // A live command's last frame is replaced when the command changes, so the search starts one frame earlier.
     const last = Math.min(this.frames, track.frameCount) - (this.endsLive ? 2 : 1);
     return track.lowestLogEnd(brokerId, last);
   }
@@ -136,7 +136,7 @@ export class RunWriter {
     const before = this.batches.get(id);
     const stored = before?.size ?? 0;
     let unchanged = Math.min(stored, batchIndexAbove(log, this.lowestEnd(replica)));
-    // A live command that was shortened no longer shows what it had truncated.
+    // Shortening a live command can remove a truncation from the frames, so the batches themselves are compared.
     while (
       this.endsLive &&
       before !== undefined &&
@@ -156,13 +156,13 @@ export class RunWriter {
   }
 }
 
-/** A number of a stored head; -1 when it cannot be read. */
+/** Reads a count from the JSON text of a stored head, without parsing it; -1 if the count is missing. */
 function countIn(head: string, field: 'steps' | 'frames'): number {
   const count = new RegExp(`"${field}":(\\d+)`).exec(head)?.[1];
   return count === undefined ? -1 : Number(count);
 }
 
-/** The text of one segment of a log. */
+/** The stored JSON text of one segment of a log. */
 export function segmentText(batches: Vector<Batch>, segment: number): string {
   const start = segment * SEGMENT_SIZE;
   return JSON.stringify(slice(batches, start, start + SEGMENT_SIZE));

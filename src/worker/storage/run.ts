@@ -4,23 +4,23 @@ import type { ClusterConfig } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import type { Scenario } from '#lessons/scenario';
 
-/** What names a run; with its commands it is the whole run, since everything else is replayed. */
+/** A run's identity and configuration. With the commands, this is the whole run, since everything else is replayed. */
 export interface Run {
   readonly runId: string;
-  /** A scenario's own run never changes: commands given on it start a branch. */
+  /** `own` is a user's run. A `scenario` run never changes, so a command given on it starts a branch. */
   readonly kind: 'scenario' | 'own';
   readonly title: string;
-  /** The scenario that it is, was branched off or was copied from. */
+  /** The scenario that this run shows, or was branched or copied from; null if there is none. */
   readonly scenarioId: string | null;
   readonly modelId: string;
   readonly config: ClusterConfig;
-  /** Last command and frame that it shares with the run it was branched off. */
+  /** For a branch: the parent run, and the last command (`step`) and frame that both share. */
   readonly forkedFrom: {
     readonly runId: string;
     readonly step: CommandNumber;
     readonly frame: FrameIndex;
   } | null;
-  /** Order of creation in this browser. */
+  /** The run's position in the order in which this browser created runs. */
   readonly createdSeq: number;
 }
 
@@ -31,8 +31,8 @@ export interface RunSource {
 }
 
 /**
- * Id of a scenario's own run. It names the configuration and the commands, so that a scenario that was changed
- * never meets the stored run of its older text.
+ * The id of a scenario's own run. The id includes a hash of the configuration and the commands, so that a changed scenario
+ * never opens the stored run of its older version.
  */
 export function scenarioRunId(scenario: Scenario): string {
   const { config, steps } = scenario;

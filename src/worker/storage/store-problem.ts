@@ -3,13 +3,13 @@ import { Superseded } from './key-value';
 import rejections from '#messages/rejections';
 import type { StorageTrouble } from '../protocol';
 
-/** What is stored cannot be used. Nothing of it is ever changed because of that. */
+/** Stored data cannot be used. The data is never changed or repaired because of this error. */
 export class StoreProblem extends Error {
   constructor(
     readonly kind: 'newer-version' | 'damaged' | 'different',
     readonly runId: string,
     readonly detail: {
-      /** The key, and the field in it. */
+      /** The stored key and the field in its value, or the place in a log that differs. */
       readonly field: string;
       readonly reason: string;
       readonly stored: string | null;
@@ -21,7 +21,7 @@ export class StoreProblem extends Error {
   }
 }
 
-/** A stored run of which not even the commands can be read, so that there is nothing to go on with. */
+/** A stored run cannot be opened at all, because not even its commands can be read or replayed. */
 export class UnusableRun extends Error {
   constructor(
     readonly trouble: StorageTrouble,
@@ -32,7 +32,10 @@ export class UnusableRun extends Error {
   }
 }
 
-/** Damage of a run, as the check of a value found it: its field starts with the key. Other errors are passed on. */
+/**
+ * Turns a stored value's validation error into a `damaged` StoreProblem, whose field starts with the key. Other errors pass
+ * through.
+ */
 export function damageOf(runId: string, error: unknown): Error {
   if (!(error instanceof InputError)) {
     return error instanceof Error ? error : new Error(String(error));
@@ -41,7 +44,7 @@ export function damageOf(runId: string, error: unknown): Error {
   return new StoreProblem('damaged', runId, { field, reason, stored: null, replayed: null });
 }
 
-/** The trouble to show for a problem with what is stored. */
+/** The message for the user about a problem with stored data. */
 function troubleOf(problem: StoreProblem): StorageTrouble {
   const t = rejections();
   const { field, reason, stored, replayed } = problem.detail;
@@ -60,7 +63,7 @@ function troubleOf(problem: StoreProblem): StorageTrouble {
   };
 }
 
-/** The trouble to show for whatever went wrong with a run's storage. */
+/** The message for the user about any error in storing or loading a run. */
 export function anyTrouble(error: unknown, runId: string): StorageTrouble {
   if (error instanceof UnusableRun) return error.trouble;
   if (error instanceof Superseded) {
@@ -70,7 +73,7 @@ export function anyTrouble(error: unknown, runId: string): StorageTrouble {
   return error instanceof StoreProblem ? troubleOf(error) : browserTrouble(error, runId);
 }
 
-/** The trouble to show when the browser did not store or not read something. */
+/** The message for the user when the browser failed to write or read. */
 export function browserTrouble(error: unknown, runId: string | null): StorageTrouble {
   const t = rejections();
   const name = error instanceof Error ? error.name : 'Error';

@@ -9,7 +9,7 @@ import type { Run } from './run';
  * How runs are stored: JSON texts by key.
  *
  *     session                        { runId }: the run that was open last
- *     exercise/ID                    { runId, frame }: where it was solved
+ *     exercise/ID                    { runId, frame }: where the exercise was solved
  *     lesson/ID                      a user's lesson, as the text of its file
  *     history lesson/ID              the versions of that lesson that were saved in a work file
  *     guests                         [[ID, ms], ...]: when each lesson from a link was last received
@@ -22,11 +22,11 @@ import type { Run } from './run';
  *
  * In a run with several partitions, B is a broker and a partition's index, as in `2.5`. Frames are never stored: they are replayed.
  *
- * A head has the oldest version that can hold its run. This is the newest that can be read.
+ * A head is written with the oldest version that can hold its run. This constant is the newest version that can be read.
  */
 export const STORE_VERSION = 5;
 
-/** Commands or batches under one key. */
+/** How many commands or batches are stored under one key. */
 export const SEGMENT_SIZE = 256;
 
 export const SESSION_KEY = 'session';
@@ -49,14 +49,14 @@ export function segmentsFor(count: number): number {
   return Math.ceil(count / SEGMENT_SIZE);
 }
 
-/** What is stored of a run beside its commands. */
+/** A run's stored metadata, without its commands. `steps` is the number of commands. */
 export interface Head extends Run {
   readonly version: number;
   readonly steps: CommandNumber;
   readonly frames: number;
 }
 
-/** Metadata of one broker as its log was left. */
+/** The stored metadata of one broker's replica at the end of a run. `batches` is the number of batches in its log. */
 export interface BrokerMetadata {
   readonly leader: BrokerId | null;
   readonly leaderEpoch: number;
@@ -65,7 +65,7 @@ export interface BrokerMetadata {
   readonly batches: number;
 }
 
-/** The head that a run has with this track. */
+/** The head to store for a run, with the track's counts of commands and frames. */
 export function headOf(run: Run, track: TrackHandle): Head {
   const { commands } = track;
   return {
@@ -78,12 +78,12 @@ export function headOf(run: Run, track: TrackHandle): Head {
 
 /** One broker's log of one partition, at the end of a run. */
 export interface StoredReplica {
-  /** Its part of a key. */
+  /** The replica's part of a storage key: the broker's id, and in a run with several partitions also the partition's index. */
   readonly id: string;
   readonly brokerId: BrokerId;
-  /** The partition's name; null in a run with one. */
+  /** The partition's name; null in a run with one partition. */
   readonly partition: string | null;
-  /** The run as that partition sees it. */
+  /** The run's track, limited to this replica's partition. */
   readonly track: TrackHandle;
   readonly log: Log;
   readonly metadata: BrokerMetadata;

@@ -3,31 +3,34 @@ import type { FrameIndex } from '#core/ids';
 import type { Head } from './stored-format';
 import type { StoreProblem } from './store-problem';
 
-/** A stored run as it can be replayed. */
+/** A run as it was read from the store, ready to be replayed. */
 export interface StoredRun {
   readonly head: Head;
   readonly commands: readonly Command[];
-  /** Null when none was stored yet. */
+  /** The saved playhead; null if none is stored yet. */
   readonly playhead: FrameIndex | null;
   /** How many of the newest commands are undone. */
   readonly undone: number;
-  /** Damage with which the run can still be read whole; null for none. It must not be written over. */
+  /**
+   * Damage to the playhead or the undone count, which leaves the commands readable; null for none. The damage must not be
+   * overwritten.
+   */
   readonly problem: StoreProblem | null;
 }
 
-/** A line of the list of stored runs: its head, or why it has none that can be used. */
+/** An entry in the list of stored runs: the run's head, or the problem that makes the head unusable. */
 export type ListedRun =
   | { readonly runId: string; readonly head: Head; readonly problem: null }
   | {
       readonly runId: string;
       readonly head: null;
       readonly problem: StoreProblem;
-      /** Title and scenario if they can be read at all. */
+      /** The damaged run's title, or its id if the title cannot be read. */
       readonly title: string;
       readonly scenarioId: string | null;
     };
 
-/** Where an exercise was solved. */
+/** The run and frame that solved an exercise. */
 export interface Solution {
   readonly runId: string;
   readonly frame: FrameIndex;

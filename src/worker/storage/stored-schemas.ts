@@ -6,20 +6,20 @@ import { configSchemaFor, runTitle } from '../validation/check-input';
 import { recordValue, text, whole } from '#input/schemas';
 import { STORE_VERSION, type BrokerMetadata, type Head } from './stored-format';
 
-/** Shapes of what stored-format.ts describes. Loaded with the first stored value that is read. */
+/** The schemas of the stored values that stored-format.ts describes. */
 
-/** A number of things, or a frame. */
+/** The schema of a count or a frame index. */
 export const count: Schema<number> = whole(0);
 const ID_MAX = 200;
 const id = text(ID_MAX, 1);
 
-/** Read first, so that a newer version is not mistaken for damage. */
+/** Reads only a head's version. It is checked first, so that a newer version is not mistaken for damage. */
 export const versionOnly = v.object({ version: whole(1) });
 
-/** Title of a head whatever else it holds; for lists. */
+/** Reads only a head's title, so that a damaged run can still be listed. */
 export const titleOnly = v.object({ title: text(TITLE_LENGTH_MAX) });
 
-/** Scenario of a head whatever else it holds; what to show instead. */
+/** Reads only a head's scenario, which is opened in place of a damaged run. */
 export const scenarioOnly = v.object({ scenarioId: v.nullable(id) });
 
 export const head: Schema<Head> = v.lazy((input) =>

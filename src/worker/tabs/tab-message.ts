@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { FrameIndex, CommandNumber } from '#core/ids';
 import { whole } from '#input/schemas';
 
-/** What the writer of a run broadcasts to its readers. */
+/** What the writer of a run broadcasts to its readers. `steps` is the number of commands shown, and `frame` is the playhead. */
 export interface TabMessage {
   readonly runId: string;
   readonly steps: CommandNumber;

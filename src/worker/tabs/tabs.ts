@@ -1,6 +1,6 @@
 import { readTabMessage, type TabMessage } from './tab-message';
 
-/** Writes the run, or follows the tab that does. */
+/** Whether this tab writes a run, or follows the tab that writes it. */
 export type Role = 'writer' | 'reader';
 
 /** A tab's lock on a run, held (writer) or waited for (reader) until it is released. */
@@ -30,17 +30,17 @@ export class OnlyTab implements TabCoordinator {
     return Promise.resolve({
       role: 'writer',
       release: () => {
-        // Nobody waits.
+        // There is no lock to release.
       },
     });
   }
 
   broadcast(): void {
-    // Nobody hears.
+    // Without Web Locks no tab follows another, so there is nothing to send.
   }
 
   listen(): void {
-    // Nobody speaks.
+    // Without Web Locks no tab broadcasts, so there is nothing to receive.
   }
 }
 
@@ -65,7 +65,7 @@ export class BrowserTabs implements TabCoordinator {
         return held;
       })
       .catch(() => {
-        // The lock was released before its turn came.
+        // The reader closed the run, and aborted this request, before it got the lock.
       });
     return {
       role: 'reader',
@@ -87,7 +87,7 @@ export class BrowserTabs implements TabCoordinator {
     };
   }
 
-  /** Takes the lock for as long as `held` is open; false when another tab has it. */
+  /** Takes the lock if it is free, and holds it until `held` resolves. Resolves to false if another tab has the lock. */
   private isFree(name: string, held: Promise<void>): Promise<boolean> {
     return new Promise((resolve, reject) => {
       this.locks

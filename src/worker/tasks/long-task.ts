@@ -8,10 +8,10 @@ import { Rejection } from '../validation/rejection';
  * in, and throws if the caller has cancelled. Other requests stay in the queue and never see unfinished work.
  */
 
-/** Who gets a task's progress, and can cancel it. */
+/** The sender of a request, who gets the task's progress and can cancel the task. */
 export type Caller = Pick<CallContext<Progress>, 'signal' | 'progress'>;
 
-/** The user cancelled the task. */
+/** The error that a task throws when the user has cancelled it. */
 export class Cancelled extends Rejection {
   constructor() {
     super({ kind: 'cancelled', field: null }, (t) => ({
@@ -24,15 +24,15 @@ export class Cancelled extends Rejection {
 
 interface Task {
   readonly caller: Caller;
-  /** How long it computes between two pauses. */
+  /** How long the task computes between two pauses. */
   readonly intervalMs: number;
   pauseAtMs: number;
 }
 
-/** A worker runs one task at a time, so any code that it calls can pause it without being handed it. */
+/** The task that is running. A worker runs one task at a time, so any code can pause that task without getting it as an argument. */
 let running: Task | null = null;
 
-/** Runs work that may pause. Outside of this, no pause is ever due. */
+/** Runs work that may pause to report progress and be cancelled. Outside this function, no pause is ever due. */
 export async function runAsTask<Result>(
   { caller, intervalMs }: Omit<Task, 'pauseAtMs'>,
   work: () => Result | Promise<Result>,
@@ -45,7 +45,7 @@ export async function runAsTask<Result>(
   }
 }
 
-/** Runs a part of a task that must not report a progress of its own. */
+/** Runs a part of a task without pauses, so that this part reports no progress and cannot be cancelled. */
 export async function withoutPauses<Result>(work: () => Promise<Result>): Promise<Result> {
   const task = running;
   running = null;
@@ -56,23 +56,23 @@ export async function withoutPauses<Result>(work: () => Promise<Result>): Promis
   }
 }
 
-/** Cheap enough to ask after every command. */
+/** Whether the running task should call `pause` now. The check is cheap enough to make after every command. */
 export function isPauseDue(): boolean {
   return running !== null && performance.now() >= running.pauseAtMs;
 }
 
-/** Reports progress and lets messages in. Rejects with Cancelled, so call it only where stopping loses nothing. */
+/** Reports progress and lets the worker receive messages. Rejects with Cancelled after a cancel, so call it only where that is safe. */
 export async function pause(progress: Progress): Promise<void> {
   const task = running;
   if (task === null) return;
-  // Not awaited, so that a busy page does not slow the work down.
+  // The progress report is not awaited, so that a busy page does not slow the work down.
   void task.caller.progress(progress);
   await new Promise((resolve) => setTimeout(resolve));
   if (task.caller.signal.aborted) throw new Cancelled();
   task.pauseAtMs = performance.now() + task.intervalMs;
 }
 
-/** Does work that yields its share done, and pauses it when that is due. */
+/** Runs a generator to its end, and pauses whenever a pause is due. The generator yields its progress, from 0 to 1. */
 export async function withProgress<Result>(
   work: Iterator<number, Result>,
   activity: string,

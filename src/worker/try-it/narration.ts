@@ -18,16 +18,16 @@ import { NO_SCRIPT, scriptOf, type Script } from '../frames/subject/script';
 import type { Narration } from '../runs/open-run';
 import type { Point } from './sweep';
 
-/** A variation can have more records than the unvaried run, so rows have room for this many. */
+/** A broker's row has room for at least this many records, because a variation can have more than the unvaried run. */
 const RECORDS_MIN = 4;
-/** The picture has notes on the events of this much time before it. */
+/** The picture has notes on the events of this much cluster time before its frame. */
 const NEWS_MS = 1_000;
 
 interface Position {
   readonly lesson: Scenario;
   readonly tryIt: TryIt;
   readonly key: string;
-  /** The unvaried run. */
+  /** The Try it's run as its author wrote it, without a variation. */
   readonly original: TrackHandle;
   readonly point: Point;
   readonly track: TrackHandle;
@@ -83,7 +83,7 @@ function infoAt(
   };
 }
 
-/** The cards and the width of the records are those of the unvaried run, so that nothing shifts under the slider. */
+/** The script for one position of a Try it. Cards and record widths come from the unvaried run, so the slider shifts nothing. */
 function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const highlights = [tryIt, ...tryIt.regions].flatMap(({ subject }) => subject?.topics ?? []);
   const taught = [lesson.start, ...lesson.steps.map(({ beat }) => beat)].flatMap(
@@ -105,7 +105,7 @@ function scriptAt({ lesson, tryIt, original, point, track }: Position): Script {
   const step = named && { firstFrame, highlights: named.topics ?? [], withheld: staging.withheld };
   return {
     ...NO_SCRIPT,
-    // The story speaks of the ISR and the high watermark, which the first lessons have not introduced.
+    // The story's captions mention the ISR and the high watermark, so they are off while the lesson hides any mark.
     captionedFrom: staging.withheld.length === 0 ? 0 : Infinity,
     plan: {
       ...NO_SCRIPT.plan,

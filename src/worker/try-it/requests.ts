@@ -1,4 +1,4 @@
-/** The requests about a lesson's Try it. Its runs are never stored, because their ids say how to make them again. */
+/** The requests about a lesson's Try it. A Try it's runs are never stored, because their ids say how to compute them again. */
 import { shortHash } from '#core/short-hash';
 import { series } from '#i18n/words';
 import type { Scenario } from '#lessons/scenario';
@@ -17,15 +17,15 @@ import { notFound, wrongInput } from '../validation/rejection';
 import { narrationOf } from './narration';
 import { Sweep } from './sweep';
 
-/** A presenter's window shows one Try it and previews the next. */
+/** How many Try its keep their runs in memory. A presenter's window shows one and previews the next. */
 const SWEEPS_MAX = 2;
-/** By what they consist of, the most recently used last. */
+/** The cached runs of each Try it, keyed by its definition without the texts. The most recently used is last. */
 const sweeps = new Map<string, Sweep>();
 
 async function sweepOf(lesson: Scenario) {
   const { id, modelId, tryIt } = lesson;
   if (tryIt === undefined) throw wrongInput('at', () => t().noTryIt);
-  // Without its texts, so that an author's typing replays nothing.
+  // The key leaves out the texts, so that an author's typing causes no replay.
   const content = JSON.stringify([
     [id, modelId, tryIt.config ?? lesson.config, tryIt.commands],
     [tryIt.slider.varies, valuesOf(tryIt.slider), tryIt.switch?.varies, optionsOf(tryIt)],
@@ -67,7 +67,7 @@ export async function tryRun(
   };
 }
 
-/** Each request runs one more position, so a request of the slider waits for one run at most. */
+/** Computes one more point of a Try it's chart. With one run for each request, a move of the slider waits for one run at most. */
 export async function tryChart(
   { scenarios }: RunContext,
   { scenarioId, option }: { scenarioId: string; option: string | null },
@@ -76,7 +76,7 @@ export async function tryChart(
   if (lesson === null) throw notFound('scenario', scenarioId);
   const { sweep, narrated } = await sweepOf(lesson);
   const chart = await sweep.extend(option, ({ point, track }) => {
-    // A picture's messages take another replay. The track caches it, so the slider's first visit does not wait for it.
+    // Drawing a frame's messages takes another replay. The track caches it, so it is done now, before the slider gets here.
     const script = narrationOf({ ...narrated, point, track }).scriptFor(track);
     framesResponse(
       track,
@@ -87,7 +87,7 @@ export async function tryChart(
   return { type: 'tryChart', chart } as const;
 }
 
-/** The values are in the order of MEASURE_NAMES. */
+/** Every measure at one position of a Try it, in the order of MEASURE_NAMES; null past the last position. */
 export async function tryMeasures(
   { scenarios }: RunContext,
   { scenarioId, position }: { scenarioId: string; position: number },

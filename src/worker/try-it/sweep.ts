@@ -27,9 +27,9 @@ export interface Point {
   readonly value: number;
   readonly option: string | null;
   readonly outcome: Measured;
-  /** An index of the regions; -1 for none. */
+  /** The index of the Try it's region that this point is in; -1 for none. */
   readonly region: number;
-  /** The frame that the stage shows. */
+  /** The frame that the stage shows as the result. */
   readonly frame: FrameIndex;
 }
 
@@ -53,7 +53,7 @@ export class Sweep {
     readonly original: TrackHandle,
   ) {}
 
-  /** Rejects with an InputError if the run cannot be played, or lacks a fault or a setting that is varied. */
+  /** Replays a Try it's unvaried run. Rejects with an InputError if that run cannot be played. */
   static async of(lesson: Scenario, tryIt: TryIt): Promise<Sweep> {
     const { config = lesson.config, commands } = tryIt;
     const original = await inField('tryIt', () => {
@@ -63,7 +63,7 @@ export class Sweep {
     return new Sweep(lesson, tryIt, original);
   }
 
-  /** Rejects with an InputError if the run cannot be varied in this way. */
+  /** The run and its outcome at a position of the slider and switch. Rejects with an InputError if that variation is impossible. */
   async at(position: Position): Promise<PointRun> {
     const label = tryLabel(position);
     const run = this.runs.get(label) ?? (await this.run(position));
@@ -78,7 +78,7 @@ export class Sweep {
     return run;
   }
 
-  /** Runs one more position, first those with this option, and returns all that is known. */
+  /** Computes one more point of the chart, and returns the chart so far. The points of the switch's option `first` come first. */
   async extend(first: string | null, onrun?: (run: PointRun) => void): Promise<TryChart> {
     const [options, values] = [optionsOf(this.tryIt), valuesOf(this.tryIt.slider)];
     const [next, further] = options
@@ -103,7 +103,7 @@ export class Sweep {
     return { series, isComplete: further === undefined };
   }
 
-  /** Runs both ends of the slider with every option, and rejects like `at`. */
+  /** Runs both ends of the slider with every option. Rejects with an InputError if one of those variations is impossible. */
   async check(): Promise<void> {
     const values = valuesOf(this.tryIt.slider);
     for (const option of optionsOf(this.tryIt))
@@ -132,7 +132,7 @@ export class Sweep {
   }
 }
 
-/** Reports wrong input as that of a field of the lesson. */
+/** Runs work, and reports any invalid input in it as an error in this field of the lesson. */
 async function inField<Result>(
   field: string,
   work: () => Result | Promise<Result>,
@@ -188,7 +188,7 @@ function pointOf(
   return { value, option, outcome, region, frame: frame ?? track.frameCount - 1 };
 }
 
-/** Long enough for a change of the metadata to reach every broker. */
+/** The stage shows a measured event this much later, so that a metadata change has reached every broker. */
 const SETTLING_MS = 60;
 
 function settled({ frame }: Measured, { rows: { nowMs } }: TrackHandle): FrameIndex | null {

@@ -18,17 +18,17 @@ export function configSchemaFor(run: unknown): Schema<ClusterConfig> {
 
 export const runTitle = text(TITLE_LENGTH_MAX, 1);
 
-/** Throws InputError; `path` names the command in it. */
+/** Validates a command. Throws an InputError whose field starts with `path`. */
 export function checkCommand(value: unknown, path: string): Command {
   return validate(anyCommand, value, path);
 }
 
-/** Throws InputError. */
+/** Validates a model's configuration. Throws an InputError that names the field. */
 export function checkConfig(modelId: string, value: unknown): ClusterConfig {
   return validate(modelOf(modelId).configSchema, value, 'config');
 }
 
-/** A title without the spaces around it. An invisible title counts as empty. Throws InputError. */
+/** Validates and trims a title. A title of invisible characters counts as empty. Throws InputError. */
 export function checkTitle(value: unknown): string {
   if (typeof value !== 'string') return validate(runTitle, value, 'title');
   return validate(runTitle, isBlank(value) ? '' : value.trim(), 'title');

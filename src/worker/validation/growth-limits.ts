@@ -15,8 +15,8 @@ import type { TrackHandle } from '#engine/track-handle';
 import { number } from '#i18n/format';
 
 /**
- * Refuses what no single command shows: a run or a clock that would grow past its limit, or a stop that the model's
- * clock cannot make. Throws InputError; `path` names the command.
+ * Rejects a command that is valid by itself but not in this run: the run or its clock would pass a limit, or the model does not
+ * support `stopAfter`. Throws an InputError in which `path` names the command.
  */
 export function checkGrowth(track: TrackHandle, next: Command, path: string): void {
   if (track.commands.length >= RUN_COMMANDS_MAX) {

@@ -17,7 +17,7 @@ export class Rejection extends Error {
   }
 }
 
-/** Wrong input of `field`. */
+/** The Rejection for an invalid value in a request's `field`. */
 export function wrongInput(field: string, reason: (t: Messages) => string): Rejection {
   return new Rejection({ kind: 'input', field }, (t) => ({
     reason: reason(t),
@@ -25,7 +25,7 @@ export function wrongInput(field: string, reason: (t: Messages) => string): Reje
   }));
 }
 
-/** There is no such thing to open. */
+/** The Rejection for an unknown scenario or run. */
 export function notFound(what: 'scenario' | 'run', id: string): Rejection {
   return new Rejection({ kind: 'not-found', field: what }, (t) => ({
     reason: t.noSuch(what, id),
@@ -33,7 +33,7 @@ export function notFound(what: 'scenario' | 'run', id: string): Rejection {
   }));
 }
 
-/** There is no command to undo or to redo, or no run to continue. */
+/** The Rejection for an undo or a redo without a command, or for live play on a run that cannot be continued. */
 export function nothingTo(
   what: 'nothingToTakeBack' | 'nothingToGiveAgain' | 'cannotRunLive',
   advice: 'nothingGivenByHand' | 'nothingTakenBack' | 'scenarioNeverChanges' | 'branchFirst',
@@ -44,7 +44,7 @@ export function nothingTo(
   }));
 }
 
-/** Another tab writes this run. */
+/** The Rejection for a change to a run that another tab writes. */
 export function lockedByAnotherTab(title: string): Rejection {
   return new Rejection({ kind: 'reader', field: 'runId' }, (t) => ({
     reason: t.openElsewhere(title),
@@ -52,7 +52,7 @@ export function lockedByAnotherTab(title: string): Rejection {
   }));
 }
 
-/** The browser did not read or write what was asked for; what is stored is as it was. */
+/** The Rejection for a read or write that the browser failed to do. The stored data is unchanged. */
 export function storageFailed(error: unknown): Rejection {
   const reason = error instanceof Error && error.message !== '' ? error.message : nameOf(error);
   return new Rejection({ kind: 'storage', field: null }, (t) => ({
@@ -82,7 +82,10 @@ export function failureOf(error: unknown): Failure {
   return { kind: 'bug', field: null, reason, advice: t.internalError };
 }
 
-/** A chunk of the worker. It may be out of reach, which is no bug. */
+/**
+ * Waits for a dynamic import and its translations. A chunk that fails to load is no bug, so it becomes a Rejection that offers
+ * a reload.
+ */
 export async function loaded<Part>(chunk: Promise<Part>): Promise<Part> {
   try {
     return await translated(chunk);
@@ -98,7 +101,7 @@ function chunkNotLoaded(): Rejection {
   }));
 }
 
-/** Without Web Locks, another tab has extended or deleted the run that this tab shows. */
+/** The Rejection for a run that another tab has extended or deleted, which can happen only without Web Locks. */
 export function changedByAnotherTab(title: string): Rejection {
   return new Rejection({ kind: 'reader', field: null }, (t) => ({
     reason: t.changedElsewhere(title),

@@ -6,7 +6,7 @@ import { faultsOf } from './faults';
 
 /** Only the newest faults get a bar, because more would not fit. */
 const BARS_MAX = 50;
-/** One for every few pixels of the timeline. */
+/** How many samples map frames to times for the fault bars. That is one for every few pixels of the timeline. */
 const TIME_SLICES = 600;
 
 /** What the timeline needs to draw a run's faults. An operator's request gets no bar. */

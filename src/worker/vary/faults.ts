@@ -8,13 +8,13 @@ import { sameData } from '#core/same-data';
 /** A fault or an operator's command in a run. Positions are those in the run's commands, from 0. */
 export interface Fault extends FaultKind {
   readonly position: number;
-  /** On the model's clock. */
+  /** When the fault began, on the model's clock. */
   readonly fromMs: Ms;
-  /** When its repair was complete. Infinity while it lasts, and `fromMs` if it is of a kind that has no repair. */
+  /** When the fault's repair was complete. Infinity while the fault lasts, and `fromMs` for a kind of fault that has no repair. */
   readonly toMs: Ms;
-  /** The commands that have repaired it so far, each with the step of `repair` that it did. */
+  /** The commands that have helped to repair the fault so far. `next` is the command of `repair` that each one fulfilled. */
   readonly repairedBy: readonly { readonly position: number; readonly next: Command }[];
-  /** The steps of `repair` that are still missing. */
+  /** The commands of `repair` that have not been given yet. */
   readonly missing: readonly Command[];
 }
 
@@ -30,8 +30,8 @@ export function wasApplied({ rows, commandStarts }: TrackHandle, position: numbe
 }
 
 /**
- * The faults of a run, in order. One command can repair several, and can be a fault itself, as a crash ends a pause.
- * A command that is exactly the step that a repair needs, such as the shutdown after a disk was replaced, is no fault.
+ * The faults of a run, in order. One command can repair several faults and be a fault itself, as a crash ends a pause. A
+ * command that is exactly what a repair needs next, such as the shutdown after a disk was replaced, is no fault.
  */
 export function faultsOf(track: TrackHandle): readonly Fault[] {
   const { faults: rules } = modelOf(track.modelId);
@@ -66,8 +66,8 @@ export function faultsOf(track: TrackHandle): readonly Fault[] {
 }
 
 /**
- * A repair can also be made in parts, or in another order, as when a broker is stopped before its disk is replaced.
- * Only its last step must come last. Null unless the command at `position` completes it.
+ * The repaired fault, if the command at `position` completes a repair that was made in parts or in another order; otherwise
+ * null. For example, a broker can be stopped before its disk is replaced. Only the repair's last command must come last.
  */
 function repairedOtherwise(track: TrackHandle, fault: Fault, position: number): Fault | null {
   const { faults: rules } = modelOf(track.modelId);

@@ -12,20 +12,20 @@ import { faultsOf, startMsOf, wasApplied, type Fault } from './faults';
 import { merged, scheduleOf, spreadFrom, type Scheduled } from './schedule';
 import { withSettings } from './settings';
 
-/** Positions are those in the original run's commands, from 0, and times are on the timeline's clock, which starts at 0. */
+/** One change to a run. Positions are indexes into the original's commands, from 0. Times are on the timeline's clock, from 0. */
 export type Variation =
   | { readonly kind: 'settings'; readonly changes: SettingChanges }
-  /** Changing the length of a run of the clock moves all that follows it. */
+  /** Sets a numeric field of a command. Changing the length of an `advanceClock` moves all later commands in time. */
   | {
       readonly kind: 'number';
       readonly position: number;
       readonly field: string;
       readonly value: number;
     }
-  /** The repair begins after `forMs`; with null, it never does. */
+  /** Adds a fault at `atMs`. Its repair begins `forMs` later, or never if that is null. */
   | { readonly kind: 'add'; readonly fault: Command; readonly atMs: Ms; readonly forMs: Ms | null }
   | { readonly kind: 'remove'; readonly position: number }
-  /** Like `remove`, for any command. */
+  /** Leaves out any command, whereas `remove` accepts only a fault. */
   | { readonly kind: 'omit'; readonly position: number }
   | { readonly kind: 'move'; readonly position: number; readonly atMs: Ms }
   | { readonly kind: 'resize'; readonly position: number; readonly forMs: Ms | null };
@@ -37,22 +37,22 @@ export interface VariedRun {
   readonly shared: number | null;
 }
 
-/** A variation that does not fit the run. The reason says why. */
+/** The error for a variation that cannot be applied to the run. */
 export class CannotVary extends InputError {
   constructor(reason: string) {
     super('variation', reason);
   }
 }
 
-/** The id in such a command names another message, or none, as soon as the run is different. */
+/** Whether a command targets one message by its id. In a varied run, that id would name another message, or none. */
 export function namesMessage(command: Command): boolean {
   return 'message' in command;
 }
 
 /**
- * The run with all these variations. Every other command keeps its time, and a fault takes its repair along. Throws
- * CannotVary, also if a command on a single message would come after a difference, unless the caller `checksMessages`
- * in the replay. Throws a Rejection for a setting that does not apply.
+ * The run with all these variations. Every other command keeps its time, and a fault's repair moves with the fault. Throws
+ * CannotVary if a variation does not fit, or if a command that targets one message would follow a difference and
+ * `checksMessages` is not set. Throws a Rejection for a setting that does not apply.
  */
 export function vary(
   track: TrackHandle,
@@ -75,7 +75,7 @@ export function vary(
     const { modelId, config } = track;
     return { ...withSettings({ modelId, config, commands: rest }, changes), shared: null };
   }
-  // A fault that the model rejected did nothing, and must not begin to act because another one is gone.
+  // A fault that the model rejected did nothing, so it is dropped. It must not take effect because another fault is gone.
   const rules = modelOf(track.modelId).faults;
   const idle = new Set(
     schedule.flatMap(({ command, order }) =>
@@ -86,7 +86,7 @@ export function vary(
   return { config: track.config, commands, shared };
 }
 
-/** What stays in its place, and what is put in at a time. */
+/** Applies variations to a schedule. `kept` are the commands that stay in place, and `added` are those to insert at a time. */
 function rescheduled(
   track: TrackHandle,
   { schedule, faults }: { schedule: readonly Scheduled[]; faults: readonly Fault[] },
@@ -143,7 +143,7 @@ function rescheduled(
   const moved = [...placed].flatMap(([{ repairedBy }, own]) =>
     own.length === 0 ? [] : repairedBy.map(({ position }) => position),
   );
-  // A fault that stays keeps its repair, even where that was another fault or was shared with one.
+  // A fault that stays keeps its repair, even if the repairing command was itself a changed fault, or also repaired one.
   for (const { position, next } of staying.flatMap(({ repairedBy }) => repairedBy)) {
     const entry = schedule[position];
     if (entry === undefined || entries.has(position)) continue;
@@ -159,7 +159,7 @@ function isFault(faults: readonly Fault[], at: number): boolean {
   return faults.some(({ position }) => position === at);
 }
 
-/** `own` is the fault's command, followed by those of its repair. */
+/** The commands of a fault after it is removed, moved or resized. `own` is the fault's command, followed by those of its repair. */
 function placedAnew(
   own: readonly Scheduled[],
   { repair }: Fault,

@@ -7,10 +7,10 @@ import { namesMessage } from '.';
 export const MIN_ISR = 'min.insync.replicas';
 export const UNCLEAN = 'unclean.leader.election.enable';
 
-/** Live play asks at every tick, and the first frame of a long run would have to be replayed. */
+/** Caches each partition's first view. Live play needs it at every tick, and a long run would have to replay its first frame. */
 const firstViews = new WeakMap<TrackHandle['config'], readonly ClusterView[]>();
 
-/** Every value that would make a run different. */
+/** The settings that a what-if can try on a run, such as `acks=1`: every value that differs from one that the run uses. */
 export function otherSettingsOf(track: TrackHandle): readonly string[] {
   const { commands, config } = track;
   if (commands.some(namesMessage)) return [];

@@ -6,8 +6,8 @@ import type { VariedRun } from '.';
 import { invalidSetting } from './settings';
 
 /**
- * A new track with all that a varied run shares with its original, and the commands that it still needs. Throws a
- * Rejection for a setting that the model does not accept.
+ * Starts a varied run: `track` has the commands that it shares with the original, and `rest` are the commands still to give.
+ * Throws a Rejection for a setting that the model does not accept.
  */
 export function startVaried(
   model: TimelineModel<unknown>,

@@ -7,13 +7,13 @@ import { startMsOf } from './faults';
 
 export interface Scheduled {
   readonly command: Command;
-  /** On the model's clock. */
+  /** When the command is given, on the model's clock. */
   readonly atMs: Ms;
-  /** Orders the commands of one millisecond. For a command of the run, it is its position. */
+  /** Orders the commands within one millisecond. A command of the original run has its index here. */
   readonly order: number;
 }
 
-/** Waiting for a condition becomes waiting for as long as it took, because in another run it would take another time. */
+/** A run's commands with their times. A `runUntil` becomes a fixed wait, because in a varied run it would take another time. */
 export function scheduleOf(track: TrackHandle): readonly Scheduled[] {
   return track.commands.map((command, order) => {
     const atMs = startMsOf(track, order);
@@ -26,7 +26,7 @@ export function scheduleOf(track: TrackHandle): readonly Scheduled[] {
   });
 }
 
-/** Commands one after another from a time on, without those that only let the time pass. */
+/** Schedules commands from `atMs` on. An `advanceClock` among them is left out, and only delays the commands after it. */
 export function spreadFrom(atMs: Ms, commands: readonly Command[]): readonly Scheduled[] {
   let nowMs = atMs;
   return commands.flatMap((command) => {
@@ -36,7 +36,7 @@ export function spreadFrom(atMs: Ms, commands: readonly Command[]): readonly Sch
   });
 }
 
-/** The commands of `kept`, with those of `added` at their times. That splits a run of the clock, or adds one after `endMs`. */
+/** The commands of `kept`, with those of `added` inserted at their times. That splits an `advanceClock`, or adds one after `endMs`. */
 export function merged(
   kept: readonly Scheduled[],
   added: readonly Scheduled[],

@@ -56,7 +56,10 @@ export function withSettings(run: Replayable, changes: SettingChanges): Replayab
   return { ...changed, config, commands };
 }
 
-/** The form shows the first topic's settings, and takes a value that equals those for no change. */
+/**
+ * Copies the changed topic settings from the first topic to all topics. The form shows only the first topic's values, and
+ * treats a value that equals those as unchanged.
+ */
 function inEveryTopic(config: ClusterConfig, changes: SettingChanges): ClusterConfig {
   if (!('kafka' in config) || config.kafka.topics?.[0] === undefined) return config;
   const { minInsyncReplicas, uncleanLeaderElection = false } = config.kafka.topics[0];
@@ -91,7 +94,7 @@ function withAcks(run: Replayable, acks: string): Replayable {
 }
 
 function withClientSetting(run: Replayable, role: string, setting: ClientConfig): Replayable {
-  // A configuration replaces all earlier settings, and a command without one keeps them.
+  // A command with a `config` replaces all of a client's earlier settings, and a command without one keeps them.
   const known = new Map<string, ClientConfig>();
   const changed = <Client extends { client: string; config?: ClientConfig }>(
     client: Client,

@@ -21,18 +21,21 @@ import { storyOf } from './story';
 
 export interface WhatIfAnswer {
   readonly outcome: string;
-  /** Heads the closing slide if the reasons leave no room for the outcome. */
+  /** The heading of the closing slide, if the reasons leave no room for the outcome there. */
   readonly heading: string;
   /** Set if the heading is a part of the first reason, so that the outcome cannot replace it. */
   readonly keepsHeading?: boolean;
-  /** What may follow the outcome's first sentence on its slide, and what the closing slide may say. The most important first. */
+  /**
+   * Sentences that may follow the outcome's first sentence on its slide, the most important first. `reasons` are for the
+   * closing slide.
+   */
   readonly context: readonly string[];
   readonly reasons: readonly string[];
-  /** The rest of the answer in full, for the speaker. */
+  /** The rest of the answer in full, for the speaker's notes. */
   readonly causes: readonly string[];
 }
 
-/** With a `setting`, the run `without` has the same fault under the lesson's own settings. */
+/** Compares a what-if with the run `without` its fault. With a `setting`, `without` has the fault but the lesson's own settings. */
 export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string): WhatIfAnswer {
   const { track, acks } = played;
   const changed = changedPartitions(played, without);
@@ -106,7 +109,10 @@ export function answerOf(played: PlayedOut, without: PlayedOut, setting?: string
   };
 }
 
-/** The model has no fault for the active controller alone, which is what an audience usually means. */
+/**
+ * Whether the whole controller quorum is down or isolated. An audience usually means the active controller alone, which the
+ * model cannot fail.
+ */
 function isQuorumAway(view: ClusterView): boolean {
   return (
     view.controller?.state !== 'running' ||
@@ -115,7 +121,7 @@ function isQuorumAway(view: ClusterView): boolean {
 }
 
 function outcomesSince({ track, start }: PlayedOut): readonly Outcome[] {
-  // A step often ends on the acknowledgement that ends a wait, while records can be lost without any time passing.
+  // Waits count only from 1 ms later, since a step often ends on the acknowledgement that ends a wait. A loss can take no time.
   const ms = timeOf(track, start);
   return [
     ...outcomesOf(track, ms).filter(({ harms }) => harms.some(isOfRecords)),
@@ -135,7 +141,7 @@ function changedPartitions(one: PlayedOut, other: PlayedOut): readonly number[] 
   );
 }
 
-/** Those of the worst kind since the question, the longest first, and last those that only waited for another partition. */
+/** The outcomes of the worst kind since the question, the longest first. Waits behind another partition's request come last. */
 function worstOutcomes(played: PlayedOut): readonly Outcome[] {
   const { track, start } = played;
   const query = { of: { from: start }, upTo: track.frameCount - 1, partition: null };
@@ -146,7 +152,7 @@ function worstOutcomes(played: PlayedOut): readonly Outcome[] {
     .sort((one, other) => rankOf(other) - rankOf(one));
 }
 
-/** The record whose error was on the producer's card when the question was asked. */
+/** The quoted value of the record whose error was on the producer's card when the question was asked; null if there was no error. */
 function earlierError({ track, start }: PlayedOut): string | null {
   const { view, history } = track.frame(start).after;
   const request = last(history.produceRequests.promises);
@@ -171,14 +177,14 @@ function outcomeText(played: PlayedOut, worst: Outcome | undefined): string {
   ]);
 }
 
-/** A loss shows only in a leader's log, so without one nobody can tell. */
+/** Whether every partition has a running leader. A loss shows only in a leader's log, so without a leader it cannot be ruled out. */
 function hasLeaders(track: TrackHandle): boolean {
   return eachPartition(track).every(
     ({ end: { view } }) => brokerOf(view, view.partition.leader)?.state === 'running',
   );
 }
 
-/** This goes into the first sentence, so that no slide blames the what-if for a wait's whole length. */
+/** Adds to a text's first sentence that the wait began earlier, so that no slide blames the what-if for the wait's whole length. */
 function withEarlierWait(
   text: string,
   { track, before }: PlayedOut,
@@ -205,7 +211,7 @@ function failedWrites(played: PlayedOut, { partition }: Outcome): readonly strin
   ];
 }
 
-/** No partition that the fault changed goes unnamed. */
+/** Sentences that name the remaining partitions which the fault harmed or spared, so that no changed partition goes unnamed. */
 function furtherChanges(played: PlayedOut, changed: readonly number[]): string[] {
   const harmed = outcomesSince(played).map(({ partition }) => partition);
   return [false, true].flatMap((isHarmed) => {

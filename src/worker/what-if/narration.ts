@@ -25,12 +25,12 @@ export interface Narrated {
   readonly track: TrackHandle;
   readonly start: FrameIndex;
   readonly moments: readonly Stretch[];
-  /** What the answer assumes. */
+  /** Returns the sentences on what the what-if assumes, for its opening step. */
   readonly opening: () => readonly string[];
   readonly answer: () => WhatIfAnswer;
 }
 
-/** `staging` is that of the step at which the question was asked. */
+/** The steps and script of a what-if. `staging` is that of the step at which the question was asked. */
 export function narrationOf(
   narrated: Narrated,
   asked: readonly WhatIfAbout[],
@@ -65,7 +65,7 @@ export function narrationOf(
           const parts = byCommand(track, moment).map((part) =>
             wordsFor(track, part, timeOf(track, start)),
           );
-          // Of several commands, each gets one sentence.
+          // If the moment has several commands, each gets only its first sentence.
           return [
             parts[0]?.name ?? '',
             ...parts.map(({ text }) => (parts.length > 1 ? firstSentence(text) : text)),
@@ -85,7 +85,7 @@ export function narrationOf(
           paragraph(fitted(texts)) || paragraph(fitted([clusterStateAt(track, frame).text]));
         return { ...place, label: String(at), name, text };
       });
-      // The slide before has told the outcome, so the reasons come first here.
+      // The previous slide has shown the outcome, so the reasons have priority on the closing slide.
       const lines = fitted([heading, ...reasons]).slice(1);
       const whatIf = {
         question,

@@ -32,10 +32,10 @@ import { withSettings } from '../vary/settings';
 import type { Narrated } from './narration';
 
 const MOMENTS_MAX = 10;
-/** A second more than the default of request.timeout.ms. */
+/** A wait that lets a pending write time out: one second more than the default of request.timeout.ms. */
 const TIMEOUT: Command = { type: 'advanceClock', ms: 31_000 };
 
-/** The same commands at the same times and with the same numbers, under a setting of `otherSettingsOf`. */
+/** Replays a run with the same command numbers and times, under one of the settings from `otherSettingsOf`. */
 export function replayWith(run: Run, track: TrackHandle, setting: string): Promise<TrackHandle> {
   const { name, value } = readSetting(setting);
   const { modelId } = track;
@@ -70,7 +70,7 @@ function acksChanges({ config, commands }: TrackHandle, acks: string) {
   };
 }
 
-/** The states of a write that the producer's card tells apart, and how grave it is if only one run has them. */
+/** For each status of a write on the producer's card, how serious it is if the write has that status in only one of the two runs. */
 const GRAVITY = {
   pending: 1,
   acknowledged: 1,
@@ -88,12 +88,12 @@ interface WriteState {
   readonly status: keyof typeof GRAVITY;
   readonly values: readonly RecordValue[];
   readonly sentAt: FrameIndex;
-  /** Where the write got this status, and how long after it was sent. */
+  /** The frame at which the write got this status. `ms` is the time since the write was sent. */
   readonly frame: FrameIndex;
   readonly ms: Ms;
 }
 
-/** The states that each write went through, under a key that it has in both runs. */
+/** The states that each write went through, under a key that is the same in both runs. */
 function* writesIn(track: TrackHandle): Work<ReadonlyMap<string, readonly WriteState[]>> {
   const writes = new Map<string, WriteState[]>();
   for (let frame = 0; frame < track.frameCount; frame += 1) {
@@ -126,7 +126,7 @@ function* writesIn(track: TrackHandle): Work<ReadonlyMap<string, readonly WriteS
       else if (state === 'acknowledged') note(key, [value], offset === -1 ? 'unanswered' : state);
       else note(key, [value], state === 'failed' ? state : 'pending');
     }
-    // The view has only a producer's newest records.
+    // The view has only a producer's newest records, so harm to older ones comes from the history.
     for (const harm of slice(history.harms.ended, before.history.harms.ended.size)) {
       if (!isOfRecords(harm) || 'request' in harm.record) continue;
       const { kind, record, values, isAcknowledged } = harm;
@@ -138,7 +138,10 @@ function* writesIn(track: TrackHandle): Work<ReadonlyMap<string, readonly WriteS
   return writes;
 }
 
-/** 0 for no difference, and below 1 for a few milliseconds. An outcome says more than a wait that goes on. */
+/**
+ * How serious the difference between a write's two states is: 0 for none, and below 1 for a small difference in latency. Two
+ * final statuses rank above a status that is still pending.
+ */
 function gravityOf(one: WriteState, other: WriteState): number {
   if (one.status !== other.status) {
     const isSettled = one.status !== 'pending' && other.status !== 'pending';
@@ -153,10 +156,10 @@ interface Compared {
   readonly original: TrackHandle;
   readonly varied: TrackHandle;
   readonly setting: string;
-  /** The commands that end the lesson's steps, and the one at which the question was asked. */
+  /** The numbers of the commands that end the lesson's steps. `asked` is the command at which the what-if was asked. */
   readonly stops: readonly CommandNumber[];
   readonly asked: CommandNumber;
-  /** Whether the lesson has a prediction after that, which its later outcomes could answer. */
+  /** Whether the lesson has a prediction after command `asked`, whose answer the lesson's later outcomes could give away. */
   readonly hasOpenQuestion: boolean;
 }
 
@@ -194,7 +197,7 @@ function* gravestDifference({ original, varied, stops, asked }: Compared) {
     .at(0);
 }
 
-/** Both runs go on past the lesson's end, if that shows what becomes of a write that still waits. */
+/** The most serious difference between the runs. If that write still waits at the lesson's end, both runs continue past its timeout. */
 function* settledDifference(compared: Compared) {
   const found = yield* gravestDifference(compared);
   if (found?.states.at(-1)?.status !== 'pending') return { ...compared, found };
@@ -213,7 +216,7 @@ function* settledDifference(compared: Compared) {
 
 export function* comparing(compared: Compared): Work<Narrated> {
   const { original, varied, setting, stops, asked, found } = yield* settledDifference(compared);
-  // If only milliseconds differ, the answer is that the writes survive all that the audience has seen.
+  // If the runs differ only by milliseconds, the replay goes on at least to the question, to show that the writes survive that far.
   const isMinor = found !== undefined && found.gravity < 1;
   const commandNumber = Math.max(
     isMinor ? asked : 0,
@@ -272,7 +275,7 @@ function copiesAt(track: TrackHandle, frame: FrameIndex, { values }: WriteState)
     .filter(({ log }) => slice(log.batches).some((batch) => batch.values[0] === values[0])).length;
 }
 
-/** Of equals, the first. */
+/** The first of `commandNumbers` after which the fewest brokers have a copy of the lost write. */
 function commandWithFewestCopies(
   track: TrackHandle,
   lost: WriteState,
@@ -286,7 +289,7 @@ function commandWithFewestCopies(
 }
 
 /**
- * Whether a step helps to explain the difference. Ordinary traffic does not. Network changes after the first matter
+ * A test of whether a step helps to explain the difference. Ordinary traffic does not. Network changes after the first matter
  * only through their effects, which have their own steps. After a loss, only the removal of a copy is left to show.
  */
 function relevanceIn(track: TrackHandle, start: FrameIndex, lost: WriteState | undefined) {
@@ -300,7 +303,7 @@ function relevanceIn(track: TrackHandle, start: FrameIndex, lost: WriteState | u
   };
 }
 
-/** The audience knows the lesson's faults, so those that are given together take one step. */
+/** Merges faults that are given at the same time into one step, because the audience already knows the lesson's faults. */
 function withFaultsJoined(track: TrackHandle, moments: readonly Stretch[]): readonly Stretch[] {
   const isFault = ({ from }: Stretch): boolean => track.rows.importances[from] === IMPORTANCE.fault;
   return moments.reduce<readonly Stretch[]>((all, next) => {

@@ -20,14 +20,14 @@ import { faultsOf, type Fault } from '../vary/faults';
 
 const FIRST_WRITE: Command = { type: 'advanceClock', ms: 100 };
 const ROUND_MS = 4_000;
-/** The least is more than a request's timeout of 30 s and its retry. */
+/** How long to watch the run after the fault. `least` is more than a request's timeout of 30 s and its retry. */
 const WATCH_MS = { least: 40_000, most: 110_000 };
-/** From a leader's ISR check or the end of a session to the next successful write. */
+/** The time to allow between a leader's ISR check, or a session's expiry, and the next successful write. */
 const REACTION_MS = 12_000;
 
 export interface PlayedOut {
   readonly track: TrackHandle;
-  /** The last frames of the talk, before the fault, and of the fault. */
+  /** `start` is the talk's last frame, `before` is the last frame before the fault, and `faultEnd` is the fault's last frame. */
   readonly start: FrameIndex;
   readonly before: FrameIndex;
   readonly faultEnd: FrameIndex;
@@ -36,7 +36,7 @@ export interface PlayedOut {
   readonly lasting: readonly Fault[];
 }
 
-/** Extends `track`, which must be a copy. `askedAcks` holds even if nothing has been written yet. */
+/** Adds a fault and rounds of writes to `track`, which must be a copy. `askedAcks` applies even if nothing has been written yet. */
 export function* playOut(
   track: TrackHandle,
   fault: readonly Command[],
@@ -60,7 +60,7 @@ export function* playOut(
       : [];
   const start = track.frameCount - 1;
   const lasting = faultsOf(track).filter(({ toMs, isRequest }) => toMs === Infinity && !isRequest);
-  // A new producer connects before the fault, unless that would pass the moment that was asked about.
+  // A new producer connects before the fault, but only if the cluster is idle. Otherwise the moment in question would pass.
   const connectsFirst = setUp.length > 0 && isAtRest(track);
   if (connectsFirst) {
     for (const command of setUp) track.perform(command);
@@ -118,7 +118,7 @@ function writeRound(track: TrackHandle, client: string, nextValue: () => string)
   }
 }
 
-/** New records continue the alphabet from here. */
+/** How many records a run has sent, so that new records can continue the alphabet from there. */
 function recordCountIn(track: TrackHandle): number {
   return eachPartition(track).reduce(
     (sum, { end: { history } }) =>

@@ -7,7 +7,10 @@ export function fits(texts: readonly string[]): boolean {
   return wordCount(texts.join(' ')) <= SLIDE_WORDS_MAX;
 }
 
-/** A heading and its reasons. If the first reason leaves no room for the heading, its words before a colon take that place. */
+/**
+ * A slide's heading, followed by its reasons. If the heading and the first reason do not both fit, that reason's words before a
+ * colon become the heading.
+ */
 export function headed(
   heading: string,
   reasons: readonly string[],
@@ -19,7 +22,7 @@ export function headed(
     : [statement, capitalized(rest), ...others];
 }
 
-/** `texts` begins with the most important. A sentence can refer to the one before it, so it never comes without that. */
+/** The sentences of `texts` that fit on a slide, the most important text first. A sentence is never kept without the one before it. */
 export function fitted(texts: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (let rest of texts) {

@@ -1,4 +1,4 @@
-/** What happened from a what-if's fault on, in order. Unlike a debrief, it tells the fault even if that did no harm. */
+/** What happened from a what-if's fault on, in order. Unlike a debrief, this describes the fault even if it did no harm. */
 import { isOfRecords } from '#core/harms';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { timeOf } from '#engine/frame-at-time';
@@ -61,13 +61,13 @@ export function storyOf(
   const reasons = [
     ...main.map(({ text, reason = text }) => reason),
     ...earlierWait(track, outcome, fromMs),
-    // An election ends a wait, so only what delayed that election explains the wait.
+    // An election ends a wait, so the wait is explained only by the reason for that election's delay.
     ...(change ? [(hasEnded ? change.reason : undefined) ?? change.text] : []),
   ];
   return { lines, reasons };
 }
 
-/** What was in the way before the what-if's fault, for a wait that began then. */
+/** A sentence on what blocked writes before the what-if's fault, if the wait had begun by then. */
 function earlierWait(track: TrackHandle, outcome: Outcome | undefined, toMs: number): string[] {
   if (outcome?.kind !== 'paused' || toMs - outcome.fromMs <= OUTAGE_AFTER_MS) return [];
   const span = { fromMs: outcome.fromMs, toMs };
@@ -80,7 +80,10 @@ function earlierWait(track: TrackHandle, outcome: Outcome | undefined, toMs: num
     : [];
 }
 
-/** Of waits, the one that lasts comes first, or else the longest. */
+/**
+ * The steps that describe an outcome's harm. For a wait that still lasts, the latest obstacle comes first, and otherwise the
+ * longest.
+ */
 function harmSteps(
   track: TrackHandle,
   outcome: Outcome | undefined,

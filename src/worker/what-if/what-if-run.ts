@@ -73,7 +73,7 @@ export async function whatIfRun(
   };
 }
 
-/** `shown` ends where the question was asked, and is not changed. */
+/** Plays out a what-if about a fault, and the run to compare it with. `shown` ends where the question was asked, and is not changed. */
 async function withFault(
   { run, narration }: OpenRun,
   shown: TrackHandle,
@@ -113,7 +113,7 @@ async function withFault(
   };
 }
 
-/** The writes only probe the cluster, so neither their success nor their repeated effects get a step. */
+/** A filter that keeps only the first of each repeated step. The writes only probe the cluster, so their success gets no step. */
 function firstOfEach(): (step: StoryStep) => boolean {
   const seen = new Set<string>();
   return ({ main: { kind, key, rejection } }) =>

@@ -16,10 +16,10 @@ import { count, head, solution } from '../storage/stored-schemas';
 export const RUN_START = headKey('');
 export const EXERCISE_START = exerciseKey('');
 
-/** A run without its logs, which are replayed. */
+/** A run as a work file holds it. Its logs are left out, because they are replayed. */
 export interface CarriedRun {
   readonly head: Head;
-  /** Including those that are undone. */
+  /** All of the run's commands, including the undone ones. */
   readonly commands: readonly Command[];
   readonly playhead: number | null;
   readonly undone: number;
@@ -32,7 +32,7 @@ const carriedRun = v.strictObject({
   undone: count,
 });
 
-/** An id is a part of keys and URLs. */
+/** The allowed form of a run's or lesson's id, which becomes a part of storage keys and URLs. */
 const ID = /^[\w@-]+$/;
 
 export function runEntry({ head, commands, playhead, undone }: CarriedRun): WorkEntry {

@@ -12,7 +12,7 @@ export interface MergedRuns {
   readonly changed: readonly CarriedRun[];
 }
 
-/** Decides what becomes of a file's runs, and stores nothing. `lessons` says what has become of its lessons. */
+/** Decides how a work file's runs are merged with this browser's, and stores nothing. `lessons` says how its lessons were merged. */
 export async function mergeRuns(
   repository: RunRepository,
   carried: readonly CarriedRun[],
@@ -30,7 +30,7 @@ export async function mergeRuns(
       if (originalId(id) === originalId(from))
         present.set(id, changed.get(id) ?? (await ownRun(repository, id)));
     }
-    // A run that has fallen back to memory would hide a stored replacement.
+    // A run that has fallen back to memory is never replaced, because it would hide the stored replacement.
     const { id, outcome } = placeOf(
       [from, run],
       present,
@@ -65,7 +65,7 @@ function withLinks(run: CarriedRun, renamed: (id: string) => string): CarriedRun
   return { ...run, head: { ...run.head, ...links } };
 }
 
-/** Whether one run is the other, or continues it. Undo only hides commands, so it makes no difference. */
+/** Whether `whole` equals `part` or continues it. Undone commands count too, because undo only hides them. */
 function contains(whole: CarriedRun, part: CarriedRun): boolean {
   const last = part.commands.length - 1;
   return (
@@ -78,7 +78,7 @@ function contains(whole: CarriedRun, part: CarriedRun): boolean {
   );
 }
 
-/** Live play lengthens a run's last command. */
+/** Whether both commands are live play, and `longer` plays further. Live play lengthens a run's last command. */
 function playsOn(longer: Command | undefined, shorter: Command): boolean {
   if (!isLive(longer) || !isLive(shorter)) return false;
   return longer.ms === shorter.ms

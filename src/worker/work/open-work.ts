@@ -29,9 +29,9 @@ import { mergeRuns } from './merge-runs';
 
 type Texts = Map<string, string>;
 
-/** The entries of a work file. */
+/** Reads and validates the entries of a work file, and stores nothing. */
 export async function readWorkFile(_context: RunContext, source: Source) {
-  // Reading cannot pause, so the page is told beforehand, and a Cancel takes effect afterwards.
+  // Reading a file cannot pause, so the progress is reported beforehand, and Cancel takes effect afterwards.
   await pause({ activity: t().opening, share: null });
   const entries = await rejectingDamage(source.name, () => readAs('work', source));
   await pause({ activity: t().opening, share: null });
@@ -79,10 +79,10 @@ export function mergeWork(
   });
 }
 
-/** A run's commands and logs are under its head's key, and change only together with its head. */
+/** Whether a key is below a run's head, as those of its commands and logs are. Such keys change only together with the head. */
 const isPartOfRun = (key: string): boolean => /^run\/[^/]+\//.test(key);
 
-/** All that a merge compares with, apart from the runs' commands. */
+/** The stored texts that a merge compares with: run heads, solved exercises, lessons and their histories. */
 async function storedTexts(keyValue: KeyValue): Promise<Texts> {
   const starts = [RUN_START, EXERCISE_START, LESSON_KEY_PREFIX, historyKey(LESSON_KEY_PREFIX)];
   const keys = (await keyValue.keys()).filter(
@@ -113,7 +113,7 @@ function mergeLessons(texts: Texts, entries: readonly WorkEntry[]): readonly Mer
   });
 }
 
-/** Replays a run, and adds all of its keys to `texts`. */
+/** Replays a run, and adds all of its storage keys and values to `texts`. */
 async function stageRun(texts: Texts, { head, commands, playhead, undone }: CarriedRun) {
   const run = runOf(head);
   const staged = new MemoryKeyValue();
@@ -125,11 +125,11 @@ async function stageRun(texts: Texts, { head, commands, playhead, undone }: Carr
   for (const [key, text] of staged.values) texts.set(key, String(text));
 }
 
-/** Stores the changes, unless another tab has changed any of the same work in the meantime. */
+/** Stores the texts that differ between `before` and `after`. Rejects if another tab has changed any of the same work meanwhile. */
 async function commit(keyValue: KeyValue, before: Texts, after: Texts): Promise<void> {
   const changed = [...after].filter(([key, text]) => before.get(key) !== text);
   if (changed.length === 0) return;
-  // Longer live play can leave a run's head as it was.
+  // A run's head is guarded whenever a part of the run changes, because longer live play can leave the head as it was.
   const keys = new Set(
     changed.map(([key]) => (isPartOfRun(key) ? headKey(key.split('/')[1] ?? '') : key)),
   );
@@ -151,7 +151,7 @@ function notStored(): Rejection {
   }));
 }
 
-/** Nobody types a work file, so a line and a column would not help. */
+/** Runs `read`, and reports any invalid input as a damaged work file. Nobody types such a file, so no line or column is given. */
 async function rejectingDamage<Result>(
   name: string | null,
   read: () => Result | Promise<Result>,

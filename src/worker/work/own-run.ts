@@ -5,7 +5,7 @@ import { headOf } from '../storage/stored-format';
 import { storageFailed } from '../validation/rejection';
 import type { CarriedRun } from './entries';
 
-/** A run of this browser, with what storage has failed to take. Null if it is damaged or gone. */
+/** A run of this browser for a work file, including changes that exist only in memory. Null if the run is damaged or deleted. */
 export async function ownRun(repository: RunRepository, runId: string): Promise<CarriedRun | null> {
   const open = repository.memory.get(runId);
   if (open !== undefined) {

@@ -16,7 +16,7 @@ import { ownRun } from './own-run';
 
 const MEBIBYTE = 2 ** 20;
 
-/** A work file with the page's entries and the worker's. Each is read as on opening, so the file is sure to open. */
+/** A work file with the page's entries and the worker's. Each run and lesson is read back first, so that the file is sure to open. */
 export async function saveWork(context: RunContext, { entries }: WorkEntries): Promise<WorkFile> {
   const leftOut: string[] = [];
   const runs = await runEntries(context, leftOut);
@@ -88,10 +88,11 @@ async function lessonEntries(
       continue;
     }
     entries.push(entry);
-    // Otherwise the older text that is stored would count as an edit of this one.
+    // An unstored lesson gets no history, because its older stored text would then count as an edit of this version.
     if (lessonStore.isStored(id)) puts.push([historyKey(key), historyOf(entry)]);
   }
-  // A browser with full storage needs the file most. Without the history, a later merge only keeps more copies.
+  // A failed write is ignored, since a browser with full storage needs the file most. Without the history, a merge only keeps more
+  // copies.
   await keyValue?.write({ puts, deletes: [] }).catch(() => undefined);
   return entries;
 }

@@ -1,4 +1,4 @@
-/** What every event adds to the subject in its model's entry, by its error and by the brokers that it names. */
+/** Finds the highlights and brokers that an event adds to a subject, from its error and its fields. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import type { Highlight } from '#core/subject';
@@ -9,7 +9,7 @@ export function errorHighlights(event: SimulationEvent): readonly Highlight[] {
   return 'error' in event && event.error !== null ? highlightsOfError(event.error) : [];
 }
 
-/** The fields by which events name brokers. Some also hold other nodes. */
+/** The fields by which events name brokers. Some of these fields can also name a client or the controller. */
 const NAMING_FIELDS = ['broker', 'brokers', 'leader', 'follower', 'node', 'peer'];
 
 /** The brokers that an event with these highlights is about; all of them if it concerns the whole partition. */

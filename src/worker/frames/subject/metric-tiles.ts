@@ -12,7 +12,7 @@ import type { MetricTile } from '../../protocol';
 interface Candidate {
   readonly metric: Metric;
   readonly value: MetricValue;
-  /** 0 if it has not changed. */
+  /** The frame of the metric's latest change; 0 if it has not changed. */
   readonly changedAt: FrameIndex;
 }
 
@@ -26,7 +26,7 @@ export function metricTiles(
   const set = modelOf(track.modelId).metrics;
   const metrics = listMetrics(set, track.rows.brokers);
   const names = metrics.map(jmxNameOf);
-  // A caption says "PurgatorySize", which stands for the first MBean of that name.
+  // A caption gives a short name such as "PurgatorySize", which means the first MBean of that name.
   const resolved = (wanted: readonly string[]): readonly string[] =>
     wanted.flatMap((name) =>
       names.includes(name) ? name : (names.find((known) => known?.startsWith(`${name},`)) ?? []),
@@ -57,8 +57,8 @@ export function metricTiles(
 }
 
 /**
- * Chooses among the brokers that have a metric: one whose value is not 0, then the leader, then the highest value, then the
- * latest change. What the controller reports about brokers has nothing to do with the leader.
+ * Chooses which broker's value of a metric to show: one that is not 0, then the leader's, then the highest, then the latest to
+ * change. For a metric that the controller reports, the leader gets no preference.
  */
 function mostTelling(candidates: readonly Candidate[], { after }: Frame): Candidate {
   const rankOf = ({ metric, value, changedAt }: Candidate): readonly number[] => {

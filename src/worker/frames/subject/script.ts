@@ -1,4 +1,4 @@
-/** What a run's scenario says about the picture of each frame. */
+/** Builds a run's script from its scenario. The script decides what the picture of each frame shows and hides. */
 import { isFigureLesson } from '#content/essay/figure-lessons';
 import type { EventType } from '#core/event';
 import { errorIn, isFetch, type Flight } from '#core/flight';
@@ -31,7 +31,7 @@ const UNSTAGED: Staging = {
   coloursEpochs: true,
 };
 
-/** A script that says nothing. */
+/** The default script, which has no steps and hides nothing. */
 export const NO_SCRIPT: Script = {
   plan: DEFAULT_PLAN,
   stops: [],
@@ -46,7 +46,7 @@ const COMPARED: Staging = { ...UNSTAGED, use: 'comparison' };
 
 export const COMPARISON_SCRIPT: Script = { ...NO_SCRIPT, stagingAt: () => COMPARED };
 
-/** `track` shows the partition that is open, if one is. `shared`: how many of the run's leading commands are the scenario's. */
+/** The script of a run. `track` shows the open partition, if any. `shared` is how many leading commands are the scenario's. */
 export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: number): Script {
   if (scenario === null || (shared === 0 && scenario.start.subject === undefined))
     return withStory(NO_SCRIPT, track, { authoredTo: 0, directedFrom: 0 });
@@ -60,7 +60,7 @@ export function scriptOf(scenario: Scenario | null, track: TrackHandle, shared: 
 
 function authoredScript(scenario: Scenario, track: TrackHandle, shared: number): Script {
   const isScripted = shared === track.commands.length && shared === scenario.steps.length;
-  // The challenge of a lesson is played on the lesson's own stage.
+  // A lesson's challenge keeps the lesson's staging.
   const keepsStage = isScripted || scenario.conclusion?.challenge !== undefined;
   let firstFrame = 0;
   const steps = [
@@ -79,7 +79,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
     firstFrame = found.frame + 1;
     return found;
   });
-  // A question between two steps has the highlights of both, and no brokers, which could give the answer away.
+  // A question between two steps has the highlights of both. It names no brokers, because that could give the answer away.
   const questions = scenario.steps.slice(0, shared).flatMap(({ question }, before) => {
     if (question === undefined) return [];
     const frame = track.lastFrameOf(before);
@@ -102,7 +102,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   const hasTiles = steps.some(({ named }) =>
     named.metrics?.some((name) => known.includes(name.split(',')[0])),
   );
-  // A branch shows every mark, unless it is the challenge of a whole lesson and leaves the ISR alone.
+  // A branch shows every mark, except that a challenge after the whole lesson keeps marks hidden until the ISR changes.
   const lastShared = track.lastFrameOf(shared);
   const upset = track.rows.isrChanges.find((frame) => frame > lastShared) ?? Infinity;
   const withholdsUpTo = shared === scenario.steps.length && keepsStage ? upset - 1 : lastShared;
@@ -127,7 +127,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   const longestLog = track.rows.logEndOffsets
     .flatMap((ends) => ends.slice(0, lastShared + 1))
     .reduce((most, end) => Math.max(most, end), 0);
-  // The notes on a truncation speak of offsets and epochs, and a proposal is checked by its epoch.
+  // The highlights that a figure may draw. Truncation notes mention offsets and epochs, and AlterPartition needs epochs to be shown.
   const invented: readonly Highlight[] = lessonHighlights.filter(
     (highlight) => highlight !== 'truncation' && (highlight !== 'alterPartition' || coloursEpochs),
   );
@@ -137,13 +137,13 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
       : (scenario.withholds ?? []).filter(
           (highlight) => frame <= withholdsUpTo && !highlightsUpTo(frame).includes(highlight),
         );
-  // A user has chosen the internals of a lesson, whose texts can be in any language.
+  // Only a built-in scenario's texts are searched for internals. A user's lesson can be in any language, and its author chose them.
   const isBuiltIn = !isUserLessonId(scenario.id);
   const internalsAt = (frame: FrameIndex): Pick<Staging, 'internals'> => {
     const at = steps.findIndex((step) => step.frame >= frame);
     const own = steps[at];
     if (own === undefined || !isBuiltIn || scenario.internals === undefined) return {};
-    // A question on the way to the step, or right after it, needs what it asks about.
+    // The internals that a question on the way to the step, or right after it, mentions must be shown too.
     const asked = scenario.steps
       .slice(steps[at - 1]?.commandNumber ?? 0, own.commandNumber + 1)
       .map(({ question }) => question?.ask ?? '');
@@ -198,7 +198,7 @@ function authoredScript(scenario: Scenario, track: TrackHandle, shared: number):
   };
 }
 
-/** Orders and fetches travel without their errors and checks, which have Kafka's names on them. */
+/** How a figure of the essay draws a message, or [] to hide it. Errors and checks are hidden, because they show Kafka's names. */
 function inFigure(flight: Flight, highlights: readonly Highlight[]): Flight | [] {
   const { message } = flight;
   const highlight = highlightOfMessage(message);
@@ -207,7 +207,7 @@ function inFigure(flight: Flight, highlights: readonly Highlight[]): Flight | []
   return errorIn(message) === null && flight.state !== 'failed' ? { ...flight, check: null } : [];
 }
 
-/** Where an event solves a challenge, the still after that command is about it, even if an election came before. */
+/** If an event solves a challenge, makes that event the subject at the end of its command, even if an election came before. */
 function solutionEndingAt(
   frame: FrameIndex,
   scenario: Scenario,
@@ -240,7 +240,7 @@ function unusedCardsOf(
   const { clients, quorum } = end.view;
   const names = (...highlights: Highlight[]): boolean =>
     highlights.some((highlight) => named.includes(highlight));
-  // The controller's card lists the ISR, so its events alone do not bring it into a lesson that never introduces the ISR.
+  // The controller's card lists the ISR, so controller events alone do not show that card in a lesson that hides the ISR.
   const hasIsr = !withholds.includes('isr') || names('isr');
   const isUsed: Record<CardName, boolean> = {
     producer:

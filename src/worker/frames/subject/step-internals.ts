@@ -1,7 +1,7 @@
 import { INTERNALS, type Internal } from '#core/internals';
 import type { Highlight } from '#core/subject';
 
-/** The highlight that implies each detail, and the words by which a built-in scenario's English texts name it. */
+/** For each internal detail, the highlight that implies it, and the words by which a built-in scenario's English texts name it. */
 const NAMED_BY: Readonly<
   Record<Internal, { readonly highlight?: Highlight; readonly words: RegExp }>
 > = {

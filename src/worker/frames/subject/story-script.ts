@@ -1,4 +1,4 @@
-/** Lets a run's story direct the picture and its pace wherever no built-in scenario does. */
+/** Extends a script so that the run's story chooses the picture's subject and pace wherever no built-in scenario does. */
 import type { FrameIndex } from '#core/ids';
 import type { NamedSubject, Highlight } from '#core/subject';
 import { lastUpTo } from '#engine/last-up-to';
@@ -18,7 +18,7 @@ import { errorOf } from '../frame-answer';
 import { shownTransition } from '../whole-cluster';
 import type { Script } from './script-shape';
 
-/** The playing time of a longer step is not worth adding up. */
+/** A step with more frames than this counts as long, without adding up its playing time. */
 const MEASURED_FRAMES_MAX = 40;
 
 /** The frames from one stop to the next: those after `after`, up to and including `to`. */
@@ -29,8 +29,8 @@ interface Way {
 }
 
 /**
- * The script's own stops reach up to frame `authoredTo`, and the story's steps follow. Frames before `directedFrom` stay
- * exactly as the script has them.
+ * Adds the steps of the run's story to a script, after frame `authoredTo`, where the script's own stops end. Frames before
+ * `directedFrom` stay exactly as the script has them.
  */
 export function withStory(
   script: Script,
@@ -41,13 +41,13 @@ export function withStory(
   const subjectOf = (step: StoryStep): NamedSubject => {
     const highlights = highlightsOfStep(track, step);
     const { leader } = step.main.after.view.partition;
-    // A deposed leader has a high watermark too.
+    // A deposed leader has a high watermark too, so the subject names the real leader.
     return {
       topics: highlights,
       ...(highlights[0] === 'highWatermark' && leader !== null && { brokers: [leader] }),
     };
   };
-  // Users can hold the metadata update that announces an ISR change, so that update stays within reach.
+  // Users can hold the metadata update that announces an ISR change, so that message must stay visible.
   const reachableIn = (step: StoryStep): readonly Highlight[] => {
     const isAnnounced = step.main.event.type === 'PartitionChanged';
     return [...highlightsOfStep(track, step), ...(isAnnounced ? (['metadata'] as const) : [])];
@@ -61,21 +61,21 @@ export function withStory(
   const stops = script.stops.map((stop) => {
     const step = stepsIn(story, stop.firstFrame - 1, stop.frame).at(-1);
     const isOpen = stop.frame >= directedFrom && stop.named.topics === undefined;
-    // A split of the clock adds a frame after the step.
+    // The stop may be up to two frames after the step, because splitting a clock command adds a frame.
     return isOpen && step !== undefined && stop.frame - step.to <= 2
       ? { ...stop, named: { ...stop.named, ...subjectOf(step) } }
       : stop;
   });
   const passages = new Map<FrameIndex, Passage | null>();
 
-  /** Null where nothing needs to be hurried. */
+  /** The plan for fast-forwarding the frames between the two stops around `frame`; null if they keep their normal pace. */
   function passageAt(frame: FrameIndex): Passage | null {
     if (frame < Math.max(1, directedFrom)) return null;
     const way = frame > authoredTo ? wayInStory(frame) : wayInScript(frame);
     if (way === null) return null;
     const { after, to, mayKeepPace } = way;
     if (!passages.has(to)) {
-      // Set first, because measuring a transition asks for its passage.
+      // Null is cached first to end the recursion, because measuring a transition asks for its passage.
       passages.set(to, null);
       if (!mayKeepPace || !isBrief(after, to)) passages.set(to, new Passage(track, after, to));
     }
@@ -100,7 +100,7 @@ export function withStory(
     return isLong ? { after: Math.max(after, from - 1), to, mayKeepPace: false } : null;
   }
 
-  /** An author's step keeps its pace if that is quick enough. */
+  /** Whether the frames of an author's step play quickly enough to keep their normal pace. */
   function isBrief(after: FrameIndex, to: FrameIndex): boolean {
     if (to - after > MEASURED_FRAMES_MAX) return false;
     const frames = track.frames({ from: after + 1, to: to + 1 });
@@ -113,7 +113,7 @@ export function withStory(
     const isAuthored = frame <= authoredTo;
     if (step === undefined) {
       const error = errorOf(track.frame(frame).event);
-      // A rejection stays until the next step. A user's own run keeps every message within reach.
+      // A rejected request stays visible until the next step. A user's own run keeps every message visible.
       const { rejection = null } = stepFrom(story, frame)?.main ?? {};
       const isLapse = isAuthored && passageAt(frame)?.isTimeLapse(frame) === true;
       return isLapse
@@ -124,7 +124,7 @@ export function withStory(
       ? [...highlightsOfStep(track, step), ...(script.plan.stepAt(frame)?.highlights ?? [])]
       : reachableIn(step);
     const soFar = stepUpTo(story, frame);
-    // After a rejection, a retry would be mistaken for the rejected request.
+    // After a rejection, other messages are hidden, because a retry would be mistaken for the rejected request.
     const isRejected = step.main.rejection !== undefined && frame > step.main.frame;
     return {
       highlights: step.isCommanded ? null : isRejected ? [] : highlights,

@@ -1,6 +1,6 @@
 /**
- * Finds the subject of a frame's still. A frame in the middle of a command is about its own event. The last frame of a
- * command, and one that only moves the clock, are about the most important event that led to them.
+ * Finds the subject of a frame's picture. A frame in the middle of a command is about its own event. The last frame of a
+ * command, and a frame that only moves the clock, are about the most important event that led to them.
  */
 import type { SimulationEvent } from '#core/event';
 import type { FrameIndex } from '#core/ids';
@@ -13,14 +13,14 @@ import { brokersOf, errorHighlights } from './event-subject';
 import { IMPORTANCE, mostImportant } from '#engine/importance';
 import { stretchTo } from '#engine/stretch';
 
-/** Looking further back would replay more than a jump may cost. */
+/** How many frames back to look for a subject's events. Replaying more would make a jump on the timeline too slow. */
 const FRAMES_BACK_MAX = 60;
 
-/** A step of a lesson that ends at the frame: its first frame, and what its author has named. */
+/** A lesson's step that ends at the frame in question: the step's first frame, and the subject that its author has named. */
 export interface EndingStep {
   readonly firstFrame: FrameIndex;
   readonly named: NamedSubject;
-  /** The first frame's event is the subject, however telling the later ones are. */
+  /** If set, the event of the step's first frame is the subject, however important the later events are. */
   readonly isAboutFirstFrame?: boolean;
 }
 
@@ -41,7 +41,7 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
       ? track.frame(mostImportant(importances, { from, to: index + 1 }) ?? index)
       : main;
   const { highlights } = track.subjectOf(main.event);
-  // What happens at once, such as the responses to two followers, is one subject.
+  // Simultaneous events of one kind, such as the responses to two followers, are one subject.
   let first = main.index;
   while (
     first > 0 &&
@@ -76,7 +76,10 @@ export function subjectOf(track: TrackHandle, frame: Frame, step?: EndingStep): 
   };
 }
 
-/** Where a fault or a repair only sets a step up, the most important event on the step's highlights. That is what Why has to explain. */
+/**
+ * The frame for Why to explain if a step's main event is a fault or repair that only sets the step up: the most important frame
+ * that concerns the step's highlights. Otherwise undefined.
+ */
 export function frameOnHighlight(
   track: TrackHandle,
   index: FrameIndex,
@@ -104,7 +107,7 @@ function readsOutsideIsr({ clients, partition }: ClusterView): boolean {
   );
 }
 
-/** The first frame that can have something to do with this one's still. */
+/** The earliest frame whose event can be the subject of the picture at frame `index`. */
 function firstRelevant(
   track: TrackHandle,
   index: FrameIndex,
@@ -116,7 +119,7 @@ function firstRelevant(
   return endsCommand || isIdle ? stretchTo(track, index).from : index;
 }
 
-/** Whether a request was rejected, recognized as a duplicate, or told where its log diverges. */
+/** Whether an event rejects a request, recognizes a duplicate, or tells a follower where its log diverges. */
 function isRejection(event: SimulationEvent): boolean {
   if (event.type === 'FetchAnswered' && event.diverging !== null) return true;
   return ('error' in event && event.error !== null) || ('duplicate' in event && event.duplicate);
