@@ -17,7 +17,7 @@ import { frameData } from '../frames/frame-data';
 import { scriptOf } from '../frames/subject/script';
 import { flightsIn } from './figure-frames';
 import { outcomeOf } from './replay';
-import { sandboxFile } from './sandbox';
+import { sandboxFile } from './design-route';
 import { storyOf } from './story';
 
 const CARELESS: Design = {

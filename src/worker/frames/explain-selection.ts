@@ -1,5 +1,6 @@
 import { firstIndex } from '#core/first-index';
-import type { FrameIndex, CommandNumber } from '#core/ids';
+import type { BrokerId, CommandNumber, FrameIndex, Offset } from '#core/ids';
+import { recordsBetween, type Log } from '#core/log';
 import type { Explanation, Fact, Selection } from '#core/model';
 import { lackingComparison, sameOnLeader } from '#models/common/record-comparison';
 import { localizeWhy } from '#models/common/operand-name';
@@ -8,9 +9,9 @@ import { at, last, search, slice } from '#core/vector';
 import { brokerOf, type TrackedProduce } from '#core/view';
 import explainClient from '#messages/explain-client';
 import t from '#messages/request-facts';
+import type { Frame } from '#engine/frame';
 import { causeOfSelection } from '#engine/selection-cause';
 import type { TrackExplainer, TrackHandle } from '#engine/track-handle';
-import { committedBefore } from './explain-committed';
 import { causeAt, frameAnswer, startMsOf } from './frame-answer';
 import type { Answer } from '../protocol';
 import { causeUnderWay, explainEndedMessage } from './explain-message';
@@ -75,6 +76,28 @@ function answerOf(
     why: localizeWhy(explanation.why, startMsOf(track)),
     cause: causeAt(track, cause),
   };
+}
+
+/**
+ * The sentence for a record that was committed but is above the high watermark again, after a crash or an election. Null for
+ * any other record, and for a record that the leader lacks.
+ */
+function committedBefore(
+  { view, history: { committed } }: Frame['after'],
+  { broker, offset }: { broker: BrokerId; offset: Offset },
+): string | null {
+  const holder = brokerOf(view, broker);
+  const judge = brokerOf(view, view.partition.leader ?? broker);
+  if (!holder || !judge || offset < judge.highWatermark || offset >= committed.end) return null;
+  const recordIn = (log: Log) => recordsBetween(log, { from: offset, to: offset + 1 })[0];
+  const was = recordIn(committed.log);
+  if (was === undefined) return null;
+  const isKept = [recordIn(holder.log), recordIn(judge.log)].every(
+    (record) => record?.leaderEpoch === was.leaderEpoch && record.value === was.value,
+  );
+  return isKept
+    ? t().wasCommitted(quoted([was.value]), offset, judge.brokerId, judge.highWatermark)
+    : null;
 }
 
 /** Explains the producer's card by the latest hand-made request. */

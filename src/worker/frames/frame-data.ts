@@ -3,6 +3,7 @@ import { stuckMsAt } from '#core/harms';
 import { readableEnd } from '#core/history';
 import type { FrameIndex, Offset, PartitionIndex } from '#core/ids';
 import { WINDOW_RECORDS_MAX } from '#core/limits';
+import { splitPartitionName } from '#core/partition-name';
 import { METRIC_TILES_MAX } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import { partitionNameOf } from '#engine/partitions/each-partition';
@@ -17,8 +18,7 @@ import { withFlights } from '#engine/playback/transition';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { CLUSTER_COLUMNS, produceWindow, windowOf } from '#engine/window';
-import type { FrameData, FrameSentence, Subject } from '../protocol';
-import { liveTopicsOf } from './live-topics';
+import type { FrameData, FrameSentence, LiveTopic, Subject } from '../protocol';
 import { metricTiles } from './subject/metric-tiles';
 import { NO_SCRIPT, type Script } from './subject/script';
 import { frameOnHighlight, subjectOf } from './subject/subject';
@@ -141,6 +141,23 @@ function withClientsOf(index: PartitionIndex, view: FrameData['view']): FrameDat
     lastFailure: lastFailure?.partition === index ? lastFailure : null,
   }));
   return { ...view, clients: { ...clients, producers } };
+}
+
+/** The settings of every topic after a frame. As in `kafka-topics`, the replication factor is that of partition 0. */
+function liveTopicsOf(track: TrackHandle, frame: FrameIndex): readonly LiveTopic[] {
+  const { partitions } = track.inPartition(null).frame(frame);
+  const targets = track.partitionNames.map(splitPartitionName);
+  return targets.flatMap((target, index) => {
+    if (partitions === undefined || target?.partition !== 0) return [];
+    const { settings, controller, partition } = partitions.after(index).view;
+    return {
+      name: target.topic,
+      partitions: targets.filter((other) => other?.topic === target.topic).length,
+      minInsyncReplicas: settings.minInsyncReplicas,
+      uncleanLeaderElection: controller?.uncleanLeaderElection ?? false,
+      replicationFactor: partition.replicas.length - (partition.adding?.length ?? 0),
+    };
+  });
 }
 
 export function frameSentence(track: TrackHandle, frame: Frame, script = NO_SCRIPT): FrameSentence {

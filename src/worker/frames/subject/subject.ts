@@ -3,14 +3,14 @@
  * command, and a frame that only moves the clock, are about the most important event that led to them.
  */
 import type { SimulationEvent } from '#core/event';
-import type { FrameIndex } from '#core/ids';
+import type { BrokerId, FrameIndex } from '#core/ids';
 import type { NamedSubject, Highlight } from '#core/subject';
 import type { ClusterView } from '#core/view';
 import type { Frame } from '#engine/frame';
 import type { TrackHandle } from '#engine/track-handle';
 import type { Subject } from '../../protocol';
-import { brokersOf, errorHighlights } from './event-subject';
 import { IMPORTANCE, mostImportant } from '#engine/importance';
+import { highlightsOfError } from '#engine/story/subject';
 import { stretchTo } from '#engine/stretch';
 
 /** How many frames back to look for a subject's events. Replaying more would make a jump on the timeline too slow. */
@@ -98,6 +98,31 @@ export function frameOnHighlight(
     );
   const own = frames.map((frame) => importances[frame.index] ?? IMPORTANCE.idle);
   return frames[mostImportant(own, { from: 0, to: own.length }) ?? -1];
+}
+
+function errorHighlights(event: SimulationEvent): readonly Highlight[] {
+  return 'error' in event && event.error !== null ? highlightsOfError(event.error) : [];
+}
+
+/** The fields by which events name brokers. Some of these fields can also name a client or the controller. */
+const NAMING_FIELDS = ['broker', 'brokers', 'leader', 'follower', 'node', 'peer'];
+
+/** The brokers that an event with these highlights is about; all of them if it concerns the whole partition. */
+function brokersOf(
+  event: SimulationEvent,
+  highlights: readonly Highlight[],
+  view: ClusterView,
+): readonly BrokerId[] {
+  const all = view.brokers.map(({ brokerId }) => brokerId);
+  const isAboutAll = highlights.some(
+    (highlight) => highlight === 'isr' || highlight === 'controller',
+  );
+  if (event.type === 'ClusterOpened') return all;
+  const isOnALink = event.type === 'LinkChanged' || event.type === 'MessageChanged';
+  const fields = isOnALink ? ['from', 'to'] : NAMING_FIELDS;
+  const named: unknown[] = fields.flatMap((field): unknown => Reflect.get(event, field));
+  const found = all.filter((brokerId) => named.includes(brokerId));
+  return isAboutAll || found.length === 0 ? all : found;
 }
 
 /** FF-25: whether a consumer still reads from a follower that has left the ISR. */
