@@ -80,7 +80,9 @@ test('a language is its folder and one line @rest', async ({ page }) => {
       await expect(page.getByRole('link', { name: /unclean/i }).first()).toBeVisible();
       await simulator.open('#/logs');
       await expect(page.getByRole('navigation', { name: /^⟦/ }).first()).toBeVisible();
-      await expect(page.getByRole('button', { name: /^[^⟦]*example/i }).first()).toBeVisible();
+      await expect(
+        page.getByRole('link', { name: 'Example: a cluster', exact: true }),
+      ).toBeVisible();
 
       await page.goto(`${server.url}learn/${LESSON}/`);
       await page.getByRole('link', { name: 'Pseudo' }).click();

@@ -27,7 +27,8 @@ import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protoc
 import { UnusableRun } from '../storage/store-problem';
 import type { RunContext } from '../runs/run-context';
 import { runCommands } from '../runs/run-commands';
-import { namesMessage, vary } from '../vary';
+import { vary } from '../vary';
+import { namesMessage } from '../vary/faults';
 import { startVaried } from '../vary/replay-varied';
 import { cannotCompare } from '../vary/settings';
 import { isolate } from '#i18n/user-text';

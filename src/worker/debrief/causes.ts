@@ -11,7 +11,7 @@
  */
 import type { Ms } from '#core/ids';
 import type { TrackHandle } from '#engine/track-handle';
-import { namesMessage } from '../vary';
+import { namesMessage } from '../vary/faults';
 import { faultsOf, startMsOf, type Fault } from '../vary/faults';
 import { counterpartsIn, lengthOf, type Outcome } from './outcomes';
 import { asPart, isDecided, replayWithout, type Work } from './replays';

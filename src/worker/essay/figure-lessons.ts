@@ -1,11 +1,11 @@
 import { FIGURE_LESSONS } from '#content/essay/figure-lessons';
-import { translated } from '#i18n/messages';
+import { loaded } from '../validation/rejection';
 import type { ScenarioLoaders } from '../scenarios/scenarios';
 
 /** A loader for each figure of the essay, which builds the figure's lesson in the current language. */
 export const figureLoaders: ScenarioLoaders = new Map(
   FIGURE_LESSONS.map((each) => [
     each.id,
-    async () => (await translated(import('./day-lesson'))).figureLesson(each),
+    async () => (await loaded(import('./day-lesson'))).figureLesson(each),
   ]),
 );

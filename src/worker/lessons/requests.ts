@@ -22,7 +22,7 @@ import t from '#messages/own-lessons';
 import type { TextFile } from '../protocol';
 import type { EditedLesson, GoalChoice, LessonId, OfLesson, OwnLessons } from '../protocol/lessons';
 import { checkFrame } from '../validation/check-frame';
-import { notFound, Rejection, storageFailed } from '../validation/rejection';
+import { loaded, notFound, Rejection, storageFailed } from '../validation/rejection';
 import { scenarioRunId } from '../storage/run';
 import type { RunContext } from '../runs/run-context';
 import { fileProblems, lessonIn } from './file-problems';
@@ -33,7 +33,6 @@ import { deleteOutdatedRuns } from './outdated-runs';
 import { replayLesson } from './replay-lesson';
 import { answersAt, awaitedAt, cutAt, replayOf, reviewOf } from './review';
 import { runsClock } from '#engine/runs-clock';
-import { translated } from '#i18n/messages';
 import { withProgress } from '../tasks/long-task';
 import { proposingChallenge } from './propose-challenge';
 import { withProposedSteps } from './propose-steps';
@@ -177,7 +176,7 @@ export async function exportLesson(context: RunContext, { id }: OfLesson): Promi
 
 export async function exportMarkdown(context: RunContext, { id }: OfLesson): Promise<TextFile> {
   const lesson = asUserLesson(await find(context, id), 'lesson');
-  const { writeMarkdown } = await translated(import('#files/markdown/write'));
+  const { writeMarkdown } = await loaded(import('#files/markdown/write'));
   return { type: 'file', name: fileNameOf(lesson.title, 'md'), text: writeMarkdown(lesson) };
 }
 

@@ -87,3 +87,8 @@ function repairedOtherwise(track: TrackHandle, fault: Fault, position: number): 
   }
   return { ...fault, missing: [], repairedBy: repairedBy.sort((a, b) => a.position - b.position) };
 }
+
+/** Whether a command targets one message by its id. In a varied run, that id would name another message, or none. */
+export function namesMessage(command: Command): boolean {
+  return 'message' in command;
+}

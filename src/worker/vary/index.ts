@@ -8,7 +8,7 @@ import { modelOf } from '#models/index';
 import t from '#messages/variations';
 import type { SettingChanges } from '../protocol';
 import { checkCommand } from '../validation/check-input';
-import { faultsOf, startMsOf, wasApplied, type Fault } from './faults';
+import { faultsOf, startMsOf, wasApplied, type Fault, namesMessage } from './faults';
 import { merged, scheduleOf, spreadFrom, type Scheduled } from './schedule';
 import { withSettings } from './settings';
 
@@ -42,11 +42,6 @@ export class CannotVary extends InputError {
   constructor(reason: string) {
     super('variation', reason);
   }
-}
-
-/** Whether a command targets one message by its id. In a varied run, that id would name another message, or none. */
-export function namesMessage(command: Command): boolean {
-  return 'message' in command;
 }
 
 /**

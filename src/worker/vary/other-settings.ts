@@ -2,7 +2,7 @@
 import type { ClusterView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
-import { namesMessage } from '.';
+import { namesMessage } from './faults';
 
 export const MIN_ISR = 'min.insync.replicas';
 export const UNCLEAN = 'unclean.leader.election.enable';
