@@ -23,7 +23,7 @@
 
   /** The legend: the colours and marks of the stage, with what they mean. */
   interface Props {
-    /** Lists only what the page's stage shows. */
+    /** Whether to list only the marks that the page's stage currently shows. */
     readonly isOfStage?: boolean;
     /** The entries that a search has found. They come first, and are marked. */
     readonly found?: readonly MarkName[];

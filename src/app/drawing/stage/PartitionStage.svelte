@@ -13,7 +13,7 @@
   import type { PartitionSwitch, StageProps } from './stage-props';
   import StageDrawing from './StageDrawing.svelte';
 
-  /** One partition: the only one of its run, or the one that is open. */
+  /** The stage for one partition: a run's only partition, or the one that the user has opened from the cluster view. */
   const {
     moment,
     width,
@@ -36,7 +36,7 @@
     opened,
   }: StageProps & PartitionSwitch = $props();
 
-  /** What has not changed stays the same object, so its nodes are not touched. */
+  /** Returns the previous object for every unchanged part of a value, so that Svelte does not update its nodes. */
   const keep = shareUnchanged();
 
   const frame = $derived(moment.frame);
@@ -46,7 +46,7 @@
     stageLayout({ width, height, scale, keepsScale, phone, controls: needs, ...contents }),
   );
   const selected = $derived(selection.kind === 'message' ? selection.message : null);
-  // Remembered scenes have words, so they last only as long as the language.
+  // Cached scenes contain translated text, so a change of language must discard them.
   const attention = $derived(
     keep('attention', { isOverview, selected, language: chosen().language }),
   );
@@ -59,9 +59,9 @@
   });
 
   const phase = $derived(phaseOf(moment));
-  // Only this changes with every paint.
+  // `share` is the only value here that changes with every paint.
   const share = $derived(motionOf(moment).share);
-  // One computation, because Svelte visits every mark once for each path that leads to it from the moment.
+  // These are one derived value, because Svelte visits every mark once for each chain of dependencies from `moment` to the mark.
   const { picture, scene, isStill } = $derived.by(() => {
     const kind = moment.frame.transition.phases[phase]?.kind;
     const from = kind === undefined ? null : sceneAt(moment, phase - 1, isStepping);

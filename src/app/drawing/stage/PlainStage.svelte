@@ -5,11 +5,11 @@
   import { pictureBetween } from './layout/scene';
   import StageDrawing from './StageDrawing.svelte';
 
-  /** Only the brokers and their logs, on the way between any two frames of a run. */
+  /** A stage with only the brokers and their logs. It can animate between any two frames of a run. */
   interface Props {
     readonly frame: FrameData;
     readonly previous?: FrameData | null;
-    /** From 0 at `previous` to 1 at `frame`. */
+    /** The progress of the animation, from 0 at `previous` to 1 at `frame`. */
     readonly change?: number;
     readonly width: number;
     readonly height: number;

@@ -34,20 +34,20 @@
     readonly layout: StageLayout;
     readonly picture: Picture;
     readonly trails?: readonly Path[];
-    /** The picture in sentences. */
+    /** The picture described in sentences, for screen readers. */
     readonly description: string;
-    /** Size in CSS pixels. */
+    /** The stage's size in CSS pixels. */
     readonly width: number;
     readonly height: number;
     readonly phone: boolean;
     readonly selection?: Selection;
-    /** Without it, nothing can be selected. */
+    /** Called when the user selects a mark. Without this handler, nothing can be selected. */
     readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
     readonly onwindow?: ((offset?: number) => void) | undefined;
     readonly onlink?: StageContext['toggleLink'];
-    /** More marks, drawn on the lanes and under the labels. */
+    /** Extra marks, drawn over the brokers' rows and under the labels. */
     readonly children?: Snippet;
-    /** More marks, drawn over everything else. */
+    /** Extra marks, drawn over everything else. */
     readonly above?: Snippet;
   }
   const {
@@ -149,7 +149,7 @@
   {#each cards as card (card.name)}<Card {card} />{/each}
   {#each lanes as lane (lane.brokerId)}<Lane {lane} />{/each}
   {#each picture.conditions as condition (condition.key)}<Condition {condition} />{/each}
-  <!-- The edge lies over the rows, so that it is seen to sweep across one. -->
+  <!-- The ISR's outline is drawn over the rows, so that it stays visible while it moves across a row. -->
   <path class="isr" d={enclosure} data-testid="isr-enclosure" />
   {#if crown}<g pointer-events="none" data-testid="crown" opacity={crown.opacity}>
       <Icon {...crown} />

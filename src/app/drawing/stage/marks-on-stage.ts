@@ -6,13 +6,13 @@ const testId = (name: string): string => `[data-testid^="${name}"]`;
 const bothWays = (name: string): string => `${testId(name)}:not(:has([data-one-way]))`;
 const toned = (tone: string): string => `.${tone}, [fill*="--${tone}"], [stroke*="--${tone}"]`;
 
-/** How each entry of the legend is found in a drawn stage. */
+/** For each entry of the legend, the CSS selector that finds its mark in a drawn stage. */
 const SELECTORS: Readonly<Record<MarkName, string>> = {
   ok: toned('ok'),
   warn: `${toned('warn')}, ${toned('amber')}`,
   bad: toned('bad'),
   epochs: `${testId('record')} ${testId('epoch')}, [stroke="var(--e1)"], [stroke="var(--e2)"]`,
-  // Until a lesson has introduced commits, all records are solid.
+  // Until a lesson has introduced commits, all records are solid, so a solid record alone does not mean "committed".
   committed: `:scope:has(.hatched, ${testId('high-watermark')}) .solid`,
   uncommitted: '.hatched',
   sequence: '.sequence',

@@ -12,41 +12,47 @@ import type { StageContext } from './marks/context';
 
 export interface StageProps {
   readonly moment: Moment;
-  /** Size in CSS pixels; the stage fills it. */
+  /** The size that the stage fills, in CSS pixels. */
   readonly width: number;
   readonly height: number;
-  /** The smallest type is 14 px times this. By default it follows from the size, and it shrinks if it must. */
+  /**
+   * The stage's zoom: the smallest font is 14 px times this. By default it is derived from the size. It is reduced if the picture
+   * does not fit.
+   */
   readonly scale?: number | undefined;
-  /** One partition's rows move closer together before its type shrinks. */
+  /** Whether a small stage drops its cards and tightens its rows instead of shrinking its text. */
   readonly keepsScale?: boolean;
   readonly phone?: boolean;
   /** The internals to draw; none at the Basic level, unless the scenario is about them. */
   readonly internals?: readonly Internal[];
-  /** The user steps from frame to frame, so each frame points at its subject. */
+  /** Whether the user is stepping from frame to frame, so that every frame emphasises its subject. */
   readonly isStepping?: boolean;
-  /** Nothing is pointed at, as under a lesson's takeaway or a challenge's task. */
+  /** Whether no subject is emphasised, as under a lesson's takeaway or a challenge's task. */
   readonly isOverview?: boolean;
   readonly wording?: Wording;
-  /** More marks, drawn on the lanes and under the labels. */
+  /** Extra marks, drawn over the brokers' rows and under the labels. */
   readonly marks?: Snippet<[Scene]>;
-  /** More marks in the cluster view, drawn over its cards. */
+  /** Extra marks in the cluster view, drawn over its cards. */
   readonly clusterMarks?: Snippet<[readonly Card[]]>;
-  /** More marks in either view, drawn over everything else. */
+  /** Extra marks for one partition or the cluster view, drawn over everything else. */
   readonly overlay?: Snippet<[StagePlaces]>;
-  /** The page's controls: what the stage keeps room for, and the layer that puts them there. */
+  /** The page's controls: the space that the stage keeps free for them, and the HTML layer that draws them. */
   readonly controls?: StageControls | undefined;
   readonly selection?: Selection;
-  /** `anchor` is the point of the viewport that was clicked, or the mark's place for the keyboard. Without it, the stage is a picture. */
+  /**
+   * Called when the user selects a mark. `anchor` is the clicked point of the viewport, or the mark's position for a key press.
+   * Without this handler, nothing can be selected.
+   */
   readonly onselect?: ((selection: Selection, anchor?: Point) => void) | undefined;
-  /** Moves the window of the logs to an offset, or back to their end; without it the mini-map is a picture. */
+  /** Scrolls the logs to an offset, or to their end without one. Without this handler, the mini-map is not interactive. */
   readonly onwindow?: (offset?: number) => void;
-  /** Opens a partition of the cluster view, or returns to that view with null; without it neither is a control. */
+  /** Opens a partition from the cluster view, or returns to that view with null. Without this handler, the user can do neither. */
   readonly onpartition?: (name: string | null) => void;
 }
 
 export interface StageControls {
   readonly needs: ControlNeeds;
-  /** HTML over the stage. It gets the places, and the pixels for each of their units. */
+  /** The HTML that is drawn over the stage. It receives the controls' places, and the number of pixels in one of the stage's units. */
   readonly layer: Snippet<[places: readonly ControlPlace[], scale: number]>;
   /** Called for a click on a wire, if links have controls. */
   readonly onlink: NonNullable<StageContext['toggleLink']>;
@@ -55,13 +61,13 @@ export interface StageControls {
 /** Where a column of the cluster view lies, in shares of the stage's width. */
 export type ColumnSpan = Pick<Box, 'x' | 'width'>;
 
-/** How the cluster view and an open partition lead to each other. */
+/** The props for switching between the cluster view and one open partition. */
 export interface PartitionSwitch {
   readonly onswitch:
     | ((name: string | null, by: 'pointer' | 'keyboard', column?: ColumnSpan) => void)
     | undefined;
   /** The partition that the keyboard has just opened or left. Its control in the other view takes the focus. */
   readonly focused: string | null;
-  /** The column that the user opened last. */
+  /** The cluster view's column that the user opened last. The opening animation starts there. */
   readonly opened: (ColumnSpan & { readonly name: string | null }) | null;
 }

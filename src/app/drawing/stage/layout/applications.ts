@@ -1,4 +1,4 @@
-/** What the cards say about a run's producers and consumers: what their applications see. */
+/** The contents of the producer's and the consumer's cards for simulated clients: the outcomes that their applications see. */
 import type {
   ConsumerClientView,
   ProducedRecordView,
@@ -18,9 +18,9 @@ import type { Line, Tone } from './labels';
 import { readReplicaRow, type Partitions } from './read-replicas';
 import { seconds } from './replicas';
 
-/** Errors take the room of two records. */
+/** How many records the producer's card lists. It lists fewer when it also shows a record's errors, which need two more rows. */
 const RECORD_ROWS = { plain: 5, withErrors: 3 };
-/** A card keeps the height of so many rows while records come and go. */
+/** The producer's card stays at least this many rows high, so that it does not resize as records come and go. */
 const STEADY_ROWS = 2;
 const VALUES_READ = 6;
 
@@ -36,7 +36,7 @@ function stateOf({ state, retries, offset }: ProducedRecordView): Line {
   return line(retries > 0 ? t().afterRetries(retries) : cards().acknowledged, 'ok');
 }
 
-/** The error that a retry or a timeout keeps from the application. */
+/** The broker's error that the application never sees, because the producer retries or reports a timeout instead. */
 function hiddenError({ state, exception, brokerError }: ProducedRecordView): string | null {
   return state === 'retrying' || exception === 'TimeoutException' ? brokerError : null;
 }
@@ -54,7 +54,7 @@ function rateOf({ intervalMs }: ProducerClientView): string {
   return intervalMs === 0 ? t().onCommand : t().rate(seconds(intervalMs));
 }
 
-/** A card that has hand-made requests is headed by acks, and stays so when a producer takes over. */
+/** The producer card's subtitle. A card that lists manually sent requests keeps showing acks after a producer is added. */
 function subtitleOf(producer: ProducerClientView, hasRequests: boolean): string {
   if (producer.intervalMs > 0) return rateOf(producer);
   const acks = String(producer.settings['acks']);
@@ -62,7 +62,7 @@ function subtitleOf(producer: ProducerClientView, hasRequests: boolean): string 
   return producer.settings['enable.idempotence'] === true ? t().idempotent : t().notIdempotent;
 }
 
-/** After a long wait, the record is no longer among the producer's newest. */
+/** The record that an event acknowledges. It is built from the event, because the view lists only a producer's newest records. */
 function acknowledgedBy(event: SimulationEvent | null): ProducedRecordView | null {
   if (event?.type !== 'RecordAcknowledged') return null;
   const { record: id, value, retries, offset, partition = 0 } = event;
@@ -70,7 +70,7 @@ function acknowledgedBy(event: SimulationEvent | null): ProducedRecordView | nul
   return { id, value, partition, retries, offset, ...outcome };
 }
 
-/** The records to show, the most important first, and the one among them whose errors are shown. */
+/** The records that the producer's card lists, the most important first. `troubled` is the record whose errors are shown. */
 function recordsOf(
   producers: readonly ProducerClientView[],
   subject: ProducedRecordView | null = null,
@@ -80,7 +80,7 @@ function recordsOf(
 } {
   const newest = producers.flatMap(({ records }) => records).sort((a, b) => b.id - a.id);
   const [troubled] = producers.flatMap(({ records, lastFailure, oldestPending }) => {
-    // A failure stays until it has scrolled out and writes succeed again.
+    // A failed record stays on the card until it has left the newest records and a later write is acknowledged.
     const hasRecovered = records.some(({ state }) => state === 'acknowledged');
     if (lastFailure !== null && (!hasRecovered || records.some(({ id }) => id === lastFailure.id)))
       return [lastFailure];
@@ -103,8 +103,8 @@ function describeProducers(producers: readonly ProducerClientView[]): string {
 }
 
 /**
- * The producer's card. Of the card for hand-made requests, the newest request stays. The record that a still's `event`
- * acknowledges is the last to give way.
+ * Adds the simulated producers' records to `handMade`, the card of manually sent requests, and keeps only its newest request. If
+ * rows must be dropped, the record that `event` acknowledges is dropped last.
  */
 export function withProducers(
   handMade: CardContent,
@@ -130,7 +130,7 @@ export function withProducers(
     next?.id === record.id + 1 &&
     [record, next].every((each) => each !== troubled && each.id !== subject?.id) &&
     outcomeOf(record).text === outcomeOf(next).text;
-  // A producer that writes by itself has one row for neighbours with the same outcome. The newest of them stands for it.
+  // A producer that sends at an interval has one row for consecutive records with the same outcome, keyed by the newest record.
   const rowsOf = (record: ProducedRecordView): Row[] => {
     const place = sorted.indexOf(record);
     if (isAlike(record, sorted[place + 1])) return [];
@@ -138,7 +138,7 @@ export function withProducers(
       .slice(0, place)
       .findLastIndex((each, at) => !isAlike(each, sorted[at + 1]));
     const alike = sorted.slice(before + 1, place + 1);
-    // The newest acknowledgement implies the earlier ones, and has a whole line only with a short name.
+    // An acknowledged row names only its newest record, because a range of values would not fit on the line.
     const named = record.state === 'acknowledged' ? [record] : alike;
     const values = named.map(({ value }) => valuesText([value]));
     const error = (text: string | null, tone: Tone): Line[] =>
@@ -166,7 +166,7 @@ export function withProducers(
   const newest = handMade.rows.filter(({ selection }) => selection !== undefined).slice(-1);
   const heading: Line | null =
     producers.length === 1 ? { text: subtitleOf(first, newest.length > 0), tone: 'ink2' } : null;
-  // Under a heading with the producer's acks, a request with other acks names its own.
+  // A request's row names its own acks if they differ from the producer's acks in the heading.
   const ownAcks = handMade.subtitle;
   const differs =
     ownAcks && heading?.text.startsWith('acks=') === true && ownAcks.text !== heading.text;
@@ -212,7 +212,7 @@ function describeConsumer(frame: Partitions, consumer: ConsumerClientView): stri
   ]);
 }
 
-/** The consumer's card. Of the card for hand-made requests, a response that has just arrived stays. */
+/** Adds the simulated consumers to `handMade`, the card of manually sent reads, and keeps only its row for a new response. */
 export function withConsumers(handMade: CardContent, frame: Partitions): CardContent {
   const { consumers = [] } = frame.view.clients ?? {};
   if (consumers.length === 0) return handMade;

@@ -1,4 +1,4 @@
-/** What stands still in a keyframe. The wires, the requests and the labels are laid out on it. */
+/** The parts of a keyframe that are laid out first, such as rows and cards. Wires, requests and labels are placed around them. */
 import type { BrokerId } from '#core/ids';
 import type { FrameView } from '#core/view';
 import type { CardName } from '#worker/protocol/index';
@@ -16,11 +16,11 @@ export interface Backdrop {
   readonly emphasis: Emphasis;
   readonly lanes: readonly LaneMark[];
   readonly cards: readonly Card[];
-  /** The brokers that hand-made writes wait for, or else the leader. */
+  /** The brokers that have a pending, manually sent produce request, or else the leader. The producer's wires lead to them. */
   readonly writtenTo: readonly (BrokerId | null)[];
 }
 
-/** A card's box, or where it would be. */
+/** The box of a card. For a card that is not drawn, it is the card's reserved place, or else the stage's edge. */
 export function cardBox(
   name: CardName,
   { cards, layout }: Pick<Backdrop, 'cards' | 'layout'>,

@@ -1,4 +1,4 @@
-/** The records in a message. Several are a stack that names their range. */
+/** Draws the records that a message carries. Several records become a stack, labelled with their range. */
 import { boxAt } from '../../../ui/layout/geometry';
 import type { MessageView } from '#core/view';
 import type { Emphasis } from './emphasis';
@@ -8,15 +8,15 @@ import type { Tweened } from './tween';
 
 export interface Batch extends Cell, Tweened<Cell> {
   readonly isStack: boolean;
-  /** Whether its receiver will know that it is committed. */
+  /** Whether the records are drawn as committed, because the receiver of the message will know that they are. */
   readonly isCommitted: boolean;
 }
 
-/** Around the origin; null without records. */
+/** The mark for a message's records, centred on the origin; null if the message has no records. */
 export function batchOf(
   message: MessageView,
   look: { size: number; emphasis: Emphasis; widest: number },
-  /** How many like requests the message stands for. */
+  /** How many similar requests the mark represents. */
   requests: number,
 ): Batch | null {
   const { records, summary, kind } = message;
@@ -26,7 +26,7 @@ export function batchOf(
   if (first === undefined) return null;
   const count =
     'count' in summary ? summary.count : (message.handling?.recordCount ?? records.length);
-  // “a–d” would read as four records.
+  // Two values get a comma, because “a–d” would read as four records.
   const values = `${first.value}${count === 2 ? ',' : '–'}${records.at(-1)?.value}`;
   const offsets =
     first.offset === null ? `×${count}` : `${first.offset}–${first.offset + count - 1}`;

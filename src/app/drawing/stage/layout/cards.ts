@@ -15,7 +15,7 @@ import {
 } from './labels';
 import type { Tweened } from './tween';
 
-/** A name on the left and its value on the right. They take a line each if they do not fit on one. */
+/** One row of a card: a name on the left and its value on the right. They take a line each if they do not fit on one. */
 export interface Row {
   readonly key: string;
   readonly name: Line;
@@ -24,7 +24,7 @@ export interface Row {
   readonly notes?: readonly Line[];
   /** The name only introduces the notes, so the row is left out with them. */
   readonly isOnlyNotes?: boolean;
-  /** Highlighted as the latest entry. */
+  /** Whether the row is highlighted as the latest change. */
   readonly isNew?: boolean;
   /** How full the bar under the row is, from 0 to 1. */
   readonly bar?: number;
@@ -35,16 +35,16 @@ export interface Row {
 export interface CardContent {
   readonly name: 'producer' | 'consumer' | 'controller' | 'saved-state';
   readonly title: string;
-  /** Follows the title: a setting, or a state such as "crashed". */
+  /** The text after the title: a setting, or a state such as "crashed". */
   readonly subtitle: Line | null;
   readonly description: string;
   readonly selection: Selection;
   readonly rows: readonly Row[];
-  /** The keys of the rows to keep first if not all fit; by default the top ones. */
+  /** The keys of the rows, the most important first, for when not all rows fit. By default the top rows are kept. */
   readonly priority?: readonly string[];
   /** The card stays high enough for this many rows. */
   readonly leastRows?: number;
-  /** The height to keep free under the title for the page's controls, if a row still fits then. */
+  /** The height to keep free under the title for the page's controls. It is ignored if no row would fit below them. */
   readonly controlsHeight?: number;
 }
 
@@ -56,7 +56,7 @@ export interface PlacedRow extends Omit<Row, 'name' | 'value' | 'notes'>, Tweene
 export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tweened {
   readonly key: string;
   readonly name: string;
-  /** The colour of its edge; `line` by default. */
+  /** The colour of the card's border; `line` by default. */
   readonly outline?: 'line' | 'accent' | 'warn';
   readonly box: Box;
   readonly heading: readonly Text[];
@@ -64,14 +64,14 @@ export interface Card extends Pick<CardContent, 'description' | 'selection'>, Tw
   readonly controls?: Box;
 }
 
-/** The height of a title and one row. */
+/** The height that a card needs for its title and one row. */
 export const LEAST_WITHOUT_CONTROLS = 63;
 
 function titleOf({ title }: CardContent): Line {
   return { text: title, bold: true };
 }
 
-/** A card with its rows under one another. With `shrink`, it is only as tall as they are. */
+/** Lays out a card as a vertical list of rows. With `shrink`, the card is only as tall as its rows. */
 export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const { name, description, selection, subtitle } = content;
   const isSmall = box.height < 80;
@@ -90,7 +90,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
   const hasControls = controlsHeight > 0 && box.height >= LEAST_WITHOUT_CONTROLS + controlsHeight;
   const controls = hasControls && { ...inner, y: y + 2, height: controlsHeight - CONTROL.gap };
   if (hasControls) y += controlsHeight + 2;
-  // The producer's controls show its acks and its rate.
+  // The producer's controls already show its acks and its rate, so they replace the subtitle.
   if (subtitle !== null && !(hasControls && name === 'producer')) {
     if (widthOf(title) + widthOf(subtitle) + 8 <= inner.width) {
       heading.push({ ...subtitle, x: inner.x + inner.width, y: title.y + 1, anchor: 'end' });
@@ -112,7 +112,7 @@ export function listCard(content: CardContent, box: Box, shrink = false): Card {
     kept.set(row, lines);
     room -= heightOf(lines);
   }
-  // Otherwise the failures that fit would read as all of them.
+  // If a failed row is left out, the heading counts the hidden rows. Otherwise the visible failures would read as all failures.
   if (content.rows.some((row) => row.value?.tone === 'bad' && !kept.has(row))) {
     const more: Text = {
       text: t().moreRows(content.rows.length - kept.size),
@@ -229,7 +229,7 @@ export function stripCard(content: CardContent, box: Box): Card {
   };
 }
 
-/** A value in a shape is measured as that many spaces. */
+/** A row as one phrase. A value that is drawn in a shape is replaced by spaces of the same width, to keep its place free. */
 function phraseOf({ name, value }: Row): string {
   if (value === undefined) return name.text;
   if (value.shape === undefined) return t().field(name.text, value.text);
@@ -237,7 +237,7 @@ function phraseOf({ name, value }: Row): string {
   return name.text + ' '.repeat(Math.ceil(spaces));
 }
 
-/** A phrase with its value in its shape. */
+/** The texts for a row's phrase. A value with a shape, such as an epoch's hexagon, becomes a separate text after the name. */
 function withShape(text: Text, { name, value }: Row): readonly Text[] {
   if (value?.shape === undefined) return [text];
   return [

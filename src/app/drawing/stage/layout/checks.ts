@@ -38,20 +38,20 @@ export interface Gate extends Point {
   readonly isUpright: boolean;
 }
 
-/** A fetch or another request at its place. */
+/** A fetch or another request that has been given a position on the stage. */
 export interface Placed<
   Mark = { readonly form?: string; readonly counted: number; readonly description: string },
 > {
   readonly flight: Flight;
   readonly mark: Mark;
   readonly box: Box;
-  /** Where its receiver checks it; null where that has no room for a gate. */
+  /** The gate at which the receiver checks the request; null if there is no space for a gate. */
   readonly gate: Gate | null;
 }
 
 export interface GateMark extends Gate, Tweened {
   readonly key: string;
-  /** From 0 to 1. */
+  /** How far the gate is open, from 0 (closed) to 1. */
   readonly open: number;
   readonly tone: Tone;
 }
@@ -60,9 +60,9 @@ export interface ComparisonMark extends Tweened<{ texts: readonly Text[] }> {
   readonly key: string;
   readonly box: Box;
   readonly tone: Tone;
-  /** The request's value, the sign and the receiver's value, and then whose they are, and the name of the error. */
+  /** In order: the request's value, the comparison sign, the receiver's value, the names of the two values, and the error. */
   readonly texts: readonly Text[];
-  /** The key and the place of its request. */
+  /** The key and the box of the request that is being checked. */
   readonly request: { readonly key: string; readonly box: Box };
   readonly isQuiet: boolean;
   readonly description: string;
@@ -82,7 +82,7 @@ export function brokerGate({ x, y }: Point, { layout }: Backdrop): Gate {
   return { x: x + (layout.stacked ? 1.5 : 0), y, size, isUpright: true };
 }
 
-/** The controller's gate is always there. A broker's appears for a check, and requests at one place share it. */
+/** The gates to draw. The controller's is always drawn, and a broker's only during a check. Requests at one position share a gate. */
 export function gatesOf(requests: readonly Placed[], backdrop: Backdrop): readonly GateMark[] {
   const gates = new Map<string, GateMark>();
   const add = (key: string, gate: Gate, tone: Tone): void =>
@@ -98,7 +98,7 @@ export function gatesOf(requests: readonly Placed[], backdrop: Backdrop): readon
 }
 
 interface Form extends Size {
-  /** Around the origin. */
+  /** The texts are positioned relative to the centre of the comparison. */
   readonly texts: readonly Text[];
 }
 
@@ -106,9 +106,9 @@ interface Parts {
   readonly values: readonly [Line, Line];
   readonly sign: Line;
   readonly size: number;
-  /** Under each value. */
+  /** The name under each of the two values, such as "broker 1". */
   readonly owners: readonly Line[];
-  /** Under all of those, or beside them. */
+  /** Further lines, such as the error's name. They go under the values, or beside them with `isBeside`. */
   readonly words: readonly Line[];
   readonly isBeside?: boolean;
 }
@@ -161,12 +161,12 @@ function formOf({ values, sign, size, owners, words, isBeside = false }: Parts):
   return { width: width + 2 * padding.x, height: height + 2 * padding.y, texts };
 }
 
-/** An error's name in lines of at most `room`. */
+/** Wraps an error's name into lines that are at most `room` wide. */
 export function errorLines(error: string, room: number): readonly string[] {
   return wrapError(error, { room, font: fontOf({ bold: true }) });
 }
 
-/** The forms for a room, the fullest first. The last ones do not say whose the values are. */
+/** The possible layouts of a comparison in `room`, the most detailed first. The `bare` ones omit the names under the values. */
 function formsOf(parts: Omit<Parts, 'size' | 'words'> & { error: string | null }, room: Size) {
   const { error, owners, sign } = parts;
   const inner = room.width - 2 * PADDING;
@@ -204,7 +204,10 @@ function formsOf(parts: Omit<Parts, 'size' | 'words'> & { error: string | null }
   };
 }
 
-/** Requests that fail alike share one comparison. It stands in its broker's row if that has room, or else in the stage's place for one. */
+/**
+ * Lays out the compared values of each check, in the receiver's row if they fit, or else in the stage's place for comparisons.
+ * Requests with the same comparison share one mark.
+ */
 export function comparisonsOf(
   requests: readonly Placed[],
   rooms: Rooms,
@@ -248,7 +251,7 @@ export function comparisonsOf(
     const own = [...besideGate, ...(row?.forComparison ?? []), rooms.comparison];
     const places = [...own, ...(error === null ? [] : [rooms.clients])];
     const inRow = [...besideGate, ...(row?.forComparison.slice(0, 2) ?? [])];
-    // The comparison gets smaller before it leaves its receiver, and leaves its receiver before it loses its owners.
+    // To fit, a comparison first shrinks, then moves away from its receiver, and only then drops the names under its values.
     const stages = [
       ['large', row && !layout.stacked ? inRow : own],
       ['small', places],
@@ -268,7 +271,7 @@ export function comparisonsOf(
 
     const middle = centerOf(box);
     const texts = form.texts
-      // The error has its room from the start, and appears with the result.
+      // Space for the error's name is reserved during the check, but the name appears only with the result.
       .filter((text) => state !== 'checking' || text.tone !== 'bad')
       .map((text): Text => ({
         ...text,
@@ -286,7 +289,7 @@ export function comparisonsOf(
       known && centerOf(textBox(known)),
     ];
     return {
-      // A comparison that changes its form or its place fades out, so that no text leaves its box.
+      // A new size or place changes the key, so the comparison fades instead of moving, and no text leaves its box.
       key: `${key} ${form.width} ${form.height} ${places.indexOf(room)}`,
       box,
       request: { key, box: requestBox },

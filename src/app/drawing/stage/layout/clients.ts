@@ -1,4 +1,4 @@
-/** What the producer's and the consumer's cards say about hand-made requests. */
+/** The contents of the producer's and the consumer's cards for requests that a user or a lesson sends manually. */
 import type { Internal } from '#core/internals';
 import type { RecordValue } from '#core/log';
 import { brokerOf, type TrackedProduce } from '#core/view';
@@ -17,7 +17,7 @@ export function valuesText(values: readonly RecordValue[]): string {
     .join(' ');
 }
 
-/** Until a lesson has introduced the ISR, neither it nor acks means anything. */
+/** Whether the lesson has introduced the ISR. Until it has, the cards mention neither the ISR nor acks. */
 function isIsrKnown({ withheld }: FrameData['staging']): boolean {
   return !withheld.includes('isr');
 }
@@ -66,7 +66,7 @@ export function producerContent(
     ...produceRequests.promises.slice(-12),
   ];
   const latest = produces.at(-1);
-  // The heading names acks only if it is true of every row.
+  // The heading names acks only if every listed request has the same value.
   const sharedAcks = produces.every(({ acks }) => acks === latest?.acks) ? latest?.acks : undefined;
   const isDetailed = internals.includes('producerState');
   const rows = produces.map((produce): Row => {
@@ -98,7 +98,7 @@ export function producerContent(
       selection: { kind: 'request', request },
     };
   });
-  // A producer's records for an open partition can be older than all that it lists.
+  // For one of several partitions, an empty list does not prove that nothing was sent: only the newest records are known.
   const emptyText = frame.partition === undefined ? t().nothingSent : t().nothingRecent;
   const [newest, ...older] = produces.toReversed();
   const urgent = older.filter(({ status }) => status === 'lost' || status === 'pending');
@@ -135,7 +135,9 @@ export function plainRow(
   return { ...row, value: { text: `${value}`, bold: true, tone: more.tone ?? 'ink' } };
 }
 
-/** The response to a consumer's request, unless it is records, in the frame in which it arrives. */
+/**
+ * The card's row for a consumer's error or offset response, only in the frame in which it arrives. Fetched records get no such row.
+ */
 function responseRows({ event }: FrameData): readonly Row[] {
   const rejected = (error: string): Row => ({
     ...plainRow('read', t().request, t().rejected, { tone: 'bad', tooltip: error }),

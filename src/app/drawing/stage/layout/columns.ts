@@ -8,23 +8,23 @@ import { isUnusable } from './replicas';
 import { CELL } from './sizes';
 import { truncatedIn } from './truncation';
 
-/** The offsets that are shown. An offset has the same x in every lane. */
+/** The window of log offsets that the stage shows, one column each. An offset has the same x in every broker's row. */
 export interface Columns {
-  /** The first offset and the exclusive end. */
+  /** The first visible offset. `end` is exclusive. */
   readonly first: number;
   readonly end: Offset;
   /** How many offsets there are in all, including the longest log's empty slot. */
   readonly total: number;
-  /** Whether a column before and after these says that a log or its high watermark lies beyond them. */
+  /** Whether a column at each side of the window is reserved for the sign that a log or its high watermark lies beyond. */
   readonly hasEdge: { readonly before: boolean; readonly after: boolean };
-  /** The left end of the first offset's column. */
+  /** The left edge of the first visible offset's column. */
   readonly x: number;
   readonly cellWidth: number;
   readonly cellHeight: number;
   readonly pitch: number;
 }
 
-/** Cells get wider for long values, but not if fewer than this many would fit. */
+/** Cells get wider for long values, but only as long as this many columns still fit. */
 const FEWEST_COLUMNS = 4;
 const WIDEST_CELL = 104;
 const NARROWEST_CELL = 20;
@@ -40,7 +40,10 @@ function columnCount(layout: StageLayout, cellWidth: number): number {
   return Math.max(2, Math.floor((layout.log.width + gap) / (cellWidth + gap) + 0.001));
 }
 
-/** Records share the log's width: among a lesson's longest log, or else among as many as are about square. With `isWhole`, they get narrower before one is left out. */
+/**
+ * The width of a cell. The log's width is divided among the records of a lesson's longest log, or else into roughly square cells.
+ * With `isWhole`, cells get narrower before a record is left out.
+ */
 function sharedWidth(layout: StageLayout, total: number, isWhole: boolean): number {
   const { longestLog, log, cellSize } = layout;
   const gap = gapOf(layout);
@@ -61,7 +64,7 @@ export function stageColumns(size: StageSize): number {
   return Math.max(FEWEST_COLUMNS + 2, columnCount(layout, Math.min(layout.cellSize, 44)));
 }
 
-/** The window of a frame: the end of the logs, unless the user has moved it. */
+/** The offsets that a frame shows: the end of the logs, unless the user has scrolled back. */
 export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   const { view, held, windowFrom } = frame;
   const logs = view.brokers.map(({ log }) => log);
@@ -76,7 +79,7 @@ export function columnsOf(frame: FrameData, layout: StageLayout): Columns {
   );
   const gap = gapOf(layout);
   const most = Math.min(WIDEST_CELL, (layout.log.width + gap) / FEWEST_COLUMNS - gap);
-  // The essay holds its logs at their start, because an order out of view would look lost.
+  // The essay shows its logs from offset 0, because a record that has scrolled out of view would look lost.
   const isWhole = held?.from === 0 && layout.longestLog !== null;
   const cellWidth = Math.max(Math.min(widest + 10, most), sharedWidth(layout, total, isWhole));
   const count = columnCount(layout, cellWidth);
@@ -105,7 +108,7 @@ export function isInWindow({ first, end }: Columns, offset: Offset): boolean {
   return offset >= first && offset < end;
 }
 
-/** The left edge of an offset's cell. An offset outside the window has the column at that edge. */
+/** The left edge of an offset's cell. An offset outside the window is clamped to the outermost column. */
 export function columnX({ first, end, x, pitch, hasEdge }: Columns, offset: Offset): number {
   const limits = { min: first - Number(hasEdge.before), max: end - 1 + Number(hasEdge.after) };
   return x + (clamp(offset, limits) - first) * pitch;
@@ -116,7 +119,10 @@ export function cellBox(columns: Columns, lane: Lane, offset: Offset): Box {
   return { x: columnX(columns, offset), y: lane.cellY, width, height };
 }
 
-/** The boundary before an offset, where an exclusive end is drawn. One outside the window lies beyond the column at that edge. */
+/**
+ * The x of the gap before an offset's cell, where an exclusive end such as the high watermark is drawn. It is clamped to the
+ * window.
+ */
 export function boundaryX(columns: Columns, offset: number): number {
   const { first, end, x, pitch, cellWidth, hasEdge } = columns;
   const limits = { min: first - Number(hasEdge.before), max: end + Number(hasEdge.after) };

@@ -1,6 +1,6 @@
 /**
- * MiniKafka's three conditions as lamps in each follower's row. They always show the present numbers, although only a
- * refresh acts on them. It lights them one after the other.
+ * MiniKafka's three ISR conditions, as lamps in each follower's row. The lamps always show the current numbers, although only an
+ * ISR refresh acts on them. A refresh lights the lamps one after the other.
  *
  *     ✗ Close enough               lag 2 > 1          ✗ Close   ✓ Recent     ✓ Committed
  *     ✓ Recent enough             0 s ≤ 10 s    or    2 > 1     0 ≤ 10 s     0 ≥ 0
@@ -26,7 +26,7 @@ type Name = (typeof ISR_CONDITIONS)[number];
 export interface Condition extends Point, Tweened {
   readonly key: string;
   readonly state: 'met' | 'unmet' | 'open';
-  /** How much of it is highlighted, from 0 to 1. The highlight sweeps across it while a refresh evaluates it. */
+  /** How much of the condition's width is highlighted, from 0 to 1. The highlight grows while an ISR refresh evaluates it. */
   readonly lit: number;
   readonly box: Box;
   readonly texts: readonly Text[];
@@ -34,9 +34,9 @@ export interface Condition extends Point, Tweened {
 }
 
 const LAMP_WIDTH = 21;
-/** The least width for the conditions at all, and for their whole names. */
+/** The least width in which the conditions are shown at all, and the least in which they have their full names. */
 const WIDTH = { least: 200, whole: 296 };
-/** Where each of three columns begins and ends. */
+/** The edges of the three conditions' columns, as shares of the available width. */
 const COLUMNS = [0, 0.29, 0.64, 1];
 
 export function conditionsOf(
@@ -72,14 +72,14 @@ function numbersOf(name: Name, { left, right, operator }: Comparison, state: Con
   const between = (one: string | number, other: string | number): string =>
     [one, signs[Number(state === 'unmet')], other].join(' ') + (state === 'open' ? '?' : '');
   if (name === 'recent') {
-    // One millisecond can decide, so these are not rounded further.
+    // One millisecond can decide the condition, so these times keep three decimals.
     const [age, limit] = [
       Math.round(Number(left.value)) / 1_000,
       `${Number(right.value) / 1_000} s`,
     ];
     return { named: between(`${age} s`, limit), bare: between(age, limit) };
   }
-  // A former leader can be ahead of its successor, which is no lag.
+  // A former leader can be ahead of its successor. That negative lag is shown as 0.
   const value = Math.max(0, Number(left.value));
   return {
     named:
@@ -132,7 +132,7 @@ function inColumn(room: Box, index: number, words: Words): Placed {
   };
 }
 
-/** For the leader's row: the ISR that each waiting write has captured. */
+/** Lines for the leader's row that name, for each waiting write, the ISR that MiniKafka captured when the write arrived. */
 export function capturedLines({ view, produceRequests }: FrameData): readonly Line[] {
   return view.waiters.flatMap(({ request, captured }): Line[] => {
     const values = produceRequests.promises.find((each) => each.request === request)?.values;
@@ -147,7 +147,7 @@ export function capturedLines({ view, produceRequests }: FrameData): readonly Li
   });
 }
 
-/** Why a follower with three green lamps is still outside the ISR. */
+/** Notes for followers that meet all three conditions, but stay outside the ISR until the next refresh. */
 export function refreshNotes({ view, isIsrAsked }: FrameData): readonly Note[] {
   if (!view.open || isIsrAsked === true) return [];
   const kind = {
@@ -164,7 +164,10 @@ export function refreshNotes({ view, isIsrAsked }: FrameData): readonly Note[] {
   });
 }
 
-/** Why MiniKafka has removed a follower. The lamps cannot tell, since a removal can move the high watermark. */
+/**
+ * Texts that say why MiniKafka removed a follower from the ISR. They come from the event, because the removal can move the high
+ * watermark and so change the current conditions.
+ */
 export function removalWordings(
   event: SimulationEvent,
   { brokers, partition }: FrameData['view'],

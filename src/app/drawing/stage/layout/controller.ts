@@ -1,4 +1,4 @@
-/** What the controller's card says, or MiniKafka's saved state in its place. */
+/** The contents of the controller's card. MiniKafka has no controller, so the card shows its saved state instead. */
 import type { ControllerView, MetadataRecord } from '#core/controller-view';
 import type { BrokerId, Ms } from '#core/ids';
 import type { Internal } from '#core/internals';
@@ -21,7 +21,7 @@ function silenceMs(controller: ControllerView, brokerId: BrokerId, nowMs: Ms): M
   return Math.max(0, controller.sessionTimeoutMs - (broker.sessionEndsMs - nowMs));
 }
 
-/** A `compact` card drops its last rows first, so it lists the voters last. */
+/** The contents of the controller's card. A `compact` card drops its last rows first, so it lists the voters after the sessions. */
 export function controllerContent(
   view: FrameView,
   {
@@ -77,7 +77,7 @@ export function controllerContent(
   const sessions = sessionRows(view, controller, internals);
   const log = internals.includes('metadataLog') ? metadataRows(controller) : (latest?.rows ?? []);
   const voters = voterRows(view);
-  // The card stands for every controller, so no standby is left to take over.
+  // The card represents the whole controller quorum, so its text must not suggest that a standby could take over.
   const absence = controller.state === 'paused' ? t().quorumPaused : t().quorumCrashed;
   return {
     name: 'controller',
@@ -164,7 +164,7 @@ function sessionRows(
 /** How long a record of the metadata log is highlighted. */
 const NEW_RECORD_MS = 1_000;
 
-/** The partition's newest record in the metadata log while it is news, and the key of the row that it has changed. */
+/** The card's rows for a recent change of leader or ISR in the metadata log, and the key of the changed row; null if there is none. */
 function latestChange(
   { records }: ControllerView,
   nowMs: Ms,
@@ -192,7 +192,7 @@ function latestChange(
   return { key, rows: [plainRow('log', t().metadataLog, undefined, { tooltip }), record] };
 }
 
-/** The newest records first, so that a short card drops the oldest. */
+/** The card's rows for the metadata log. The newest record comes first, so that a short card drops the oldest. */
 function metadataRows({ records, registration }: ControllerView): readonly Row[] {
   return [
     { key: 'log', name: { text: t().metadataLog, bold: true }, tooltip: t().metadataLogTooltip },

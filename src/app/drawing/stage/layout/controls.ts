@@ -1,18 +1,18 @@
-/** The places that either view keeps free for the page's controls. The controls themselves lie over the picture. */
+/** The places that the stage and the cluster view keep free for the page's controls, which are HTML buttons over the picture. */
 import type { ControlledThing } from '#core/control';
 import type { Box, Size } from '../../../ui/layout/geometry';
 import type { Tweened } from './tween';
 
-/** What the page has controls for. */
+/** Describes the page's controls, so that the layout can keep space free for them. */
 export interface ControlNeeds {
   /** The side of a button, in px. */
   readonly size: number;
-  /** MiniKafka's brokers have the names of calls instead of icons. */
+  /** The kind of buttons that a broker has: icons for Kafka, and buttons with the names of calls for MiniKafka. */
   readonly brokers: 'icons' | 'calls';
   /** How many lines of controls each card has. */
   readonly producer: number;
   readonly controller: number;
-  /** Whether the window is so high that a broker's controls can stay under its name, however the timeline grows. */
+  /** Whether the browser window is tall enough to keep a broker's controls under its name, even when the timeline grows. */
   readonly isHigh: boolean;
   readonly hasMinimum: boolean;
   /** Whether a click on a wire disconnects or restores its link. */
@@ -22,32 +22,32 @@ export interface ControlNeeds {
 export interface ControlPlace extends Tweened {
   readonly key: ControlledThing;
   readonly box: Box;
-  /** False where there is no room. `box` is then the thing itself, whose controls appear on a tap. */
+  /** False if no space could be kept free. `box` is then the controlled thing itself, and its controls appear on a tap. */
   readonly isFree: boolean;
 }
 
-/** In the stage's units. */
+/** The sizes of the controls, in the stage's units. */
 export const CONTROL = {
   /** The smallest side of a button. */
   least: 26,
   gap: 4,
-  /** The widths of MiniKafka's longer and shorter call on a broker. */
+  /** The widths of the longer and the shorter button for MiniKafka's calls on a broker. */
   call: 150,
   shortCall: 96,
-  /** The width of the words for the ISR's minimum. */
+  /** The width of the label between the buttons for min.insync.replicas. */
   minimum: 76,
   /** The height that a broker's name needs above its controls. */
   head: { min: 44, max: 56 },
-  /** From this width on, the calls under MiniKafka's brokers fit on one line. */
+  /** The least width in which the buttons for MiniKafka's calls fit on one line under the rows. */
   calls: 660,
 };
 
-/** The side of a button in the units of a stage. It grows with the type, and never shrinks with it. */
+/** The side of a button in the stage's units: the page's size in px, but never less than `CONTROL.least`. */
 export function controlSize({ size }: ControlNeeds, scale: number): number {
   return Math.max(CONTROL.least, size / scale);
 }
 
-/** The room for a broker's controls: under its name, or else between that and its log. */
+/** The size of a broker's controls. They are under its name with `isBelow`, and otherwise between its name and its log. */
 export interface RowControls extends Size {
   readonly isBelow?: true;
 }
@@ -57,7 +57,7 @@ export function widthTakenBy(controls: RowControls | null): number {
   return controls === null || controls.isBelow ? 0 : controls.width + CONTROL.gap;
 }
 
-/** The sizes that a broker's controls can take, the best first. Three icons include the button of the menu. */
+/** The possible sizes of a broker's controls, the preferred one first. The size for three icons includes the menu's button. */
 export function rowControlSizes(needs: ControlNeeds, scale: number): readonly RowControls[] {
   const side = controlSize(needs, scale);
   const span = (count: number): number => count * (side + CONTROL.gap) - CONTROL.gap;
@@ -75,7 +75,7 @@ export function rowControlSizes(needs: ControlNeeds, scale: number): readonly Ro
   ];
 }
 
-/** The height of some lines of controls on a card. */
+/** The height of `lines` lines of controls, in the stage's units; 0 if the page has no controls. */
 export function linesHeight(needs: ControlNeeds | null, scale: number, lines: number): number {
   return needs === null ? 0 : lines * (controlSize(needs, scale) + CONTROL.gap);
 }

@@ -8,7 +8,7 @@ import { actingLeader } from './replicas';
 import type { Tweened } from './tween';
 
 export interface Crown extends Point, Tweened {
-  /** It is hollow while its broker is down, or has not heard of its election. */
+  /** The crown is hollow while the registered leader is down, or has not yet learned of its election. */
   readonly name: 'crown' | 'hollow-crown';
   readonly size: number;
 }

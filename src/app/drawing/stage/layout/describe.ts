@@ -1,4 +1,4 @@
-/** The picture in sentences, for screen readers and tooltips. */
+/** Describes the picture in sentences, for screen readers and tooltips. */
 import { hasHalted } from '#core/log-dir-view';
 import { effectiveMinIsrOf, type FrameView } from '#core/view';
 import { lacksQuorum, zoneOfBroker } from '#core/zone-view';
@@ -40,7 +40,7 @@ export function describeFrame(frame: FrameData): string {
   ]);
 }
 
-/** The frame, and the controller's facts if it has no card to tell them. */
+/** Describes the frame for a screen reader, and also the controller if no controller card is drawn. */
 export function describeStage(frame: FrameData, cards: readonly { name: string }[]): string {
   const isCovered =
     frame.view.controller === null || cards.some(({ name }) => name === 'controller');

@@ -5,7 +5,7 @@ import t from '#messages/details';
 import type { Line } from './labels';
 import { followersOf, isDown, seconds, type Broker } from './replicas';
 
-/** A broker's internals as short phrases, the most important first. One that is out of date is amber. */
+/** A broker's internals as short phrases, the most important first. A stale value is amber. */
 export function brokerDetails(
   view: FrameView,
   broker: Broker,

@@ -1,4 +1,4 @@
-/** What a keyframe is about. The subject adds notes and a halo. It never changes how anything else looks. */
+/** Decides what a keyframe emphasises. Its subject adds notes and a halo, and never changes how anything else looks. */
 import { INTERNALS, type Internal } from '#core/internals';
 import type { Highlight } from '#core/subject';
 import type { FrameData } from '#worker/protocol/index';
@@ -12,13 +12,13 @@ export interface Emphasis
     >,
     Pick<FrameData['subject'], 'highlights' | 'brokers' | 'isNamed'>,
     Pick<Keyframe, 'isStop' | 'isLeadIn'> {
-  /** Internals: everything is drawn. */
+  /** Whether all internals are switched on, so that nothing is withheld from the picture. */
   readonly isComplete: boolean;
-  /** Of the internals that have room, those that are drawn. */
+  /** The internals that are drawn: a subset of those that the layout has kept space for. */
   readonly internals: readonly Internal[];
-  /** The picture points at its subject. While it plays it does not, or it would flicker. */
+  /** Whether the subject gets its halo and notes. It is false during playback, where they would flicker. */
   readonly isFocused: boolean;
-  /** The outcome of a Try it, which leaves out the controller's traffic unless that is its subject. */
+  /** Whether the picture is the outcome of a Try it. It then omits the controller's messages, unless they are the subject. */
   readonly isOutcome: boolean;
   /** The id of a selected message in flight. */
   readonly selected: number | null;
@@ -27,7 +27,7 @@ export interface Emphasis
 }
 
 export interface Attention {
-  /** The words are about the whole cluster, not about this frame. */
+  /** Whether the caption is about the whole cluster and not about this frame, so that no subject is emphasised. */
   readonly isOverview?: boolean;
   readonly selected?: number | null;
 }
@@ -45,7 +45,7 @@ export function emphasisOf(
 ): Emphasis {
   const { named, use, withheld, unusedCards, lessonHighlights } = staging;
   const { brokers, isNamed } = subject;
-  // A story's step keeps the controller's traffic within reach, but says nothing about it.
+  // A generated step drops metadata and heartbeats from its highlights, unless one of them is its main highlight.
   const highlights = subject.highlights.filter(
     (highlight, place) =>
       place === 0 || !isStoryStep({ use, isNamed }) || !ASIDE.includes(highlight),
@@ -84,7 +84,7 @@ export function isAbout({ highlights }: Emphasis, ...wanted: Highlight[]): boole
   return wanted.some((highlight) => highlights.includes(highlight));
 }
 
-/** Whether the picture ends a step of a run that nobody has written words for. */
+/** Whether the picture ends a step of a generated story, in a run that has no author's captions. */
 export function isStoryStep({ use, isNamed }: Pick<Emphasis, 'use' | 'isNamed'>): boolean {
   return use === 'free play' && isNamed;
 }

@@ -16,22 +16,22 @@ import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geom
 import { between } from './between';
 import type { StageLayout } from './regions';
 
-/** Where an outline can run. */
+/** The geometry from which the ISR's outline is computed. */
 interface Bounds {
-  /** From top to bottom. */
+  /** The brokers' rows, from top to bottom. */
   readonly lanes: readonly { readonly brokerId: BrokerId; readonly box: Box }[];
   readonly left: number;
   readonly right: number;
-  /** The width that a notch leaves. */
+  /** The width of the strip that remains on the left where the outline skips a broker outside the ISR. */
   readonly spine: number;
-  /** The space above and below a member. */
+  /** The space between the outline and an in-sync broker's row, above and below. */
   readonly padding: number;
 }
 
 interface Extent {
   readonly top: number;
   readonly bottom: number;
-  /** For each lane between top and bottom: 1 for a member, 0 for a notch. */
+  /** For each row: 1 if its broker is in the ISR, 0 if the outline skips it, and undefined above or below the outline. */
   readonly reach: readonly (number | undefined)[];
 }
 
@@ -55,7 +55,7 @@ function collapsed({ top, bottom, reach }: Extent): Extent {
   return { top: (top + bottom) / 2, bottom: (top + bottom) / 2, reach };
 }
 
-/** The outline around the lanes of the stage. */
+/** The SVG path of the outline around the in-sync brokers' rows; empty while the ISR is empty. */
 export function enclosurePath(layout: StageLayout, lanes: Bounds['lanes'], slide: Slide): string {
   const { cluster, isrPadding: padding } = layout;
   const bounds = {
@@ -69,14 +69,14 @@ export function enclosurePath(layout: StageLayout, lanes: Bounds['lanes'], slide
   return corners.length === 0 ? '' : roundedPath(corners, 12 + padding);
 }
 
-/** Two ISRs, and how far the outline is from one to the other. */
+/** A change from one ISR to another. `change` is the progress of the outline's animation, from 0 to 1. */
 interface Slide {
   readonly from: readonly BrokerId[];
   readonly to: readonly BrokerId[];
   readonly change: number;
 }
 
-/** It is less than half, so that two outlines are not seen as one that jumps. */
+/** The share of the animation in which one outline closes, or the next opens. It is under half, so that a pause separates them. */
 const CLOSING_SHARE = 0.47;
 
 /** The outline's corners, clockwise from the top left; none while the ISR is empty. */
@@ -85,7 +85,7 @@ export function cornersAround(bounds: Bounds, slide: Slide): readonly Point[] {
   const { change } = slide;
   const before = extentOf(slide.from, bounds);
   const after = extentOf(slide.to, bounds);
-  // With no member in common, a slide would enclose the brokers in between. One outline closes, and then the other opens.
+  // If the ISRs share no member, a sliding outline would enclose the brokers in between. So one closes, and then the other opens.
   if (before !== null && after !== null && !slide.from.some((id) => slide.to.includes(id)))
     return cornersAround(
       bounds,
@@ -112,7 +112,7 @@ export function cornersAround(bounds: Bounds, slide: Slide): readonly Point[] {
     const x = edges[index] ?? left;
     const nextX = edges[index + 1];
     if (x === nextX) return;
-    // The gap between two lanes belongs to the narrower of them.
+    // Where the outline's width changes, the gap between the two rows takes the narrower width.
     const edge =
       x > (nextX ?? 0) ? bottomOf(box) + padding : (lanes[index + 1]?.box.y ?? bottom) - padding;
     const end = nextX === undefined ? bottom : Math.min(bottom, edge);

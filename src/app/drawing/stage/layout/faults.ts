@@ -1,4 +1,4 @@
-/** The faults of the network, and what is said about them. No geometry. */
+/** The faults of the network, and their texts. This file has no geometry. */
 import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '#core/ids';
 import type { LinkView, FrameView } from '#core/view';
@@ -11,14 +11,14 @@ export interface Fault {
   readonly to: EndPoint;
   readonly state: 'cut' | 'held' | 'slow';
   readonly oneWay: boolean;
-  /** The end that is cut off, and the other one. */
+  /** `owner` is the end that is considered cut off, and whose row shows the fault's note. `peer` is the other end. */
   readonly owner: EndPoint;
   readonly peer: EndPoint;
   readonly words: string;
 }
 
 export function faultsOf({ links }: FrameView): readonly Fault[] {
-  // The end with more faulty links is the one that is cut off; of two equal ends, the later broker, so that no election moves the words.
+  // The end with more faulty links counts as cut off. A tie goes to the higher broker id, so that an election never moves the note.
   const blame = (end: EndPoint): number =>
     typeof end === 'number'
       ? links.filter(({ from, to }) => from === end || to === end).length + end / (end + 1)
@@ -41,7 +41,7 @@ function linkWords({ state, delayMs }: LinkView, oneWay: boolean): string {
   return oneWay ? t().messagesLost : t().disconnected;
 }
 
-/** What a broker's row says about the faults that cut it off, in ever shorter words; none if there are none. */
+/** The wordings of a broker's note about the network faults that cut it off, the longest first; empty without such faults. */
 export function faultWordings(view: FrameView, brokerId: BrokerId): readonly (readonly string[])[] {
   const own = faultsOf(view).filter(({ owner }) => owner === brokerId);
   const kinds = groups(own, ({ words }) => words).slice(0, 2);
@@ -87,7 +87,7 @@ export function hasFault({ links }: FrameView, ends: readonly EndPoint[]): boole
   return links.some((link) => isBetween(link, ends));
 }
 
-/** Whether a fault stops messages between two ends, and does not only delay them. */
+/** Whether a fault drops or holds the messages between two nodes. A mere delay does not count. */
 export function isBlocked({ links }: FrameView, ends: readonly EndPoint[]): boolean {
   return links.some((link) => link.state !== 'open' && isBetween(link, ends));
 }

@@ -1,6 +1,6 @@
 /**
  * A follower's wire leads from its empty slot to the same offset under the leader's log. Where records or another wire are in
- * its way, it turns one corner and arrives further right. The nearest follower comes first, so no two wires cross.
+ * between, the wire turns one corner and arrives further right. The nearest follower comes first, so no two wires cross.
  *
  *     leader        a   _
  *                      |?| |?|       Fetches share a place when the row ends.
@@ -35,32 +35,35 @@ export interface FetchWire {
   readonly broker: BrokerId;
   readonly flights: readonly Flight[];
   readonly offset: Offset;
-  /** The way of its fetches, and the part of that which is always drawn, up to the broker's row. */
+  /** `line` is the whole path that the fetches travel. `link` is the part that is always drawn, and ends at the broker's row. */
   readonly line: Path;
   readonly link: Path;
-  /** Where a fetch rests in the follower's row, beyond the sign of a fault, and at the broker; null where there is no room for one. */
+  /** Where a fetch rests: `stop` in the follower's row, `beyond` past a fault's sign, and `end` at the broker. Each can be null. */
   readonly stop: Point | null;
   readonly beyond: Point | null;
   readonly end: Point | null;
   /** The place for the sign of a fault. */
   readonly sign: Point | null;
-  /** The place for the handle of a healthy link: at its corner, or where it leaves the follower's row. */
+  /** The position of the handle that disconnects a healthy link: at the wire's corner, or where it leaves the follower's row. */
   readonly handle: Point;
 }
 
-/** How much of a row the fetches leave to its labels: where its log's level and its progress are free from, and its notes end. */
+/**
+ * The space that fetches and their wires leave for a row's labels, as x coordinates. The log's line is free after `log`, the
+ * progress bars' line after `progress`, and notes must end before `notesEnd`.
+ */
 export interface RowUse {
   log: number;
   progress: number;
   notesEnd: number;
 }
 
-/** Between a wire and what it passes. */
+/** The distance that a wire keeps from the records and labels that it passes. */
 const CLEARANCE = 9;
-/** The part of a fetch's leader epoch that stands out to its right. */
+/** How far a fetch's leader epoch sticks out to the right of the fetch. */
 const EPOCH_WIDTH = 15;
 
-/** The size of a fetch, and the room beside it for its leader epoch. A small one has that inside. */
+/** The size of a fetch. `beside` is the extra width for its leader epoch; 0 for a small fetch, which shows the epoch inside. */
 export function fetchSize({ layout, emphasis }: Backdrop): Size & { readonly beside: number } {
   const lane = layout.fetchesEnd - layout.log.x - layout.log.width;
   const height = Math.min(32, layout.rows.progress - 7, lane - 6);
@@ -76,7 +79,7 @@ export function fetchOffset({ message }: Flight, { view }: Backdrop): Offset {
   return message.records[0]?.offset ?? follower?.log.endOffset ?? 0;
 }
 
-/** Who fetches from whom, whether or not a fetch is under way. The nearest follower below a broker comes first. */
+/** Each follower with the broker that it fetches from, even if no fetch is in flight. The nearest follower below a broker is first. */
 function pairsOf(flights: readonly Flight[], backdrop: Backdrop) {
   const { view, layout } = backdrop;
   const sent = groups(flights, ({ message }) => Object.values(endsOf(message)).join());
@@ -90,7 +93,7 @@ function pairsOf(flights: readonly Flight[], backdrop: Backdrop) {
           ? view.partition.leader === broker.brokerId
           : internals.role === 'follower' && believes?.leader === broker.brokerId;
       const [from, to] = ends.map((id) => laneOf(layout, id));
-      // A fetch that its follower has given up is left out while it only waits at a broker that has stepped down.
+      // A fetch that its follower has abandoned gets no wire while it only waits at a former leader.
       const isInUse = own.some(({ state }) => state !== 'waiting' || to?.progress !== null);
       if (!from || !to || from === to || !(follows || isInUse)) return [];
       const rows = from.index - to.index;
@@ -113,7 +116,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
     return { log, progress: log, notesEnd: rightOf(lane.box) };
   });
   const useOf = ({ index }: Lane): RowUse => uses[index] ?? { log: 0, progress: 0, notesEnd: 0 };
-  /** The next place after a row's log; null if the row has no room for it. */
+  /** Reserves the next free position after a row's log, and returns its centre; null if the row is full. */
   const next = (lane: Lane, size: number, kept = 0): Point | null => {
     const use = useOf(lane);
     if (use.log + size + kept + 3 > layout.fetchesEnd) return null;
@@ -121,7 +124,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
     return { x: use.log - size / 2, y: lane.middleY };
   };
 
-  // A broker that is cut off from all others has one sign, in its own row, where their wires have joined.
+  // A leader that is disconnected from all other brokers gets one fault sign in its own row, where their wires join.
   const faults = faultsOf(view).filter(({ oneWay, state }) => !oneWay && state === 'cut');
   const cutOff = layout.lanes.filter(({ brokerId, progress }) => {
     const peers = faults.filter(
@@ -163,7 +166,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       .filter((lane) =>
         lane === from ? !isDirect : lane !== to || (from.index < to.index && to.progress !== null),
       );
-  // A wire alone may reach a little into the notes' column, so that it need not share its way with another.
+  // A wire without a fetch on it may reach a little into the notes' column, so that it need not overlap another wire.
   const lastWireX = Math.min(lastX + 2 * CLEARANCE, Math.max(lastX, layout.epochX - 2 * CLEARANCE));
   const clearOf = (pair: Pair): number =>
     Math.min(
@@ -171,7 +174,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
       Math.max(pair.home.x, ...passedBy(pair).map((lane) => useOf(lane).log + CLEARANCE)),
     );
 
-  // Lines of internals under a log leave a wire only the row's end.
+  // If internals fill the lines under a log, a wire can pass only at the right end of the row.
   const { notesBelow } = layout.rows;
   const keepsRight = notesBelow > ROW.note.twoLines || (layout.hasConditions && notesBelow > 0);
   const step = Math.max(width + beside + 6, (columns.cellWidth + width) / 2 + 4);
@@ -183,7 +186,7 @@ export function fetchWiresOf(flights: readonly Flight[], backdrop: Backdrop) {
     const placed = own.map((pair, place) => {
       const under = columnX(columns, pair.offset) + columns.cellWidth / 2;
       const straight = isCutOff || keepsRight ? under : clearOf(pair);
-      // It stays further left if the fetches after it need the room.
+      // The fetch stays further left if the fetches after it need the space.
       const wanted = Math.max(under, Math.min(straight, limit - step * (own.length - 1 - place)));
       const x: number = Math.max(wanted, last === null ? 0 : last.x + step);
       if (to.progress === null) last = next(to, width + 2 * beside) ?? last;

@@ -1,6 +1,6 @@
 /**
- * A fetch is a pull: an open box that stays tied to the one who asks. It goes out empty, waits under the same offset of the
- * leader's log, and is pulled home with a copy of the records. A consumer's waits at the high watermark.
+ * Lays out the fetches. A fetch is drawn as an open box on a line to its requester. It leaves empty, waits under the requested
+ * offset of the leader's log, and returns with a copy of the records. A consumer's fetch waits at the high watermark.
  */
 import { groups, sort, sum } from 'd3';
 import { isOnSlowLink, stateOf } from '#engine/playback/route';
@@ -33,21 +33,21 @@ import type { Tweened } from './tween';
 export interface FetchMark extends Point, Size, Tweened<Point & { reach: number }> {
   readonly key: string;
   readonly line: Path;
-  /** Where it is on its line, from 0 at the requester to 1 at the broker. */
+  /** The position of the fetch on its line, from 0 at the requester to 1 at the broker. */
   readonly reach: number;
-  /** 1 if the fetch is hidden, usually because another one at its place shows their count. */
+  /** 1 if the fetch is hidden, usually because another fetch at the same position shows a count for both. Otherwise 0. */
   readonly counted: number;
   readonly state: Flight['state'];
   readonly tone: Tone;
-  /** It has its epoch inside, so its cross stands on its corner. */
+  /** Whether a rejected fetch gets a cross on its corner, because its leader epoch fills the inside. */
   readonly isRejected: boolean;
   readonly isConsumers: boolean;
-  /** Whether its line is drawn. No line crosses a fault. */
+  /** Whether the line from the requester to the fetch is drawn. It is not drawn across a network fault. */
   readonly isTied: boolean;
-  /** These are placed around its middle. */
+  /** The records and the texts are positioned relative to the centre of the fetch. */
   readonly batch: Batch | null;
   readonly texts: readonly Text[];
-  /** The high watermark, in a response that brings nothing else. */
+  /** The high watermark to show inside a response that carries no records; otherwise null. */
   readonly highWatermark: Offset | null;
   readonly selection: Selection | null;
   readonly description: string;
@@ -66,7 +66,7 @@ interface Resting extends ReturnType<typeof fetchSize> {
 
 const WIRE_CLEARANCE = 8;
 
-/** A fetch rests at either end of its wire, and only travels in between. */
+/** Whether a fetch is drawn at the broker's end of its wire. In a keyframe, a fetch is always at one of the two ends. */
 function isAtBroker(flight: Flight, { view }: Backdrop): boolean {
   const { message, state, progress } = flight;
   if (state === 'waiting' || state === 'checking' || state === 'checked') return true;
@@ -83,14 +83,14 @@ function followerRest(flight: Flight, wire: FetchWire, backdrop: Backdrop): Rest
   const { line, stop, beyond, end } = wire;
   const follower = brokerOf(backdrop.view, wire.follower);
   const { state, message, progress } = flight;
-  // Only a request that is still under way outlasts its follower.
+  // Once its follower is down, a fetch is drawn only while it is a request that is still in flight.
   if (follower && isDown(follower) && (state === 'waiting' || isResponse(message))) return [];
   const [home = { x: 0, y: 0 }] = line;
   const isHome = state === 'delivered' && isResponse(message);
   const isHeldUp =
     isResponse(message) && (state === 'held' || (state === 'moving' && progress > 0));
   const atBroker = (isHeldUp ? beyond : null) ?? end ?? stop;
-  // A fetch that a fault keeps from its broker must not seem to have arrived, even if its row has no room for it.
+  // A fetch that a fault blocks must not seem to have reached the broker, even if its follower's row has no space for it.
   const isKept = isBlocked(backdrop.view, [wire.follower, wire.broker]);
   const atFollower = stop ?? (isKept ? home : end);
   const point = isHome ? home : isAtBroker(flight, backdrop) ? atBroker : atFollower;
@@ -122,24 +122,24 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
   const port = pointAlong(route.line, 1);
   const isInside = readerOf(lane, backdrop) !== null;
   const isInRow = isInside && flight.check === null && isAtBroker(flight, backdrop);
-  // A stacked stage has only its margin for a fetch on the wire.
+  // In the stacked layout, a fetch outside the row must fit the stage's narrow margin.
   const size =
     layout.stacked && !isInRow
       ? { width: 22, height: 20, beside: 0 }
       : { width: height + 4, height, beside: 0 };
-  // The fetch stands under the high watermark's line, as far as the followers' wires in the next column leave room.
+  // The fetch waits under the high watermark's line, shifted left if it would touch the followers' wires in the next column.
   const aside = Math.max(0, (size.width - columns.pitch) / 2 + WIRE_CLEARANCE);
   const x = boundaryX(columns, fetchOffset(flight, backdrop)) - aside;
   const line = [...route.line, isInside ? { ...port, x } : port];
   const common = { ...size, flight, line, gate: brokerGate(port, backdrop) };
   if (flight.state === 'delivered') return { ...common, reach: 0, point: pointAlong(line, 0) };
   if (isInRow) return { ...common, reach: 1, point: pointAlong(line, 1) };
-  // Without its place before the high watermark, a routine wait would only block the producer's wire.
+  // Without a place in the row, a waiting fetch would only block the producer's wire, so it is hidden unless it is the subject.
   if (flight.state === 'waiting' && !isOnSubject(flight, backdrop.emphasis))
     return { ...common, reach: 1, point: port, isHidden: true };
   const rest = restOn(route, { flight, size }, backdrop);
   if (rest === null) {
-    // Without room on its wire, the fetch stays at home, beside the title of the consumer's card.
+    // Without space on its wire, the fetch is drawn beside the title of the consumer's card.
     const card = cardBox('consumer', backdrop);
     return {
       ...common,
@@ -152,7 +152,7 @@ function consumerRest(flight: Flight, backdrop: Backdrop & { taken: Box[] }): Re
   return { ...common, reach, point: centerOf(rest.box) };
 }
 
-/** Fetches that have the same place are one with a count. */
+/** Lays out the followers' and the consumers' fetches. Fetches at the same position are drawn as one mark with a count. */
 export function fetchesOf(
   wires: readonly FetchWire[],
   ofConsumers: readonly Flight[],
@@ -162,7 +162,7 @@ export function fetchesOf(
     ...wires.flatMap((wire) => wire.flights.flatMap((each) => followerRest(each, wire, backdrop))),
     ...ofConsumers.flatMap((flight) => consumerRest(flight, backdrop)),
   ];
-  // A gate is the lid of its fetch's place. It comes down when it turns the fetch away, unless another still waits there.
+  // A follower's gate lies above its fetch's place at the leader. A rejection lowers the gate, unless another fetch waits there.
   const lowered = all.map((each) => {
     const { flight, gate, line } = each;
     const end = pointAlong(line, 1);
@@ -181,7 +181,7 @@ export function fetchesOf(
   return sort(placed, ({ mark }) => mark.key);
 }
 
-/** `count` is how many fetches the mark stands for; 0 hides it. */
+/** The mark of one fetch. `count` is how many fetches the mark represents; 0 hides it. */
 function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<FetchMark> {
   const { view, layout, columns, emphasis } = backdrop;
   const { flight, line, reach, point, width, height, beside, gate } = resting;
@@ -203,7 +203,8 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
     view.brokers.some(
       (each) => each.brokerId === receiver && each.believes?.leaderEpoch === carried,
     );
-  // Only a lesson shows an epoch that cannot be rejected, and only beside a large fetch. A small one would look full.
+  // An up-to-date leader epoch is shown only in a lesson, and only beside a large fetch. Inside a small fetch it looks like a
+  // record.
   const epoch =
     (beside === 0 || emphasis.use === 'free play') && isAgreed ? null : (carried ?? null);
   const tone = state === 'waiting' ? 'ink2' : toneOf(flight);
@@ -239,7 +240,7 @@ function fetchAt(resting: Resting, count: number, backdrop: Backdrop): Placed<Fe
       isRejected: error !== null && epoch !== null && beside === 0,
       isConsumers: requester === 'client',
       isTied: !resting.isHidden && !resting.isBeyondFault,
-      // Small ones wait too close to each other for a finger.
+      // In the stacked layout, waiting fetches are too close together to tap, so they cannot be selected.
       selection:
         count === 0 || (state === 'waiting' && layout.stacked) ? null : selectionOf(flight),
       batch:

@@ -1,4 +1,4 @@
-/** At rest, the subject gets one halo: the first thing in the picture that one of its highlights stands for. */
+/** While playback rests, the subject gets one halo, around the first mark that belongs to one of its highlights. */
 import type { Box } from '../../../ui/layout/geometry';
 import { highlightOfMessage, type Highlight } from '#core/subject';
 import type { Placed } from './checks';
@@ -7,7 +7,7 @@ import type { Tone } from './labels';
 import { toneOf } from './message-words';
 import type { Outline, Picture } from './picture';
 
-/** The names of cards and the test ids of labels. */
+/** For each highlight, the marks that can get the halo, in order of preference: names of cards and test ids of labels. */
 const MARKS: Partial<Record<Highlight, readonly string[]>> = {
   produce: ['duplicate', 'producer'],
   producer: ['producer'],
@@ -33,7 +33,7 @@ export function halosOf(
 ): readonly Outline[] {
   const { isFocused, selected, highlights, brokers } = emphasis;
   if (!isFocused || selected !== null) return [];
-  // A deposed leader has a flag too, so those of the subject's brokers come first.
+  // A deposed leader also has a high watermark flag, so the flags of the subject's brokers come first.
   const flags = marks.watermarks
     .toSorted(
       (one, other) =>

@@ -1,5 +1,5 @@
 /**
- * The head of a broker's row, in one design at every size and in both views.
+ * The head of a broker's row: its badge, name and status. It has one design at every size, here and in the cluster view.
  *
  *     crown
  *     ( 1 )  Broker 1
@@ -46,25 +46,25 @@ export interface Head {
   readonly texts: readonly Text[];
 }
 
-/** Something that a head says under the name. */
+/** A line under the broker's name, such as its role. */
 export interface Status extends Line {
-  /** Ever shorter ways to say it. */
+  /** Shorter texts to use if `text` does not fit, the longest first. */
   readonly shorter?: readonly string[];
 }
 
-/** In a low head, the badge stands below the middle to leave room for a crown. */
+/** The position and radius of a broker's badge. In a low head, the badge is below the middle, to leave space for a crown. */
 export function badgeIn(box: Box, { radius, padding }: HeadSize): Head['badge'] {
   const drop = clamp(1.85 * radius + 4 - box.height / 2, { min: 0, max: radius * 0.3 });
   return { x: box.x + padding + radius, y: middleOf(box) + drop, size: radius };
 }
 
-/** Where a crown stands on a badge. */
+/** The position and scale of a crown on top of a broker's badge. */
 export function crownOn({ x, y, size }: Head['badge']): Point & { readonly size: number } {
   const scale = Math.min(1.3, size / 13);
   return { x, y: y - size - 5 * scale - 1, size: scale };
 }
 
-/** `box` is the head's room. What does not fit is left out, beginning with the last status. */
+/** Lays out a broker's badge, name and statuses in `box`. Statuses that do not fit are left out, the last one first. */
 export function headIn(
   box: Box,
   given: {
@@ -82,12 +82,12 @@ export function headIn(
   const title = [name, { ...name, size: 14 }].find(
     (line) => beside + widthOf(line) <= rightOf(box),
   );
-  // In a head too narrow for the name, the badge takes its line.
+  // If the head is too narrow for the broker's name, a small badge replaces the name on the first line.
   const x = title ? beside : box.x + size.padding;
   const room = rightOf(box) - x;
   const maxLines = clamp(Math.floor((box.height - 4) / size.lineHeight), { min: 2, max: 4 });
   const lines: Line[] = [title ?? { ...name, size: 14, text: `${brokerId}` }];
-  // The zone keeps its line where there are three.
+  // If at least three lines fit, one is reserved for the zone.
   const most = zones.length > 0 && maxLines > 2 ? maxLines - 1 : maxLines;
   for (const { shorter = [], ...status } of statuses) {
     const wordings = [status.text, ...shorter].map((text) => wrapped({ ...status, text }, room));
@@ -132,7 +132,7 @@ export function roleStatus(role: Role): Status {
   return { text: t()[role], shorter, tone: tone ?? 'ink2', bold: tone !== undefined };
 }
 
-/** What is wrong with a broker as a whole, whatever its role; null if nothing is. */
+/** The status of a broker's process, such as paused, crashed or fenced, regardless of its role; null if the broker is healthy. */
 export function processStatus(
   { view, pausedAtMs }: FrameData,
   broker: Broker,

@@ -1,4 +1,4 @@
-/** The name of the ISR's enclosure, and the minimum that it is compared with. Both stay left of the high watermark's flag. */
+/** The labels for the ISR's outline and for min.insync.replicas. Both stay left of the high watermark's flag. */
 import { sum } from 'd3';
 import { effectiveMinIsrOf, type FrameView } from '#core/view';
 import { braces, series } from '#i18n/words';
@@ -14,7 +14,7 @@ import { Room } from './room';
 import { gapLabel } from './rows';
 import { FLAG_OVERHANG } from './watermarks';
 
-/** The room on the enclosure's top edge, up to `right`. */
+/** The space for labels on the top edge of the ISR's outline, up to the x coordinate `right`. */
 export function isrRoom(layout: StageLayout, first: Lane | undefined, right: number): Room {
   const x = layout.cluster.x + layout.isrPadding + 2;
   return new Room(
@@ -23,7 +23,7 @@ export function isrRoom(layout: StageLayout, first: Lane | undefined, right: num
   );
 }
 
-/** The room in the line of the offsets, up to `right`. */
+/** The space for labels in the line of the offset numbers, up to the x coordinate `right`. */
 export function rulerRoom(
   { cluster, rulerY, partitionBar, stacked }: StageLayout,
   right: number,
@@ -40,7 +40,7 @@ export function rulerRoom(
   );
 }
 
-/** The place of the minimum's buttons: in the line of the offsets, above the ISR's name. It stays there when the ISR changes. */
+/** The place for the min.insync.replicas buttons, in the line of the offset numbers. It does not move when the ISR changes. */
 export function minimumPlace(layout: StageLayout, rulerX: number): ControlPlace | null {
   const { controls, stacked, scale, lanes, rows } = layout;
   if (controls?.hasMinimum !== true || stacked) return null;
@@ -50,7 +50,7 @@ export function minimumPlace(layout: StageLayout, rulerX: number): ControlPlace 
   return { key: 'isr', box: { ...box, y: Math.max(1, bottom - height) }, isFree: true };
 }
 
-/** `rulerX` is where the line of the offsets is free up to. */
+/** The labels for the ISR and for min.insync.replicas. The line of the offset numbers is free up to `rulerX`. */
 export function isrLabels(
   view: FrameView,
   layout: StageLayout,
@@ -60,7 +60,7 @@ export function isrLabels(
   const { isr } = view.partition;
   const minimum = effectiveMinIsrOf(view);
   const isShort = view.open && isr.length < minimum;
-  // The full name would be in the way of the sliding flag.
+  // The ISR's full name is used only while the high watermark is hidden, because the moving flag would cover it.
   const isSpelledOut = withheld.includes('highWatermark');
   const first = layout.lanes.find(({ brokerId }) => isr.includes(brokerId)) ?? layout.lanes[0];
   const room = isrRoom(
@@ -68,12 +68,12 @@ export function isrLabels(
     first,
     isSpelledOut ? layout.epochX : layout.log.x - FLAG_OVERHANG - 4,
   );
-  // The minimum keeps one place in a run. A lesson about it gives its full name, in the line of the offsets.
+  // The min ISR label must not move during a run, so the longest ISR decides. A lesson about the setting spells it out instead.
   const longest = [t().isr(series(view.partition.replicas)), t().minIsrShort(minimum)];
   const hasTag =
     !lessonHighlights.includes('minIsr') &&
     sum(longest, (text) => labelSize([{ text, bold: true }], 5).width) <= room.box.width;
-  // A single number would read as a count.
+  // A single broker id gets braces, because a bare number would read as a count.
   const listed = isr.length === 1 ? braces(isr) : series(isr);
   const members = view.open ? listed || stage().none : t().notSaved;
   const names = [
@@ -95,7 +95,7 @@ export function isrLabels(
     t().minIsr(minimum),
     t().minIsrShort(minimum),
   ];
-  // On a narrow stage the minimum stands above the ISR's name, and apart from the offsets.
+  // In the stacked layout, the min ISR label is on the left, above the ISR's name and away from the offset numbers.
   const side = layout.stacked ? 'left' : 'right';
   const least =
     tag ?? rulerRoom(layout, rulerX).label({ tone, wordings: wordings.map(signed) }, side);

@@ -1,6 +1,6 @@
 /**
- * A keyframe is a moment at which everything has a place: a frame, or the end of a phase on the way to one. Only keyframes
- * are laid out. The last phase of a transition ends in the frame itself, and the next transition begins there.
+ * A keyframe is a moment that is laid out: a frame, or the end of a phase of the transition to a frame. Every other moment is
+ * interpolated. The last phase of a transition ends in the frame itself, and the next transition begins there.
  */
 import type { Flight } from '#core/flight';
 import type { Ms } from '#core/ids';
@@ -11,21 +11,21 @@ import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 
 export interface Keyframe {
-  /** The state that is drawn, with the subject that it has here. */
+  /** The state to draw, with the subject of this keyframe. */
   readonly frame: FrameData;
   readonly flights: readonly Flight[];
-  /** A reader stays here, so the picture points at its subject and says more about it. */
+  /** Whether playback rests at this keyframe, so that the picture emphasises its subject with a halo and notes. */
   readonly isStop: boolean;
   readonly isLeadIn: boolean;
   readonly evaluated?: Phase['evaluated'];
 }
 
-/** Countdowns show tenths of a second. */
+/** A shorter time than this changes no countdown, because countdowns show tenths of a second. */
 const NOTICEABLE_MS = 100;
 
 /**
- * The keyframe at the end of a phase. Phase -1 ends in the frame before, and the one after the last is the frame at rest.
- * While the user steps, every frame is a stop.
+ * The keyframe at the end of a phase. Phase -1 is the previous frame, and the phase after the last is the frame at rest. While the
+ * user steps from frame to frame, every frame counts as a stop.
  */
 export function keyframeAt(
   { before, frame }: Pick<Moment, 'before' | 'frame'>,
@@ -53,7 +53,10 @@ export function keyframeAt(
   };
 }
 
-/** Lays out keyframes, and remembers them as long as their frames: phases share their ends, and a drag goes back and forth. */
+/**
+ * Caches the layout of each keyframe for as long as its frame lives, because adjacent phases share a keyframe and scrubbing
+ * revisits them.
+ */
 export function remembering<Scene>(
   layOut: (keyframe: Keyframe) => Scene,
 ): (...place: Parameters<typeof keyframeAt>) => Scene {
@@ -88,7 +91,7 @@ function wholeFrame(frame: FrameData, stays: boolean): Keyframe {
   };
 }
 
-/** On a whole frame, a selected message is drawn even if it is background traffic. */
+/** The keyframe's flights. On a whole frame, the selected message is added even if it is background traffic. */
 export function flightsWith(
   { frame: { view, transition }, flights }: Keyframe,
   selected: number | null,
@@ -105,8 +108,8 @@ export function flightsWith(
 }
 
 /**
- * The frame `before` as it is at a later time. Heartbeats and empty fetches make no frames, so a healthy broker's
- * times in it are out of date. They are taken from `after`, and are never later than `nowMs`.
+ * The frame `before` with its clock advanced to `nowMs`. Heartbeats and empty fetches make no frames, so the times of a healthy
+ * broker's last contact would be stale. They are taken from `after`, and capped at `nowMs`.
  */
 function frameAt(before: FrameData, after: FrameView, nowMs: Ms): FrameData {
   const { view } = before;
@@ -140,7 +143,7 @@ function frameAt(before: FrameData, after: FrameView, nowMs: Ms): FrameData {
   });
   return {
     ...before,
-    // What the frame's event changed is no longer news.
+    // The event is replaced, so that its change is no longer emphasised.
     event: { type: 'ClockAdvanced', fromMs: view.nowMs, toMs: nowMs, why: before.event.why },
     subject: { ...before.subject, events: [] },
     view: {

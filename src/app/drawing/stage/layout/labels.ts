@@ -11,31 +11,31 @@ export interface Line {
   readonly bold?: boolean;
   readonly mono?: boolean;
   readonly size?: number;
-  /** A leader epoch is in a hexagon, and each broker's number in a circle. */
+  /** Draws the text's numbers in shapes: a leader epoch in a hexagon, or each broker id in a circle. */
   readonly shape?: 'epoch' | 'brokers';
 }
 
-/** A line at its place; `y` is its middle. */
+/** A line of text with a position; `y` is its vertical middle. */
 export interface Text extends Line, Point, Tweened {
   readonly key?: string;
   readonly anchor?: 'middle' | 'end';
 }
 
-/** Lines in a rounded box. */
+/** Lines of text in a rounded box. */
 export interface Label extends Tweened {
   readonly key: string;
   readonly testId: string;
   readonly box: Box;
   readonly lines: readonly Line[];
   readonly tone: Tone;
-  /** A tag has an outline, a note a tint, and a flag is filled. A plate only hides the wire under its words. */
+  /** A `tag` has an outline, a `note` a tint, and a `flag` a solid fill. A `plate` only hides the wire under its text. */
   readonly look: 'tag' | 'note' | 'flag' | 'plain' | 'plate';
   readonly tooltip: string;
-  /** How full its ring is, from 0 to 1. */
+  /** How full the label's progress ring is, from 0 to 1; absent without a ring. */
   readonly ring?: number;
   readonly ringSize?: number;
   readonly isRingAbove?: boolean;
-  /** The middle of the message that it is about. A line leads there, so that it cannot seem to be about a broker nearby. */
+  /** The centre of the message that the label names. A line leads there, so that the label is not read as a nearby broker's. */
   readonly owner?: Point;
 }
 
@@ -46,7 +46,7 @@ export function epochText(epoch: number, { x, y }: Point, size = SMALLEST_TYPE):
   return { key: 'epoch', text: `${epoch}`, shape: 'epoch', anchor: 'middle', x, y, size };
 }
 
-/** The numbers of a line with a shape. Each `x` is the middle of a shape, from the line's left end. */
+/** The hexagon or circle around each number of a line. Each `x` is the shape's centre, measured from the line's left end. */
 export function shapesOf({ text, shape, size = SMALLEST_TYPE }: Line) {
   const height = size * (shape !== 'epoch' ? 1.25 : size > SMALLEST_TYPE ? 1.7 : 1.42);
   let right = -3;
@@ -74,7 +74,7 @@ export function fitted<Given extends Line>(line: Given, room: number): Given {
   return { ...line, text: shortenText(line.text, { room, font: fontOf(line) }) };
 }
 
-/** The line, broken between words where it is wider than `room`. A number stays with the words around it. */
+/** Wraps a line between words to the width `room`. Phrases such as "broker 2" and "6 s" are never broken. */
 export function wrapped<Given extends Line>(line: Given, room: number): readonly Given[] {
   if (widthOf(line) <= room) return [line];
   const joined = line.text.replace(
@@ -113,7 +113,7 @@ export function intersects(one: Box, other: Box): boolean {
   );
 }
 
-/** The size of a label. `padding` is the space above and below its lines, in all. */
+/** The size of a label's box. `padding` is the total space above and below its lines. */
 export function labelSize(lines: readonly Line[], padding: number): Size {
   return {
     width: Math.max(...lines.map(widthOf)) + 12 + padding,
@@ -121,7 +121,7 @@ export function labelSize(lines: readonly Line[], padding: number): Size {
   };
 }
 
-/** Sets phrases from left to right in lines, like words in a paragraph. Those that do not fit are left out. */
+/** Places phrases from left to right in lines, like words in a paragraph. Phrases that do not fit in `box` are left out. */
 export function flow<Phrase extends Line>(
   phrases: readonly Phrase[],
   box: Box,

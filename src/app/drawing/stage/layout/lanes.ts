@@ -24,25 +24,25 @@ import { shortenValue } from './shorten-value';
 import { droppedBox, truncatedIn } from './truncation';
 import type { Tweened } from './tween';
 
-/** A record, in a log or in flight. */
+/** The drawing of one record, in a log or in a message. */
 export interface Cell {
   readonly box: Box;
   readonly text: string;
   readonly fontSize: number;
-  /** The epoch whose colour it has; null for a record that no leader has appended yet. */
+  /** The leader epoch that gives the record its colour; null for a record that no leader has appended yet. */
   readonly epoch: LeaderEpoch | null;
-  /** Its epoch's hexagon, usually only at the first cell of each, or its sequence number. */
+  /** The label in the record's corner: its sequence number, or its leader epoch, usually only on the epoch's first record. */
   readonly corner: Line | null;
 }
 
 interface LogCell extends Cell, Tweened<Cell> {
   readonly key: string;
-  /** 1 below its replica's high watermark, and 0 above. */
+  /** 1 for a record below its replica's high watermark, which is drawn solid, and 0 for a hatched one. */
   readonly solid: number;
   readonly offset: Offset;
-  /** Removed in this frame. */
+  /** Whether the record has just been truncated from the log. */
   readonly truncated: boolean;
-  /** Below the log start offset. */
+  /** Whether the record is below the log start offset. */
   readonly deleted: boolean;
   readonly description: string;
 }
@@ -63,26 +63,26 @@ export interface LaneMark {
   /** The outline around the records that are not flushed to disk. */
   readonly unflushed: Box | null;
   readonly head: Head;
-  /** The hollow crown of a broker that only thinks it leads. */
+  /** The hollow crown of a deposed leader, which still believes that it leads. */
   readonly crown: (Point & Tweened & { readonly name: Icon; readonly size: number }) | null;
-  /** The leader epoch that it knows. */
+  /** The texts that show the leader epoch that this broker knows. */
   readonly epoch: readonly Text[];
   readonly cells: readonly LogCell[];
   /** The empty slot at the log end. */
   readonly slot: Box | null;
-  /** Says where a log ends that ends outside the window. */
+  /** A text with the log end offset, for a log whose records are all before the visible offsets. */
   readonly elsewhere: Text | null;
-  /** At the edges of the window: the signs that the log goes on, and a high watermark that lies beyond. */
+  /** The signs that the log continues before or after the visible offsets, with the high watermark if it lies there. */
   readonly edges: readonly Edge[];
   readonly details: readonly Text[];
   readonly description: string;
 }
 
-/** A smaller cell has no corner to spare; its tooltip still names the epoch. */
+/** The least height of a record that shows a label in its corner. A smaller record names its epoch only in the tooltip. */
 const CORNER_CELL = 38;
-/** Between a head and its log, for the sign that the log goes on. */
+/** The width between a row's head and its log, for the sign that the log has earlier records. */
 const EDGE_WIDTH = 11;
-/** An epoch's place of this size has room for a larger hexagon, and for its word. */
+/** The least space in which a row's leader epoch gets a larger hexagon, with the word "epoch" under it. */
 const ROOMY_EPOCH = { width: 43, height: 60 };
 
 interface LaneContext {
@@ -126,7 +126,7 @@ export function laneMark(given: LaneContext): LaneMark {
         : null,
     slot: hasSlot ? cellBox(columns, lane, log.endOffset) : null,
     elsewhere: hasReplica || broker.log.endOffset > 0 ? elsewhereText(given, cells) : null,
-    // An internal that another pushes aside fades, and does not fly across the row.
+    // The key includes the position, so a phrase that another displaces fades instead of flying across the row.
     details: (layout.hasConditions && !leads ? [] : flow(details, detailsBox(lane), false)).map(
       (text, place) => ({ ...text, key: `${place} ${Math.round(text.x / 40)}` }),
     ),
@@ -152,7 +152,7 @@ function cellsOf({ frame, columns, lane, broker, emphasis }: LaneContext): reado
   const showsSequences = emphasis.isComplete
     ? isAbout(emphasis, 'sequenceNumbers')
     : emphasis.added.includes('sequenceNumbers');
-  // A user's run has nothing to tell apart until the window has records of two epochs.
+  // In free play, records show their leader epoch only once the visible records have two different epochs.
   const epochs = frame.view.brokers.flatMap(({ log }) =>
     log.records.flatMap(({ offset, leaderEpoch }) =>
       isInWindow(columns, offset) ? leaderEpoch : [],
@@ -216,13 +216,13 @@ function unflushedBox(cells: readonly LogCell[], { flushedOffset = 0 }: Broker):
   return first && last ? grow({ ...first, width: rightOf(last) - first.x }, 4) : null;
 }
 
-/** A broker whose records have all scrolled out of view says so. */
+/** The text that says where a log ends, if all of its records have scrolled out of view; otherwise null. */
 function elsewhereText(
   { broker: { log }, columns, lane }: LaneContext,
   cells: readonly LogCell[],
 ): Text | null {
   if (log.endOffset > columns.first || cells.length > 0 || columns.first === 0) return null;
-  // The empty slot can still be in view.
+  // The empty slot at the log end can still be visible, and the text then starts after it.
   const indent = log.endOffset === columns.first ? columns.pitch : 0;
   const words = t().logEndsEarlier(log.endOffset);
   const room = (columns.end - columns.first) * columns.pitch - indent - 8;
@@ -237,7 +237,7 @@ function valuesIn({ brokers }: FrameView): readonly string[] {
   return brokers.flatMap(({ log }) => log.records.map(({ value }) => value ?? 'null'));
 }
 
-/** A value in the largest type that fits its cell, shortened if even the smallest does not. */
+/** A record's value in the largest font size that fits its cell. The value is shortened if even the smallest size does not fit. */
 export function cellText(
   value: RecordValue,
   { box, others = () => [] }: { box: Box; others?: () => readonly string[] },
@@ -257,7 +257,7 @@ function describeRecord(record: LogRecord, broker: Broker, truncated: boolean): 
   return d().record(value ?? 'null', offset, broker.brokerId, leaderEpoch, state);
 }
 
-/** The room for a row's head. */
+/** The box for a row's head, which has the broker's badge, name and status. */
 export function headBox(
   { box, middleY, progress }: Lane,
   { log, rows, rowControls }: StageLayout,
@@ -315,7 +315,7 @@ function epochOf({ frame, broker, lane, layout, emphasis }: LaneContext): readon
   ];
 }
 
-/** Its role, unless its fetcher or its disk has a fault that has not taken it offline. The crown still marks a leader. */
+/** The status under a broker's name: its role, or a fault of its fetcher or disk while the replica is still online. */
 function replicaStatus(view: FrameView, broker: Broker): Status {
   const role = roleOf(view, broker);
   const trouble = role === 'offline' ? null : replicaTrouble(broker);
@@ -326,7 +326,7 @@ function replicaStatus(view: FrameView, broker: Broker): Status {
     : roleStatus(role);
 }
 
-/** The offsets above the columns. */
+/** The offset numbers above the logs' columns. */
 export function ruler(columns: Columns, layout: StageLayout): readonly Text[] {
   const [lane] = layout.lanes;
   if (lane === undefined) return [];

@@ -1,5 +1,5 @@
 /**
- * Gives each kind of thing its place. The places depend on the stage's size and the run, and `rows.ts` adjusts the rows to a state.
+ * Reserves a place for each kind of mark. The places depend on the stage's size and the run; `rows.ts` fits the rows to a state.
  *
  *   wide                                                                       stacked (phones, small embeds)
  *                              offset 0  1  2                                  [Producer] [Consumer]
@@ -39,19 +39,19 @@ import {
 import { TILE_ROW } from './tiles';
 
 export interface StageSize {
-  /** In pixels. */
+  /** The stage's size in CSS pixels. */
   readonly width: number;
   readonly height: number;
   readonly brokers: readonly BrokerId[];
-  /** The scale to use if everything fits; by default it follows from the size. */
+  /** The scale to use if everything fits. By default it is derived from the stage's size. */
   readonly scale?: number | undefined;
   readonly phone?: boolean;
   readonly hasController?: boolean;
   /** Whether followers show MiniKafka's conditions for the ISR, in the place of their internals. */
   readonly hasConditions?: boolean;
-  /** False leaves no room for the clients, or for any request. */
+  /** If false, no space is reserved for the clients' cards or for requests. */
   readonly hasClients?: boolean;
-  /** False leaves no room for leader epochs, or for a second broker that thinks it leads. */
+  /** If false, no space is reserved for leader epochs, or for a deposed leader's progress bars. */
   readonly hasEpochs?: boolean;
   readonly internals?: readonly Internal[];
   /** How many metrics the user has pinned. */
@@ -60,11 +60,11 @@ export interface StageSize {
   readonly hasTiles?: boolean;
   /** How many records a lesson's longest log will have; null without a lesson. */
   readonly longestLog?: number | null;
-  /** Whether it shows one of several partitions, and so has its name and a way back. */
+  /** Whether the stage shows one of several partitions, and so needs a bar with the partition's name and a back button. */
   readonly hasPartitionBar?: boolean;
-  /** The rows fill the stage, with no room for cards, offsets or requests. */
+  /** Whether the brokers' rows fill the whole stage, without cards, offset numbers or requests. */
   readonly isPlain?: boolean;
-  /** The cards are left out before the type shrinks. */
+  /** Whether a small stage drops its cards instead of shrinking its text. */
   readonly keepsScale?: boolean | undefined;
   readonly controls?: ControlNeeds | null;
 }
@@ -73,22 +73,25 @@ type Area = Pick<Box, 'width' | 'height'>;
 type Contents = Required<Omit<StageSize, 'width' | 'height' | 'scale' | 'keepsScale'>>;
 
 const SMALLEST_SCALE_WITH_CARDS = 0.7;
-/** The wide arrangement reads better, so it is worth a slightly smaller scale. */
+/** The wide layout is easier to read, so the stacked layout is chosen only if its scale is larger by this factor. */
 const WIDE_BONUS = 1.12;
 /** The size up to which a stage keeps a scale of 1. */
 const LAPTOP = { width: 1400, height: 520 };
-/** What the rows leave above and below them, without cards and in the wide layout. */
+/** The margins around the brokers' rows. The `roomy` ones apply on a tall stage, and `side` where no card is beside the rows. */
 const EDGE = { top: 46, roomyTop: 60, bottom: 8, roomyBottom: 20, side: 34 };
 const CORNER = { width: 204, height: 52 };
 const BAR_HEIGHT = 28;
-/** The width that the other places gain without the clients and the wires. */
+/** The width that the rest of the layout gains when the clients' cards and their wires are left out. */
 const WITHOUT_CLIENTS = 440;
 const HIGHEST_PHONE_ROW = 230;
-/** What the rows keep free above and below them, so that one can step out of the ISR. */
+/** The extra height that a phone gives the rows, so that a row can move apart when its broker leaves the ISR. */
 const ROWS_SLACK = 24;
-/** A phone whose rows get more than this has the height for a second line on the clients' cards. */
+/** If the rows on a phone are taller than this in total, the clients' cards get a second line. */
 const HIGH_ROWS = 470;
-/** What a lesson would like for each offset, for its notes and added to the clients' wires, and how much wider than usual its records stay. */
+/**
+ * A lesson's preferred widths: of an offset's column, of the notes, and the most that is added to the clients' wires. The notes
+ * widen only while the columns stay `leastPitch` times as wide as usual.
+ */
 const LESSON = { pitch: 86, leastPitch: 1.1, notes: 240, clientWires: 90 };
 const CARD_HEIGHT = {
   producer: 216,
@@ -97,10 +100,10 @@ const CARD_HEIGHT = {
   controller: 124,
   withMetrics: 310,
 };
-/** The log's width beside a broker's controls, in narrow records: what it would like to keep, and what it must. */
+/** How many narrow records must still fit in the log beside a broker's controls: the preferred number, then the least. */
 const LOG_BESIDE_CONTROLS = [5, 3];
 const HEAD_BESIDE_CONTROLS = 124;
-/** More internals than this need all the room that there is. */
+/** With more internals than this, the rows and the cards use their largest sizes for internals. */
 const FEW_INTERNALS = 3;
 
 /** The internals that add lines to a row's notes. The others appear on the cards. */
@@ -112,13 +115,13 @@ const ROW_INTERNALS: readonly Internal[] = [
   'epochCache',
   'savedState',
 ];
-/** The least and the wanted width of such lines, and their height under a log. */
+/** The space for a row's lines of internals: the least and the preferred width, and the height when they are under the log. */
 const DETAILS = {
   conditions: { least: 215, width: 308, height: 38 },
   few: { least: 150, width: 200, height: 36 },
   many: { least: 170, width: 440, height: 72 },
 };
-/** The internals that need a wider controller card, and how much wider. */
+/** The internals with long rows, for which the controller's card gets `LONG_ROWS_WIDTH` wider. */
 const LONG_ROWS: readonly Internal[] = ['metadataLog', 'eligibleLeaderReplicas', 'brokerEpochs'];
 const LONG_ROWS_WIDTH = 70;
 const WIDEST_CARD = 238;
@@ -131,7 +134,7 @@ function detailsOf({ hasController, hasConditions, internals }: Contents) {
   return internals.length > FEW_INTERNALS ? DETAILS.many : DETAILS.few;
 }
 
-/** MiniKafka has no controller, but the internals that it saves take that card's place. */
+/** Whether there is a card besides the clients': the controller's, or the card with MiniKafka's saved state. */
 function hasThirdCard({ hasController, internals }: Contents): boolean {
   return hasController || internals.includes('savedState') || internals.includes('producerState');
 }
@@ -154,7 +157,7 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
   };
 }
 
-/** A lesson without a controller, epochs or metrics has nothing to show under its rows. */
+/** The height for comparisons under the rows of the stacked layout. A lesson without a controller, epochs or metrics needs none. */
 function comparisonHeight({
   hasClients,
   hasController,
@@ -180,8 +183,8 @@ function stackedRest(contents: Contents): number {
 }
 
 /**
- * The height in pixels that the stage needs on a phone. Published embeds have frames that are computed from it, so it must
- * never grow. With `rowsHeight`, the rows get at least that much.
+ * The height in pixels that the stage needs on a phone. Published embeds compute their iframe's height from it, so it must never
+ * grow. With `rowsHeight`, the brokers' rows get at least that many pixels.
  */
 export function phoneStageHeight(
   brokers: number,
@@ -210,12 +213,14 @@ export function phoneStageHeight(
   );
 }
 
-/** The height in pixels that the brokers' rows get on a phone: half of its screen, as far as so few rows can fill that. */
+/**
+ * The height in pixels for the brokers' rows on a phone: about half of the screen, or less if there are too few brokers to fill it.
+ */
 export function phoneRowsHeight(brokers: number, screenHeight: number): number {
   return Math.min(screenHeight / 2 + ROWS_SLACK, brokers * HIGHEST_PHONE_ROW);
 }
 
-/** Shrinks the stage's smallest type from 14 px to 11 px. */
+/** The smallest scale that is still readable. It shrinks the stage's smallest font from 14 px to 11 px. */
 export const READABLE_SCALE = 11 / 14;
 
 /** The scale for a size in pixels: 1 on a laptop, up to 1.5 on a large screen. */
@@ -225,9 +230,12 @@ export function stageScale(size: Pick<StageSize, 'width' | 'height' | 'phone'>):
   return clamp(fitting, { min: 1, max: 1.5 });
 }
 
-/** The arrangement that keeps the largest type. If none fits at the wanted scale, the whole picture shrinks. */
+/**
+ * Chooses the wide or the stacked layout, whichever keeps the text larger. If neither fits at the wanted scale, the picture
+ * shrinks.
+ */
 function arrangementOf(size: StageSize, contents: Contents) {
-  // Internals need every line that a low stage can give, so their type goes down to 13 px.
+  // On a low stage that shows all internals, the font shrinks to 13 px so that more lines fit.
   const isLow = isComplete(contents.internals) && size.height < 420 && !contents.phone;
   const wanted = size.scale ?? (isLow ? 0.93 : stageScale(size));
   const scaleFor = (width: number, height: number): number =>
@@ -258,7 +266,7 @@ export function stageLayout(size: StageSize): StageLayout {
   const { scale, stacked, hasCards } = arrangementOf(size, contents);
   const area = { width: Math.max(1, size.width) / scale, height: Math.max(1, size.height) / scale };
   const details = detailsOf(contents);
-  // Lines of internals take their width from all other places.
+  // Lines of internals need width in the rows, so the other places are sized as on a narrower stage.
   const widths = stacked
     ? STACKED
     : widthsAt(
@@ -301,7 +309,10 @@ export function stageLayout(size: StageSize): StageLayout {
   };
 }
 
-/** The places in a row, with the best room for a broker's controls that leaves its log enough. A stacked stage has none. */
+/**
+ * Divides a row, with the best size of a broker's controls that leaves the log wide enough. The stacked layout has no such
+ * controls.
+ */
 function placesWithControls(
   cluster: Box,
   contents: Contents,
@@ -405,7 +416,7 @@ function wideSurroundings(
   const wires = contents.hasController && hasClients ? widths.controllerWires : EDGE.side;
   const left = hasClients ? margin + widths.clients + widths.clientWires : EDGE.side;
   const right = hasColumn ? wires + cardWidth + margin : EDGE.side;
-  // Rows are no longer than a lesson needs. The clients' wires get the rest, and then the right margin.
+  // Rows are only as long as a lesson needs. The spare width goes to the clients' wires, and then to the right margin.
   const notes = detailsOf(contents)?.width ?? LESSON.notes;
   const row = widths.head + widths.fetches + notes + widths.epoch;
   const spare =
@@ -446,7 +457,7 @@ function wideSurroundings(
   const column = { x: width - margin - cardWidth, width: cardWidth };
   const comparisonWidth = Math.max(widths.comparison, cardWidth);
   const least = margin + COMPARISON_HEIGHT;
-  // The card is centred, as far as its rows and the metrics leave the height for that.
+  // The controller's card is centred vertically, but moves up if its rows and the metrics need the height.
   const bottomY = height - Math.max(margin, cornerHeight);
   const under = hasLongRows || hasTiles ? CARD_HEIGHT.withMetrics : 0;
   const centred = middleOf(cluster) - CARD_HEIGHT.controller / 2;
@@ -490,7 +501,7 @@ function stackedSurroundings(
   const bar = contents.hasPartitionBar ? BAR_HEIGHT : 0;
   const hasClients = hasCards && contents.hasClients;
   const hasCard = hasCards && hasThirdCard(contents);
-  // The cards get more lines once the rows have what they need.
+  // The cards get more lines only from the height that the brokers' rows do not need.
   const below = ROW.note.oneLine + (detailsOf(contents)?.height ?? 0);
   const needed =
     leastRowsHeight(brokers.length, width < LEAST_WIDTH.stacked ? below : 0) +

@@ -1,4 +1,4 @@
-/** The wires that are drawn, and the one sign on each faulty link. */
+/** Chooses the wires to draw, and puts one sign on each faulty link. */
 import { groups, sort } from 'd3';
 import { stateOf } from '#engine/playback/route';
 import { linkControlId } from '#core/control';
@@ -26,11 +26,11 @@ export interface Wire extends Tweened {
   readonly ends?: readonly EndPoint[];
   readonly line: Path;
   readonly state: 'open' | Fault['state'];
-  /** A process at one of its ends does not run. */
+  /** Whether the process at either end of the wire is not running. */
   readonly isSilent?: boolean;
-  /** The colour of the verdict on a request that it has carried. */
+  /** The colour that shows whether a request on this wire was accepted or rejected. */
   readonly tone?: Tone;
-  /** Where it meets a broker. */
+  /** The points at which the wire meets a broker's row. Each is drawn as a dot. */
   readonly ports?: readonly Point[];
 }
 
@@ -41,30 +41,30 @@ export interface LinkMark extends Point, Tweened {
   readonly to: EndPoint;
   readonly state: Wire['state'] | 'heartbeat';
   readonly line: Path;
-  /** If one direction works: that direction, in degrees clockwise from the right. */
+  /** For a one-way fault, the direction that still works, in degrees clockwise from the right. */
   readonly direction?: number;
-  /** The further links that share its sign. */
+  /** The other faulty links that share this sign. */
   readonly others?: readonly Pick<LinkMark, 'from' | 'to'>[];
-  /** The node whose faulty links are exactly those of a shared sign, so that one command restores them. */
+  /** The node whose faulty links are exactly the links that share this sign, so that one command can restore them all. */
   readonly isolated?: NodeId;
   readonly description: string;
 }
 
 type Way = Pick<Route, 'key' | 'ends' | 'line'> & {
   readonly sign: Point | null;
-  /** The place of its handle, if that is not the sign's. */
+  /** The position of the handle that disconnects the link; by default that of the sign. */
   readonly handle?: Point;
   readonly ports?: readonly Point[];
 };
 
-/** Where the ISR's outline is nearer to the rows than this, a wire ends without a dot. */
+/** The least padding between the rows and the ISR's outline at which a wire ends in a dot. */
 const PORT_ROOM = 8;
 
 function isStranded({ state, message }: Flight): boolean {
   return state === 'waiting' || (state === 'held' && isResponse(message));
 }
 
-/** Each card's wires to the brokers that it uses, and those that a request or a fault adds. */
+/** The wires from each card to the brokers that it uses, plus the wires that a request in flight or a fault needs. */
 function routesOf(flights: readonly Flight[], faults: readonly Fault[], backdrop: Backdrop) {
   const { view, layout, cards, writtenTo } = backdrop;
   const has = (name: CardName): boolean => cards.some((card) => card.name === name);
@@ -101,7 +101,10 @@ function routesOf(flights: readonly Flight[], faults: readonly Fault[], backdrop
   );
 }
 
-/** The link of two brokers that do not fetch from each other runs from row to row before the epochs, with its sign beside the one that is cut off. */
+/**
+ * The wire for a faulty link between two brokers that do not fetch from each other. It runs vertically, left of the leader epochs,
+ * and has its sign beside the broker that is cut off.
+ */
 function sideLink({ owner, peer }: Fault, { layout }: Backdrop): Way[] {
   const [from, to] = [owner, peer].map((end) => laneOf(layout, end));
   if (from === undefined || to === undefined) return [];
@@ -113,7 +116,7 @@ function sideLink({ owner, peer }: Fault, { layout }: Backdrop): Way[] {
   const line = (isUp ? [from.box.y, bottomOf(to.box)] : [bottomOf(from.box), to.box.y]).map(
     (y) => ({ x, y }),
   );
-  // In a narrow gap the sign reaches into both rows, so it moves on, out of their notes' way.
+  // In a narrow gap the sign overlaps both rows, so it moves right, clear of their notes.
   const sign = {
     x: gap < 2 * SIGN_RADIUS ? layout.epochX + SIGN_RADIUS : x,
     y: below.box.y - gap / 2,
@@ -135,7 +138,7 @@ export function linksOf(
   backdrop: Backdrop,
 ): { wires: readonly Wire[]; links: readonly LinkMark[] } {
   const { view, emphasis } = backdrop;
-  // Where the two directions of a link have different faults, a disconnection comes first.
+  // Where the two directions of a link have different faults, the sign shows the disconnection.
   const faults = sort(faultsOf(view), ({ state }) => state !== 'cut').filter(
     ({ peer }) => peer !== 'controller' || !emphasis.withheld.includes('controller'),
   );
@@ -144,7 +147,7 @@ export function linksOf(
     ...fetchWires.map(({ follower, broker, link, line, sign, handle, flights: own }): Way => ({
       key: `fetch ${follower} ${broker}`,
       ends: [follower, broker],
-      // A verdict's colour leads up to the gate, and a fault's to a fetch that it has stranded.
+      // The wire extends into the leader's row for a fetch that is being checked there, or that a fault has stranded there.
       line: own.some((each) => isChecked(each) || (sign !== null && isStranded(each)))
         ? line
         : link,
@@ -182,7 +185,7 @@ export function linksOf(
       description: paragraph([fault, other].flatMap((each) => (each ? describeFault(each) : []))),
     };
   });
-  // Links that cross the same gap share a sign.
+  // Faulty links whose signs have the same position share one sign.
   const shared = groups(signs, ({ x, y }) => `${x} ${y}`).flatMap(([, own]) =>
     own.slice(0, 1).map((first) => ({
       ...first,
@@ -210,7 +213,7 @@ export function linksOf(
   });
   const links = [...healthyLinks(ways, backdrop), ...shared];
   const hasControls = backdrop.layout.controls?.hasLinks === true;
-  // Where wires share their way, a healthy one lies over a faulty one, and a verdict's colour over both.
+  // Where wires overlap, a healthy wire is drawn over a faulty one, and a wire coloured by a check over both.
   return {
     wires: sort(
       wires,
@@ -240,13 +243,13 @@ function sharing(
   };
 }
 
-/** A link's handle and its sign are one control, which keeps its key and its place in the order, and so the focus. */
+/** Gives a link's handle and its fault sign the same key and order, so that the control keeps the focus when the link is toggled. */
 function asControls(links: readonly LinkMark[]): readonly LinkMark[] {
   const keyed = links.map((link) => ({ ...link, key: linkControlId(link.from, link.to) }));
   return sort(keyed, ({ key }) => key);
 }
 
-/** Heartbeats are too frequent and too brief to be caught in flight, so each broker's are one sign. */
+/** The brokers whose heartbeats reach the controller. Each gets one sign, because heartbeats are too brief to show in flight. */
 function heartbeatingBrokers(view: FrameView): readonly BrokerId[] {
   const silent = silencesOf(view).map(({ brokerId }) => brokerId);
   return view.brokers.flatMap(({ brokerId, state }) =>
@@ -254,7 +257,7 @@ function heartbeatingBrokers(view: FrameView): readonly BrokerId[] {
   );
 }
 
-/** The signs of heartbeats where a step is about them, and one handle on each other link that the user can disconnect. */
+/** The marks on healthy links: a heartbeat sign if the step is about heartbeats, or else a handle if the user can disconnect links. */
 function healthyLinks(ways: readonly Way[], { view, layout, emphasis }: Backdrop): LinkMark[] {
   const heartbeating = emphasis.added.includes('heartbeats') ? heartbeatingBrokers(view) : [];
   const links = groups(ways, ({ ends }) => linkControlId(...ends));

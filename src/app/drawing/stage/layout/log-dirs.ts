@@ -1,4 +1,4 @@
-/** What a broker's row says about its disks. A broker with one healthy log directory gets nothing from this file. */
+/** The notes about a broker's log directories. A broker with one healthy log directory has none. */
 import { hasHalted, logDirOf, type LogDirView, type SlowIoView } from '#core/log-dir-view';
 import type { FrameView } from '#core/view';
 import t from '#messages/log-dirs';
@@ -8,9 +8,9 @@ import { isDown, seconds, type Broker } from './replicas';
 
 export interface DiskTrouble {
   readonly tone: Tone;
-  /** Ways to say it, the longest first. */
+  /** Alternative texts for the problem, the longest first. */
   readonly wordings: readonly [string, ...string[]];
-  /** Why the broker does not act as its disk would suggest, in a few words; null if it does. */
+  /** A few words on why the broker's state does not match its disk's, such as a fault not yet noticed; null if they match. */
   readonly remark: string | null;
 }
 
@@ -28,13 +28,13 @@ export function troubleIn(broker: Broker, dir: number): DiskTrouble | null {
   };
 }
 
-/** The same for the directory with its replica of the partition. */
+/** What is wrong with the log directory that holds the broker's replica of the partition; null if nothing is. */
 export function replicaTrouble(broker: Broker): DiskTrouble | null {
   const isInNone = broker.logDir === undefined && broker.logDirs?.length !== 1;
   return isInNone ? null : troubleIn(broker, broker.logDir ?? 0);
 }
 
-/** The same for all of its directories. */
+/** The problems of all of a broker's log directories. */
 export function troublesOf(broker: Broker): readonly DiskTrouble[] {
   return broker.logDirs?.flatMap((_, dir) => troubleIn(broker, dir) ?? []) ?? [];
 }
@@ -45,7 +45,7 @@ function consequenceOf(broker: Broker, { fault, isOffline, delayMs }: LogDirView
   return isDown(broker) ? [] : [isOffline ? t().brokerRuns : t().notNoticed];
 }
 
-/** What a replica is doing while a fetch waits for a slow disk, which need not be its own. */
+/** Texts for what a replica is doing while a fetch waits for a slow disk. The slow disk may be another log directory's. */
 export function slowIoWordings(
   { logDirs }: Broker,
   { operation, logDir = 0 }: { operation: SlowIoView['operation']; logDir?: number | undefined },
@@ -64,7 +64,7 @@ export function logDirNotes(view: FrameView): readonly Note[] {
       const words = [doing[0], t().takes(seconds(dueMs - startMs))];
       return [note(brokerId, { ...kind, tone: 'warn', ring, lasts: 'quiet' }, words, ...doing)];
     }
-    // A halted broker names the directory that stopped it, even if its replica is in the other.
+    // A halted broker names the log directory that stopped it, even if its replica is in another directory.
     const isHalted = hasHalted(broker);
     const trouble = isHalted ? troubleIn(broker, 0) : replicaTrouble(broker);
     const dir = isHalted ? broker.logDirs?.[0] : logDirOf(broker);
@@ -73,7 +73,7 @@ export function logDirNotes(view: FrameView): readonly Note[] {
       return place.map((words) => note(brokerId, { ...kind, tone: 'accent' }, words));
     }
     const { tone, wordings } = trouble;
-    // Otherwise the lane's head says it.
+    // The note is permanent only if the directory is offline or the broker is down. Otherwise the row's head names the fault.
     const lasts = dir.isOffline || isDown(broker) ? ({ lasts: 'always' } as const) : {};
     const longest = [wordings[0], ...consequenceOf(broker, dir)];
     return [note(brokerId, { ...kind, ...lasts, tone }, longest, ...wordings)];

@@ -1,4 +1,7 @@
-/** An error that no comparison names gets a label. Any other request without words of its own is named while it is the subject. */
+/**
+ * Labels for requests. An error gets a label unless a comparison names it. A request without text of its own gets one while it is
+ * the subject.
+ */
 import { greatest, least, sort } from 'd3';
 import { endsOf, errorIn, isFetch } from '#core/flight';
 import {
@@ -28,22 +31,22 @@ export interface MessageWords extends Words, Pick<Label, 'key' | 'testId' | 'too
 
 /** A label further than this from its request has no line to it. */
 const LINE_MAX = 230;
-/** How much of a consumer's wire shows between its fetch and that fetch's name. */
+/** The length of the consumer's wire that stays visible between its waiting fetch and the fetch's label. */
 const WIRE_STUB = 10;
 
 export function messageWords(
   requests: readonly Named[],
   { view, emphasis }: Pick<Backdrop, 'view' | 'emphasis'>,
-  /** False if a rejection's comparison had no room, so that a label has to name the error. */
+  /** False if a rejection's comparison did not fit, so that a label has to name the error. */
   hasComparison = true,
 ): readonly MessageWords[] {
   const { isFocused, isLeadIn, isComplete, selected } = emphasis;
-  // A step of a story has the highlights of its whole chain, and names only the requests of the first.
+  // A generated step has the highlights of all of its events, but labels only the requests of its first highlight.
   const main = isStoryStep(emphasis)
     ? { ...emphasis, highlights: emphasis.highlights.slice(0, 1) }
     : emphasis;
   const said = new Set<string>();
-  // Of messages that say the same, the one furthest right has the label.
+  // Of several messages with the same text, only the first in this order gets a label.
   return sort(
     requests,
     ({ flight }) => flight.check === null,
@@ -91,7 +94,7 @@ export function messageWords(
   });
 }
 
-/** The rooms for a request's label, the nearest first. A rejection stands in the row of the broker that rejects it. */
+/** The places to try for a request's label, the nearest first. A rejection's label prefers the row of the rejecting broker. */
 function roomsFor({ flight, box }: Named, rooms: Rooms): readonly Room[] {
   const ends = Object.values(endsOf(flight.message));
   const inRows = ends.flatMap((end) => {
@@ -118,7 +121,10 @@ function gapBetween(one: Box, other: Box): number {
   );
 }
 
-/** A caption may speak of any of its subject's words, so a label takes a further room before it is shortened. */
+/**
+ * Places the requests' labels. A label moves to a more distant place before it is shortened, because a caption may refer to its
+ * text.
+ */
 export function messageLabels(all: readonly MessageWords[], rooms: Rooms): readonly Label[] {
   return all.flatMap(({ request, wordings, ...label }): Label | [] => {
     const places = roomsFor(request, rooms);
@@ -130,7 +136,7 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
         if (placed === null) continue;
         const isNear =
           label.testId !== 'rejection-error' && gapBetween(placed.box, request.box) <= LINE_MAX;
-        // A label that changes its room fades out, so that it does not cross the stage.
+        // The key includes the place, so a label that changes its place fades instead of crossing the stage.
         const key = `${label.key} ${room.name}`;
         return { ...label, ...placed, key, ...(isNear && { owner: centerOf(request.box) }) };
       }
@@ -139,8 +145,8 @@ export function messageLabels(all: readonly MessageWords[], rooms: Rooms): reado
 }
 
 /**
- * At rest in a user's run, where no lesson has explained them, waiting fetches and a metadata update get a quiet name. It gives
- * way to all that is `taken`.
+ * Grey labels for waiting fetches and a metadata update, shown at rest in free play, where no lesson has explained those marks. A
+ * label that would overlap a box in `taken` is left out.
  */
 export function quietLabels(
   messages: readonly Named[],

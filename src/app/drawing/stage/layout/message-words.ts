@@ -1,4 +1,4 @@
-/** What is said about a message: its meaning, not its number. */
+/** The labels, descriptions and colours of messages. */
 import type { MetadataRecord } from '#core/controller-view';
 import { endsOf, errorIn, NO_MESSAGE, requestKindOf, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
@@ -41,7 +41,7 @@ export function isOnSubject({ message, state }: Flight, emphasis: Emphasis): boo
   );
 }
 
-/** Of the requests that want one place, the one with the lowest rank gets it. */
+/** A request's priority where several compete for one position. The lowest rank wins. */
 export function rankOf(flight: Flight, emphasis: Emphasis): number {
   const { message, check, state } = flight;
   const isAside = message.kind === 'Metadata' || state === 'waiting';
@@ -54,7 +54,7 @@ export function rankOf(flight: Flight, emphasis: Emphasis): number {
   ].indexOf(true);
 }
 
-/** An accepted check is over once its response has left. */
+/** Whether a request's check is being shown. The check of an accepted request ends once its response has left. */
 export function isChecked({ check, state, progress }: Flight): boolean {
   if (check === null || state === 'delivered') return false;
   return check.error !== null || state.startsWith('check') || progress < 0.2;
@@ -67,7 +67,7 @@ export function toneOf({ message, state, check }: Flight): Tone {
   return check !== null || message.summary.says === 'appended' ? 'ok' : 'ink';
 }
 
-/** A fetch without a message leads to what is known of it. */
+/** What a click on a message selects. A fetch that has no message id selects its broker, its parked fetch or the consumer. */
 export function selectionOf({ message, state }: Flight): Selection {
   const { id, from, to } = message;
   if (id !== NO_MESSAGE) return { kind: 'message', message: id };
@@ -77,7 +77,7 @@ export function selectionOf({ message, state }: Flight): Selection {
     : { kind: 'client', role: 'consumer' };
 }
 
-/** One held message stands for all that have piled up behind it. */
+/** The words for a lost or held message. A held message also counts the messages of its kind that are queued on its link. */
 export function faultWords(
   { message, state }: Pick<Flight, 'message' | 'state'>,
   view: FrameView,
@@ -89,7 +89,7 @@ export function faultWords(
   return [length > 1 ? t().heldMany(length) : t().held];
 }
 
-/** `offset` is the one that a waiting fetch asks for. */
+/** The tooltip and accessible name of a message. `offset` is the offset that a waiting fetch asks for. */
 export function describeFlight(flight: Flight, view: FrameView, offset = 0): string {
   const epoch = flight.message.requestLeaderEpoch ?? view.partition.leaderEpoch;
   const words = flightWords(flight, view, offset);
@@ -111,7 +111,7 @@ function flightWords({ message, state, check }: Flight, view: FrameView, offset:
   return t().message(messageNamed(kind), nodeNamed(from), nodeNamed(to), series(content));
 }
 
-/** The lines of a message's label. Where there is little room, only the first is shown. */
+/** The lines of a message's label. Where space is short, only the first line is shown. */
 export function wordsOf(
   message: MessageView,
   emphasis: Emphasis,
@@ -157,7 +157,7 @@ export function wordsOf(
       return [t().response];
     case 'preferred':
     case 'unclean':
-      // An operator has no card, so the line that stays in little room names the sender.
+      // An operator has no card, so the first line, which is always shown, names the sender.
       return [t().byOperator, t()[`${summary.says}Election`]];
     case 'readReplica':
       return [t().readFromBroker(summary.broker)];
@@ -171,11 +171,11 @@ export function wordsOf(
   }
 }
 
-/** What the controller wrote last before `end`. Of records written together, the partition's matters most. */
+/** The label of a metadata update: the last record before the offset `end`. Of records written together, the partition's is named. */
 function metadataWords(end: number, { sentMs }: MessageView, { controller }: FrameView): string {
   const known = controller?.records.filter(({ offset }) => offset < end) ?? [];
   const last = known.at(-1);
-  // An open partition lacks the records of the others, and the news may be one of those.
+  // The view of one partition lacks the other partitions' records. If the update may be one of those, the label stays general.
   if (last === undefined || (last.offset < end - 1 && last.writtenMs < sentMs))
     return t().newMetadata;
   const partitions = known.filter(({ change }) => change.kind === 'partition');

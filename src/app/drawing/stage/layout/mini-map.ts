@@ -7,16 +7,16 @@ import type { Columns } from './columns';
 import type { StageLayout } from './regions';
 import type { Tweened } from './tween';
 
-/** The whole log as a bar beside the offsets, with the part that is shown. */
+/** The whole log as a bar beside the offset numbers. Its thumb marks the visible offsets. */
 export interface MiniMap extends Tweened {
   readonly key: string;
   readonly bar: Box;
   readonly thumb: Box;
   readonly highWatermarkX: number;
-  /** The window's first offset, and what that is when the window shows the end of the logs. */
+  /** `first` is the first visible offset. `latest` is the value of `first` when the logs are scrolled to their end. */
   readonly first: Offset;
   readonly latest: Offset;
-  /** How far Page Up and Page Down move. */
+  /** How many offsets Page Up and Page Down scroll. */
   readonly page: number;
   readonly description: string;
 }
@@ -24,7 +24,7 @@ export interface MiniMap extends Tweened {
 const SMALLEST_THUMB = 14;
 const WIDEST = 180;
 
-/** Null while every record is in the window. */
+/** Lays out the mini-map; null while every record is visible. */
 export function miniMapOf(view: FrameView, columns: Columns, layout: StageLayout): MiniMap | null {
   const { end, total, hasEdge } = columns;
   const first = columns.first - Number(hasEdge.before);
@@ -32,7 +32,7 @@ export function miniMapOf(view: FrameView, columns: Columns, layout: StageLayout
   const { log, rulerY, cluster, stacked } = layout;
   const left = log.x + log.width + 14;
   const beyondWire = layout.consumer.x + 28;
-  // Its scale is not that of the offsets, so it stands aside: beside them, or under the consumer's card.
+  // The bar has a different scale from the offset numbers, so it stays apart: beside them, or under the consumer's card.
   const bar = stacked
     ? { x: beyondWire, y: rulerY - 13, width: rightOf(cluster) - beyondWire, height: 4 }
     : { x: left, y: rulerY - 2, width: Math.min(WIDEST, rightOf(cluster) - left), height: 4 };
@@ -50,7 +50,7 @@ export function miniMapOf(view: FrameView, columns: Columns, layout: StageLayout
   };
 }
 
-/** Where a key moves the window's first offset, not clamped; undefined for other keys. */
+/** The first visible offset after a key press on the mini-map, not clamped; undefined for a key that does not scroll. */
 export function firstAfterKey({ first, latest, page }: MiniMap, key: string): Offset | undefined {
   return {
     ArrowLeft: first - 1,
@@ -62,7 +62,7 @@ export function firstAfterKey({ first, latest, page }: MiniMap, key: string): Of
   }[key];
 }
 
-/** The first offset of the window that is centred on `x`, not clamped. */
+/** The first visible offset when the mini-map's thumb is centred on `x`, not clamped. */
 export function firstAround({ bar, thumb, latest }: MiniMap, x: number): Offset {
   const travel = Math.max(1, bar.width - thumb.width);
   const start = bar.x + thumb.width / 2;

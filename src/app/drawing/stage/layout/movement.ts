@@ -15,10 +15,10 @@ import { lengthOf, type Path } from './paths';
 import type { Picture } from './picture';
 import { keyOf } from './tween';
 
-/** A mark that fades, or a record that turns solid, is as noticeable as a movement of this length. */
+/** A mark that fades, or a record that turns solid, counts as a movement of this distance, in the stage's units. */
 const FADE = 16;
 const LENGTHS = new Set(['x', 'y', 'width', 'height', 'top', 'bottom', 'highWatermarkX']);
-/** These only make way for a movement, or say how it goes. */
+/** The fields that are ignored when a movement is measured, because they only follow other marks or describe an animation. */
 const INCIDENTAL = new Set([
   'enters',
   'leaves',
@@ -37,7 +37,7 @@ const INCIDENTAL = new Set([
 export interface Movement {
   /** How far the furthest mark travels, in the stage's units. */
   readonly distance: number;
-  /** Where these are at the phase's end, in shares of the stage's width and height. */
+  /** The boxes of the comparisons and of the truncation at the phase's end, in shares of the stage's width and height. */
   readonly comparison: readonly Box[];
   readonly truncation: readonly Box[];
 }
@@ -119,7 +119,10 @@ function isFields(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Truncated records with their offsets, and the names and notes in their rows and the leader's. */
+/**
+ * The boxes that a video's camera must show for a truncation: the records, their offsets, and the names and notes in their rows and
+ * the leader's.
+ */
 function truncationIn({ lanes, crown, labels, ruler }: Picture): readonly Box[] {
   const truncatedIn = (lane: LaneMark) => lane.cells.filter(({ truncated }) => truncated);
   const [first] = lanes.flatMap(truncatedIn);
@@ -136,7 +139,7 @@ function truncationIn({ lanes, crown, labels, ruler }: Picture): readonly Box[] 
   ];
 }
 
-/** Comparisons with their requests. For a fetch, the names of the brokers at both ends belong to it. */
+/** The boxes that a video's camera must show for comparisons: each with its request, and for a fetch both brokers' names. */
 function comparisonIn({ comparisons, fetches, lanes }: Picture): readonly Box[] {
   return comparisons.flatMap(({ box, request: { key, box: request } }) => {
     const line = fetches.find((fetch) => fetch.key === key)?.line ?? [];

@@ -2,22 +2,22 @@ import type { BrokerId } from '#core/ids';
 import type { Highlight } from '#core/subject';
 import type { Tone } from './labels';
 
-/** Something that a broker's row can say. */
+/** A short text that a broker's row may show. Each row shows at most one note. */
 export interface Note {
   readonly brokerId: BrokerId;
   readonly testId: string;
   readonly highlight: Highlight;
   readonly tone: Tone;
-  /** Ways to say it, the longest first. Each is one or more lines. */
+  /** Alternative texts for the note, the longest first. Each is a list of lines. */
   readonly wordings: readonly (readonly string[])[];
   /**
-   * When it is shown while its highlight is not the subject. `quiet`: unless an author has named the subject.
-   * `always`: in any picture.
+   * When the note is shown although its highlight is not the subject: `always`, or `quiet` for only while no author has named a
+   * subject. By default the note needs its highlight.
    */
   readonly lasts?: 'quiet' | 'always';
-  /** How full its ring is, from 0 to 1. */
+  /** How full the note's progress ring is, from 0 to 1; absent without a ring. */
   readonly ring?: number;
-  /** What a ring says in one short line, under another note's words. */
+  /** A one-line version of the ring's text, for when the ring is shown with another note's text. */
   readonly brief?: string;
   readonly tooltip?: string;
 }

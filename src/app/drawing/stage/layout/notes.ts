@@ -1,4 +1,4 @@
-/** What can be said about each broker: what has just changed, and what is the case for a while. row-notes.ts places it. */
+/** The candidate notes for each broker's row, about recent events and about lasting states. `row-notes.ts` chooses among them. */
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId } from '#core/ids';
 import { lagsOf } from '#core/timeouts';
@@ -24,7 +24,7 @@ import {
 } from './replicas';
 import { throttleNotes } from './throttle';
 
-/** All notes of a frame. Of two with the same highlight, the earlier one matters more. */
+/** All notes of a frame. Of two notes with the same highlight, the earlier has priority. */
 export function notesOf(frame: FrameData): readonly Note[] {
   const { view, subject } = frame;
   const disks = logDirNotes(view);
@@ -61,7 +61,10 @@ function isExpired(event: SimulationEvent, view: FrameView, broker: BrokerId): b
   return isFenced && brokerOf(view, broker)?.state !== 'stopped';
 }
 
-/** A leader asks to remove a replica only for its lag. One that a reassignment removes is no replica afterwards. */
+/**
+ * Whether an ISR change removed a broker for its lag. That is a leader's only reason to ask, apart from a reassignment, which also
+ * removes the replica.
+ */
 function hasLagged(event: SimulationEvent, { partition }: FrameView, broker: BrokerId): boolean {
   const isAsked =
     (event.type === 'IsrCommitted' && event.by === 'reply') ||
@@ -73,7 +76,7 @@ function eventNotes(
   event: SimulationEvent,
   { view, staging, subject }: FrameData,
 ): readonly Note[] {
-  // A lesson's caption gives the cause in its own words.
+  // Only free play names an event's cause in the note, because a lesson's caption already gives it.
   const namesCause = staging.use === 'free play' && view.controller !== null;
   const notes: Note[] = [];
   const { leader, leaderEpoch, isr } = view.partition;
@@ -83,7 +86,7 @@ function eventNotes(
     const words = isUnclean ? t().electedUnclean : stage().elected;
     const tone = isUnclean ? 'warn' : 'accent';
     const kind = { testId: 'election', highlight: 'leaderEpoch', tone } as const;
-    // Until it has heard, its own epoch is still the old one.
+    // Until the new leader learns of its election, its row still shows the old leader epoch.
     const isUnaware = !isUnclean && actingLeader(view) === undefined;
     const full = isUnaware
       ? [
@@ -174,7 +177,7 @@ function eventNotes(
     const kind = { testId: 'lost-records', highlight: 'truncation', tone: 'bad' } as const;
     for (const { brokerId, log } of view.brokers) {
       const held = event.values.filter((lost) => log.records.some(({ value }) => value === lost));
-      // A list of only some would read as all of them.
+      // If the broker holds only some of the lost records, the note gives a count, because a partial list would read as complete.
       const words =
         held.length < event.count
           ? t().manyNotOnLeader(event.count)
@@ -210,7 +213,7 @@ function eventNotes(
   return notes;
 }
 
-/** A proposal that a fault keeps from the controller has no card to show it. */
+/** Notes for a leader whose AlterPartition request cannot be sent, because it is disconnected from the controller. */
 function unsentProposals(view: FrameView): readonly Note[] {
   return view.brokers.flatMap(({ brokerId, internals, state }) => {
     const isCut = view.links.some(
@@ -226,7 +229,7 @@ function unsentProposals(view: FrameView): readonly Note[] {
   });
 }
 
-/** `isAnnounced`: the picture shows the request or its response. */
+/** Notes about ISR membership and reassignments. `isAnnounced` means that the picture shows the AlterPartition request or response. */
 function isrNotes(view: FrameView, isAnnounced: boolean): readonly Note[] {
   const { isr, replicas, adding = [], removing = [] } = view.partition;
   const pending = {
@@ -376,7 +379,7 @@ function faultNote(view: FrameView, brokerId: BrokerId): readonly Note[] {
   return wordings.length === 0 ? [] : [note(brokerId, kind, ...wordings)];
 }
 
-/** The brokers whose metadata has the current ISR. */
+/** A note for each running broker whose metadata has the current ISR. */
 function metadataNotes({ brokers, partition }: FrameView): readonly Note[] {
   return brokers.flatMap((broker) => {
     const known = broker.internals?.applied?.partition?.isr;
@@ -390,7 +393,7 @@ function metadataNotes({ brokers, partition }: FrameView): readonly Note[] {
   });
 }
 
-/** Why the high watermark does not move. */
+/** Notes that explain why the high watermark is behind the leader's log end offset. */
 function watermarkNotes(view: FrameView): readonly Note[] {
   const leader = actingLeader(view);
   if (leader === undefined || leader.highWatermark >= leader.log.endOffset) return [];
@@ -407,7 +410,7 @@ function watermarkNotes(view: FrameView): readonly Note[] {
   ];
 }
 
-/** Where a log starts and ends, how much of it is flushed, and whose records it holds. */
+/** Notes about each log: where it starts and ends, how much of it is flushed, and which producer last wrote to it. */
 function logNotes(view: FrameView): readonly Note[] {
   const leader = brokerOf(view, view.partition.leader);
   return view.brokers.flatMap((broker): Note[] => {
@@ -420,7 +423,7 @@ function logNotes(view: FrameView): readonly Note[] {
       ),
     ];
     const unflushed = log.endOffset - flushed;
-    // Nobody knows how much a broker that has just crashed had flushed.
+    // The number of unflushed records is not shown for a broker that is down, because nobody could know it.
     if (log.endOffset > 0 && (unflushed === 0 || !isDown(broker))) {
       const kind = {
         testId: 'flushed',
@@ -440,7 +443,7 @@ function logNotes(view: FrameView): readonly Note[] {
       const id = t().producerId(stamp.producerId);
       notes.push(note(brokerId, kind, [id, t().lastSequence(stamp.sequence)], id));
     }
-    // Followers that agree with the leader need no words of their own.
+    // A follower gets this note only if its log start offset differs from the leader's.
     if (start > 0 && (broker === leader || start !== leader?.logStartOffset)) {
       const kind = {
         testId: 'log-start',

@@ -1,4 +1,4 @@
-/** The name of the open partition, after the button that leads back to the cluster view. */
+/** The bar above an open partition: a button that leads back to the cluster view, and the partition's name. */
 import { middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import t from '#messages/cluster';
 import { fitted, widthOf, type Line, type Text } from './labels';
@@ -16,7 +16,7 @@ export function partitionBar(partition: string, room: Box): PartitionBar {
   const label: Line = { text: `‹ ${t().allPartitions}`, tone: 'accent', bold: true };
   const button = { ...room, width: widthOf(label) + 2 * PADDING };
   const x = rightOf(button) + PADDING;
-  // A long name keeps its number.
+  // Only the topic's name is shortened, so the partition's number stays visible.
   const look = { bold: true, size: 15 };
   const number = partition.slice(partition.lastIndexOf('-'));
   const topic = fitted(

@@ -12,7 +12,7 @@ export function linePath(points: readonly Point[]): string {
   return openLine(points) ?? '';
 }
 
-/** The same path, closed. */
+/** The SVG path of a closed polygon. */
 export function polygonPath(corners: readonly Point[]): string {
   return closedLine(corners) ?? '';
 }
@@ -29,14 +29,14 @@ export function ringPath(ring: { radius: number; thickness: number; share: numbe
   return arc()({ innerRadius, outerRadius, startAngle: 0, endAngle: 2 * Math.PI * share }) ?? '';
 }
 
-/** The corners of a line. */
+/** A polyline, as the list of its points. */
 export type Path = readonly Point[];
 
 function distance(one: Point, other: Point): number {
   return Math.sqrt((other.x - one.x) ** 2 + (other.y - one.y) ** 2);
 }
 
-/** A path through some points, without those that repeat. */
+/** A path through the points, without consecutive duplicates. */
 export function pathOf(...points: Point[]): Path {
   return points.filter(
     (point, index) => index === 0 || distance(points[index - 1] ?? point, point) > 0,
@@ -47,7 +47,7 @@ export function lengthOf(path: Path): number {
   return path.reduce((sum, point, index) => sum + distance(path[index - 1] ?? point, point), 0);
 }
 
-/** The point at a share of a path's length. */
+/** The point at `share` of a path's length, from 0 at its start to 1 at its end. */
 export function pointAlong(path: Path, share: number): Point {
   let left = share * lengthOf(path);
   let from = path[0] ?? { x: 0, y: 0 };
@@ -84,7 +84,7 @@ export function angleAt(path: Path, point: Point): number {
   return Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
 }
 
-/** Points of a Bézier curve with two control points, without its start. */
+/** `count` points along a cubic Bézier curve, without its start point. */
 function curve([from, one, two, to]: readonly [Point, Point, Point, Point], count: number): Path {
   return range(1, count + 1).map((step) => {
     const [t, s] = [step / count, 1 - step / count];
@@ -100,13 +100,13 @@ export function sideways(from: Point, to: Point): Path {
   return [from, ...curve([from, { x, y: from.y }, { x, y: to.y }, to], 20)];
 }
 
-/** The point at most `length` from `from`, and at most half-way to `to`. */
+/** The point `length` away from `from` in the direction of `to`, but at most half-way there. */
 function towards(from: Point, to: Point, length: number): Point {
   const share = Math.min(0.5, length / Math.max(1, distance(from, to)));
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-/** A path with round corners. Paths with as many corners have as many points, so they can turn into each other. */
+/** Rounds a path's corners. The number of points depends only on the number of corners, so two such paths can be interpolated. */
 export function rounded(corners: Path, radius = 10): Path {
   const differs = (corner: Point) => (other: Point) => distance(corner, other) > 0.01;
   return corners.flatMap((corner, index) => {
@@ -114,14 +114,14 @@ export function rounded(corners: Path, radius = 10): Path {
     const before = corners.slice(0, index).findLast(differs(corner)) ?? corner;
     const after = corners.slice(index).find(differs(corner)) ?? corner;
     const [start, end] = [towards(corner, before, radius), towards(corner, after, radius)];
-    // A corner that repeats has been turned already.
+    // A repeated corner is already rounded, so it only adds its four points.
     if (!differs(corner)(corners[index - 1] ?? corner)) return range(4).map(() => end);
     const [one, two] = [towards(start, corner, radius), towards(end, corner, radius)];
     return [start, ...curve([start, one, two, end], 3)];
   });
 }
 
-/** From one point sideways to `x`, along it, and sideways to the other. */
+/** A path shaped like a square bracket: horizontally from `from` to `x`, vertically along `x`, and horizontally to `to`. */
 export function bracket(from: Point, x: number, to: Point): Path {
   return [from, { x, y: from.y }, { x, y: to.y }, to];
 }

@@ -16,7 +16,7 @@ import type { FollowerProgress, Watermark } from './watermarks';
 export interface Outline extends Tweened {
   readonly key: string;
   readonly box: Box;
-  /** Only for a halo, which has the colour of a warning or an error that it surrounds. */
+  /** The colour of a halo, which matches the warning or error that it surrounds. Other outlines have none. */
   readonly tone?: Tone;
 }
 
@@ -33,7 +33,7 @@ export interface Picture {
   readonly crown: Crown | null;
   readonly watermarks: readonly Watermark[];
   readonly progress: readonly FollowerProgress[];
-  /** Around the brokers whose ISR membership is about to change. */
+  /** The outlines around the brokers whose ISR membership is about to change. */
   readonly pending: readonly Outline[];
   readonly wires: readonly Wire[];
   readonly links: readonly LinkMark[];
@@ -42,7 +42,7 @@ export interface Picture {
   readonly gates: readonly GateMark[];
   readonly comparisons: readonly ComparisonMark[];
   readonly labels: readonly Label[];
-  /** At most one, except while it passes to another subject. */
+  /** The halo around the subject. There are two only while one fades out and the next fades in. */
   readonly halos: readonly Outline[];
   readonly controls: readonly ControlPlace[];
 }

@@ -3,13 +3,13 @@ import type { FrameData } from '#worker/protocol/index';
 import type { Box } from '../../../ui/layout/geometry';
 import type { Columns } from './columns';
 
-/** Where things are on either stage, for marks that lie over it. */
+/** The positions on the stage or in the cluster view that an overlay needs to place its own marks. */
 export interface StagePlaces {
   readonly view: FrameData['view'];
-  /** Null in the cluster view. */
+  /** The visible offsets; null in the cluster view. */
   readonly columns: Columns | null;
   /** The flags of the high watermarks, which nothing may cover. */
   readonly flags: readonly Box[];
-  /** None if the partition is not shown. The only partition of a run has no name. */
+  /** The box of each replica of a partition; empty if it is not shown. `partition` is undefined in a run with only one. */
   replicasOf(partition: string | undefined): readonly { brokerId: BrokerId; box: Box }[];
 }

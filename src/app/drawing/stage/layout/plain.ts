@@ -1,4 +1,4 @@
-/** The stage for a reader who knows no Kafka term: the lanes fill it, and nothing is labelled but the brokers. */
+/** A simplified stage for a reader who knows no Kafka terms. The brokers' rows fill it, and only the brokers are labelled. */
 import type { FrameData } from '#worker/protocol/index';
 import { columnsOf } from './columns';
 import { crownOf } from './crown';
@@ -9,7 +9,7 @@ import { stageLayout, type StageSize } from './layout';
 import { laneOf } from './regions';
 import { EMPTY_PICTURE } from './picture';
 
-/** The logs have room for this many records and an empty slot. */
+/** The logs have space for this many records and an empty slot. */
 const RECORDS = 4;
 
 export function plainScene(frame: FrameData, size: Pick<StageSize, 'width' | 'height'>) {

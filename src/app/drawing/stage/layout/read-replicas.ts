@@ -1,4 +1,4 @@
-/** Where consumers with a client.rack read, and how far that replica's high watermark is behind the leader's. */
+/** Texts about which replica a consumer with a client.rack reads from, and how far its high watermark is behind the leader's. */
 import type { ConsumerClientView } from '#core/clients-view';
 import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
@@ -10,10 +10,10 @@ import { plainRow } from './clients';
 import type { Line } from './labels';
 import { note, type Note } from './note';
 
-/** What a frame has of its partitions. Without `cluster`, the view has the consumers of its own partition only. */
+/** The parts of a frame that describe its partitions. Without `cluster`, `view` has only the consumers of its own partition. */
 export type Partitions = Pick<FrameData, 'view' | 'cluster'>;
 
-/** Null while it reads from the leader, and while its partition has no leader. */
+/** How far a consumer's read replica is behind the leader, as text; null if it reads from the leader or there is no leader. */
 function lagOf(
   frame: Partitions,
   consumer: ConsumerClientView,
@@ -34,7 +34,7 @@ function lagOf(
     : { text: t().noResponse, tone: 'warn' };
 }
 
-/** The row of a consumer's card; none without a client.rack. */
+/** The "reads from" row of a consumer's card; null for a consumer without a client.rack. */
 export function readReplicaRow(frame: Partitions, consumer: ConsumerClientView): Row | null {
   const { settings, readReplica, unusableReplica } = consumer;
   if (settings['client.rack'] === undefined) return null;
@@ -45,7 +45,7 @@ export function readReplicaRow(frame: Partitions, consumer: ConsumerClientView):
       notes: [{ text: t().cannotUse(unusableReplica), tone: 'bad' }],
     };
   if (readReplica === undefined) return row(t().theLeader);
-  // On the stage, that replica's own row says it.
+  // Only the cluster view shows the lag on the card. On the stage, the read replica's own row shows it.
   const lag = frame.cluster === undefined ? null : lagOf(frame, consumer);
   return { ...row(nodeNamed(readReplica)), notes: lag?.tone === 'warn' ? [lag] : [] };
 }

@@ -1,24 +1,26 @@
-/** The places of a stage, as layout.ts gives them. Lengths are in the stage's own units. */
+/** The types for the places that `layout.ts` reserves on the stage. Lengths are in the stage's own units. */
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { Box } from '../../../ui/layout/geometry';
 import type { ControlNeeds, RowControls } from './controls';
 
-/** The places around the rows. */
+/** The places around the brokers' rows. */
 export interface Surroundings {
   /** The box around all rows. */
   readonly cluster: Box;
-  /** The middle of the row of offsets. */
+  /** The y of the middle of the offset numbers. */
   readonly rulerY: number;
   readonly producer: Box;
   readonly consumer: Box;
-  /** The most room that the controller's card may take, in the wide layout with the tiles; null if there is neither. */
+  /**
+   * The largest box that the controller's card may fill, shared with the metric tiles in the wide layout; null if there is neither.
+   */
   readonly controller: Box | null;
-  /** For the controller's comparison, and for one that does not fit its broker's row. */
+  /** The place for the values that the controller compares, and for a broker's comparison that does not fit its row. */
   readonly comparison: Box | null;
-  /** The stacked layout's room for pinned metrics. */
+  /** The place for pinned metrics in the stacked layout. */
   readonly tiles: Box | null;
-  /** Under the rows, the room for the buttons of MiniKafka's calls. */
+  /** The place under the rows for the buttons of MiniKafka's calls. */
   readonly calls: Box | null;
 }
 
@@ -40,15 +42,17 @@ export interface StageLayout extends Surroundings {
   readonly isrPadding: number;
   readonly head: HeadSize;
   readonly controls: ControlNeeds | null;
-  /** Null if a broker's controls have no room. */
+  /** The size of each broker's controls; null if they do not fit in the rows. */
   readonly rowControls: RowControls | null;
   readonly log: Pick<Box, 'x' | 'width'>;
-  /** Where the place for the fetches' wires ends, and where that for the leader epoch begins. The notes lie between them, or below. */
+  /**
+   * The x at which the fetches' column ends. The notes' column, if there is one, reaches from here to the leader epoch at `epochX`.
+   */
   readonly fetchesEnd: number;
   readonly epochX: number;
   readonly cellSize: number;
   readonly rows: RowMeasures;
-  /** The rows while no broker leads. rows.ts places those of a state. */
+  /** The brokers' rows. They start as if no broker led, and `withRows` fits them to a keyframe. */
   readonly lanes: readonly Lane[];
 }
 
@@ -57,21 +61,21 @@ export interface Lane {
   readonly brokerId: BrokerId;
   readonly index: number;
   readonly box: Box;
-  /** The top and the middle of its records. */
+  /** The y of the top of the row's records, and of their middle. */
   readonly cellY: number;
   readonly middleY: number;
-  /** Under a leader's log, the room for its followers' progress and their fetches. */
+  /** The band under a leader's log for its followers' progress bars and fetches; null in other rows. */
   readonly progress: Box | null;
-  /** The room for the records that it has just truncated, and that for a consumer's fetch. */
+  /** The bands under the log for just truncated records (`dropped`) and for a consumer's fetch (`reader`); null if not reserved. */
   readonly dropped: Box | null;
   readonly reader: Box | null;
-  /** Beside its gate, the room for the error with which it rejects a client's request. */
+  /** The band for the error with which the broker rejects a client's request; null if not reserved. */
   readonly verdict: Box | null;
-  /** The room for its note and its internals. */
+  /** The box for the row's note and its internals. */
   readonly notes: Box;
 }
 
-/** The heights of a row's parts. `notesBelow` is 0 where the notes have a column. */
+/** The heights of a row's parts and of the gaps between rows. `notesBelow` is 0 if the notes are beside the log. */
 export type RowMeasures = Readonly<
   Record<
     'logHeight' | 'notesBelow' | 'progress' | 'reader' | 'gap' | 'labelledGap' | 'apart',

@@ -1,4 +1,4 @@
-/** What a view says about each replica, in the same terms for both models. No geometry. */
+/** Each replica's role and progress, in the same terms for Kafka and MiniKafka. This file has no geometry. */
 import type { BrokerId, LeaderEpoch, Ms, Offset } from '#core/ids';
 import { NOTICEABLE_LAG_MS } from '#core/timeouts';
 import { brokerOf, type BrokerView, type LogWindow, type FrameView } from '#core/view';
@@ -8,14 +8,14 @@ export type Broker = BrokerView<LogWindow>;
 
 export type Role =
   | 'leader'
-  /** The controller has elected it, and it has not heard yet. */
+  /** The controller has elected the broker, which has not learned of that yet. */
   | 'elected'
-  /** It acts as the leader, but the controller has replaced it. */
+  /** The broker still acts as the leader, but the controller has replaced it. */
   | 'deposed'
   | 'follower'
   | 'starting'
   | 'noReplica'
-  /** Its broker runs, but has taken its log directory offline. */
+  /** The broker runs, but has taken the replica's log directory offline. */
   | 'offline'
   | 'crashed'
   | 'stopped';
@@ -36,7 +36,7 @@ export function isDown({ state }: Broker): boolean {
   return state === 'crashed' || state === 'stopped';
 }
 
-/** Whether its replica is out of reach, because its process has ended or its log directory is offline. */
+/** Whether a broker's replica is unavailable, because the broker is down or its log directory is offline. */
 export function isUnusable(broker: Broker): boolean {
   return isDown(broker) || isReplicaOffline(broker);
 }
@@ -57,15 +57,15 @@ export function actingLeader(view: FrameView): Broker | undefined {
 /** The leader's view of a follower. */
 export interface Follower {
   readonly brokerId: BrokerId;
-  /** Its last fetch offset; null if it has not fetched from this leader. */
+  /** The offset of the follower's last fetch; null if it has not fetched from this leader. */
   readonly offset: Offset | null;
-  /** Whether the high watermark waits for it: it is in the ISR, its removal or return is pending, or SF-6 applies. */
+  /** Whether the high watermark waits for the follower: it is in the maximal ISR, or rule SF-6 applies to its offline replica. */
   readonly counts: boolean;
-  /** The time from which its lag is counted; null if it is unknown. */
+  /** The time from which the follower's lag is counted; null if it is unknown. */
   readonly lagSinceMs: Ms | null;
 }
 
-/** The followers of the acting leader, or of a deposed one. Without a network, the leader sees their logs directly. */
+/** A leader's view of its followers, by default the acting leader's. In a model without a network, it sees their logs directly. */
 export function followersOf(view: FrameView, leader = actingLeader(view)): readonly Follower[] {
   if (leader === undefined) return [];
   const { internals } = leader;
@@ -96,8 +96,8 @@ function isStillAwaited(view: FrameView, brokerId: BrokerId, caughtUpMs: Ms): bo
 }
 
 /**
- * The followers that hold the high watermark back: the slowest of those that count. While all of them are equally
- * far and none lags, a new record is simply on its way, and nobody is singled out.
+ * The followers that hold the high watermark back. If all awaited followers are equally far behind and none has lagged for long, a
+ * new record is simply being replicated, and the list is empty.
  */
 export function slowestFollowers(
   view: FrameView,
@@ -116,10 +116,10 @@ export function slowestFollowers(
     .map(({ brokerId }) => brokerId);
 }
 
-/** An ISR change that the leader and the controller have not both taken in. */
+/** An ISR change that is in progress: the leader has proposed it, or has not yet learned that the controller made it. */
 interface PendingChange {
   readonly brokerId: BrokerId;
-  /** `removed`: the controller has removed it, and the leader has not heard yet. */
+  /** `removing` and `adding` are the leader's proposals. `removed` is the controller's removal, which the leader does not know yet. */
   readonly change: 'removing' | 'adding' | 'removed';
 }
 
@@ -136,7 +136,7 @@ export function pendingChanges(view: FrameView): readonly PendingChange[] {
   });
 }
 
-/** Seconds as people read them: `6.2`, and `14` from ten on. */
+/** A duration in seconds, rounded for reading and without a unit: `6.2`, or `14` from ten seconds on. */
 export function seconds(ms: Ms): string {
   const value = Math.max(0, ms) / 1000;
   return `${Number(value.toFixed(value >= 10 ? 0 : value >= 0.1 ? 1 : 3))}`;

@@ -1,4 +1,4 @@
-/** What a request looks like, around the origin. Records travel as themselves, and a producer's response as its sign. */
+/** The shapes of requests, centred on the origin. A produce request is drawn as its records, and its response as a tick or a cross. */
 import type { Flight } from '#core/flight';
 import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
@@ -10,7 +10,7 @@ import { epochText, LINE_HEIGHT, widthOf, wrapped, type Line, type Text } from '
 import { wordsOf } from './message-words';
 
 export interface RequestShape extends Size {
-  /** What needs no words, or has no room for them, is a small envelope. */
+  /** How the request is drawn. A request that needs no text, or has no space for it, is a small `envelope`. */
   readonly form: 'card' | 'records' | 'sign' | 'envelope';
   readonly batch: Batch | null;
   readonly texts: readonly Text[];
@@ -47,7 +47,7 @@ export function countShape(count: number): RequestShape {
   return tagShape(count > 9 ? '9+' : `×${count}`);
 }
 
-/** Lines of phrases. The leader epoch stands beside all of them, or else ends the last. */
+/** A request's card with lines of phrases. The leader epoch is beside all lines with `isBeside`, and otherwise ends the last line. */
 function cardOf(
   lines: readonly (readonly Line[])[],
   epoch: Text | null,
@@ -80,7 +80,7 @@ function cardOf(
   return { form: 'card', width, height, batch: null, texts: stamp ? [...texts, stamp] : texts };
 }
 
-/** The shapes of a request, the fullest first. `count` is how many requests it stands for. */
+/** The possible shapes of a request, the most detailed first. `count` is how many requests the shape represents. */
 export function requestShapesOf(
   flight: Flight,
   look: Look,
@@ -106,13 +106,13 @@ export function requestShapesOf(
       { size: side, emphasis, widest: Math.max(side, Math.min(widest, 2 * side)) },
       count,
     );
-    // A letter and an ellipsis say less than an envelope.
+    // A value that is shortened to one letter and an ellipsis is useless, so the request falls back to an envelope.
     return batch === null || /^.?…/.test(batch.text)
       ? []
       : { form: 'records', width: batch.box.width, height: side, batch, texts: [] };
   });
   const [large] = records;
-  // A bare count does not say what it counts.
+  // Several produce requests get a card with their name, because a bare count does not say what it counts.
   if (large && count > 1 && message.kind.startsWith('Produce')) {
     const lines = [[{ text: t().produce, bold: true }], [{ text: `×${count}` }]];
     return [cardOf(lines, null, false), ...records, last];
@@ -130,7 +130,7 @@ export function requestShapesOf(
       last,
     ];
   }
-  // In the cluster view, a follower still visibly asks.
+  // Only the cluster view draws a fetch here. It keeps the question mark that a fetch has on the stage.
   if (message.kind === 'Fetch') return [tagShape('?')];
   if (/Metadata|Heartbeat|Fetch/.test(message.kind)) return [last];
   const asked = message.handling?.request ?? message.summary;

@@ -1,4 +1,4 @@
-/** Every request but a fetch is one object that travels on its wire to its receiver, and returns as the response. */
+/** Lays out every request except fetches. Each is one mark that travels on its wire to the receiver, and returns as the response. */
 import { sort, sum } from 'd3';
 import { endsOf, errorIn, type Flight } from '#core/flight';
 import type { Selection } from '#core/model';
@@ -21,10 +21,13 @@ import type { Tweened } from './tween';
 export interface RequestMark
   extends RequestShape, Point, Tweened<Point & { scale: number; reach: number }> {
   readonly key: string;
-  /** Its way, and how far along that it is. In the cluster view it has none, and travels straight. */
+  /**
+   * The path that the request travels, and its position on it from 0 to 1. The cluster view omits both, and moves requests
+   * straight.
+   */
   readonly line?: Path;
   readonly reach?: number;
-  /** 1 if the request is hidden, because another one at its place shows their count. */
+  /** 1 if the request is hidden, because another request at the same position shows a count for both. Otherwise 0. */
   readonly counted: number;
   readonly state: Flight['state'];
   readonly tone: Tone;
@@ -38,16 +41,16 @@ interface Resting extends Rest {
   readonly flight: Flight;
   readonly route: Route;
   readonly shape: RequestShape;
-  /** The one that stands for it, if it has no place of its own. */
+  /** The request whose count includes this one, if this one found no free position. */
   readonly host?: Resting;
 }
 
-/** How much higher than its left corner a rejected request's right one is. */
+/** How much higher the right corner of a rejected request is than the left, because it is drawn tilted. */
 const TILT = 8;
-/** How far from a row's edge a request appears in it. */
+/** How far inside a broker's row a request starts its path. */
 const DEPTH = 60;
 
-/** The requests that are drawn, the most important first. Of those that pile up at one fault, the first stands for all. */
+/** The requests to draw, the most important first. Of the held requests of one kind on one link, only the first is drawn. */
 export function chosenRequests(flights: readonly Flight[], emphasis: Emphasis): readonly Flight[] {
   const piles = new Set<string>();
   return sort(flights, (flight) => rankOf(flight, emphasis)).filter(({ message, state }) => {
@@ -68,7 +71,10 @@ function isTilted(flight: Flight, { layout }: Backdrop): boolean {
   return isBounced(flight) && errorIn(flight.message) !== null && !layout.stacked;
 }
 
-/** A route's line with its ends inside the row and the card. Records go into the log, and their acknowledgement to their own line of the producer's card. */
+/**
+ * The whole path of a request: its route, extended into the row and the card. Produced records end in their slot of the log, and
+ * their acknowledgement in their row of the producer's card.
+ */
 function wayOf({ message }: Flight, { line }: Route, backdrop: Backdrop): Path {
   const { view, layout, columns, cards } = backdrop;
   const { kind, summary, handling, records } = message;
@@ -135,7 +141,7 @@ export function requestsOf(
     const { flight, route, box, shape } = resting;
     const count = sum([resting, ...guests], (each) => each.flight.count ?? 1);
     const isAlike = guests.every((each) => each.flight.message.kind === flight.message.kind);
-    // The subject keeps its own shape beside other kinds of request.
+    // A request that is the subject, checked or selected keeps its shape instead of becoming a count of mixed requests.
     const isOwn =
       isOnSubject(flight, emphasis) ||
       flight.check !== null ||

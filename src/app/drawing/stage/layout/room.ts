@@ -1,17 +1,17 @@
-/** A place for labels. Each takes its share from one side, and one that does not fit gets shorter. */
+/** A `Room` is a free rectangle for labels. Each label takes its space from one side, and is shortened if it does not fit. */
 import { series } from '#i18n/words';
 import { bottomOf, clamp, rightOf, type Box, type Size } from '../../../ui/layout/geometry';
 import { intersects, LINE_HEIGHT, widthOf, wrapped, type Label, type Line } from './labels';
 
 type Side = 'left' | 'right' | 'top' | 'bottom';
 
-/** Ways to say something, the longest first. Each is one or more lines. */
+/** The content of a label. `wordings` are alternative texts, the longest first, and each is a list of lines. */
 export interface Words extends Pick<Label, 'tone' | 'ring'> {
   readonly wordings: readonly (readonly string[])[];
 }
 
 const SPACING = 6;
-/** Around a label's words, in all: where there is room, and at least. */
+/** The total padding around a label's text: `max` where there is space, and never less than `min`. */
 const PADDING = { x: { min: 8, max: 20 }, y: { min: 2, max: 9 } };
 const WIDEST_LINE = 220;
 const RING = { min: 18, wanted: 24, max: 46 };
@@ -27,7 +27,7 @@ export class Room {
     return this.side === 'top' || this.side === 'bottom';
   }
 
-  /** Gives up the right end, where something else now stands. */
+  /** If `other` overlaps this room, moves the room's right edge to the left of `other`. */
   leave(other: Box): void {
     if (intersects(this.box, other))
       this.box = { ...this.box, width: other.x - SPACING - this.box.x };
@@ -55,7 +55,7 @@ export class Room {
     return { ...centred, y: side === 'top' ? box.y : bottomOf(box) - height };
   }
 
-  /** Takes room for the longest wording that fits; null if none does. */
+  /** Places a label with the longest wording that fits, and takes its space from the room; null if no wording fits. */
   label(words: Words, side?: Side): Omit<Label, 'key' | 'testId' | 'look' | 'tooltip'> | null {
     const { tone, ring, wordings } = words;
     for (const texts of wordings) {
@@ -63,7 +63,7 @@ export class Room {
       const isError = /^[A-Z_]+$/.test(texts.join(''));
       const lines = texts.map((text, at): Line => ({ text, tone, bold: at === 0 || isError }));
       const inOne = isError ? [] : [[{ text: series(texts), tone, bold: true }]];
-      // Two lines would fill a strip under a log up to the row's edge.
+      // A wide, low room prefers one line, because two lines would touch the edge of the broker's row.
       const isStrip = !this.isColumn && this.box.width > 5 * this.box.height;
       const form =
         ring === undefined
@@ -98,9 +98,9 @@ export class Room {
     };
   }
 
-  /** The ring stands before its words, or above them in a narrow room. */
+  /** Lays out a label with a progress ring. The ring is left of the text, or above it in a narrow room. */
   private withRing(lines: readonly Line[]) {
-    // The seconds count, and the label must not change its size with every tenth.
+    // The number is measured as zeros, so that the label keeps its size while the seconds count up.
     const steady = ({ text }: Line): string =>
       text.replace(/\d+(\.\d+)?/, (number) =>
         number.length > 3 ? number.replace(/\d/g, '0') : '0.0',

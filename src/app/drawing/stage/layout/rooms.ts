@@ -1,4 +1,4 @@
-/** The places for a keyframe's labels: in each row, between the clients, and above and below the controller. */
+/** The free rectangles for a keyframe's labels: in each row, between the clients' cards, and above and below the controller's card. */
 import type { EndPoint } from '#core/ids';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import type { Backdrop } from './backdrop';
@@ -12,11 +12,14 @@ import { ROW, SIDE_LINK, STACK } from './sizes';
 
 interface RowRooms {
   readonly note: Room;
-  /** Beside its gate, while it rejects a client's request. */
+  /** The space for the error beside the broker's gate, while it rejects a client's request. */
   readonly verdict: Room | null;
-  /** Beside the fetches under a leader's log; null in other rows. */
+  /** The space beside the fetches under a leader's log; null in other rows. */
   readonly progress: Room | null;
-  /** The note's and the progress's rooms as one, then with the epoch's place, and then with the room that the wires beside the row leave. */
+  /**
+   * Ever wider spaces to try for a comparison: the note's and the progress bars', then also the leader epoch's, then beyond the
+   * row.
+   */
   readonly forComparison: readonly Room[];
 }
 
@@ -52,7 +55,7 @@ export function roomsOf(
       ...(lanes[index]?.details.map(textBox) ?? []),
       ...marks.conditions.map((each) => each.box).filter((each) => intersects(each, box)),
     ];
-    // A note stands under the internals, and hides their last line if they leave it none.
+    // A note goes under the internals. If they leave no line free, the note replaces their last line.
     const top = Math.min(
       Math.max(notes.y, ...details.map(bottomOf)),
       bottomOf(notes) - ROW.note.oneLine,
@@ -78,7 +81,7 @@ export function roomsOf(
       ];
     };
     if (layout.rows.notesBelow > 0) {
-      // Only a rejection may lie across a wire.
+      // Only a rejection's label may cover a wire.
       const right = Math.min(
         (verdict ? rightOf(box) : use.notesEnd) - SPACING,
         hasSideLink ? end : Infinity,
@@ -143,7 +146,7 @@ function wideRooms({ layout, cards }: Backdrop): Omit<Rooms, 'row'> {
   };
 }
 
-/** The stacked layout has one place for all three, under the rows. */
+/** In the stacked layout, the labels of the clients, the comparison and the sessions share one space under the rows. */
 function stackedRooms(backdrop: Backdrop & { readonly taken: readonly Box[] }): Omit<Rooms, 'row'> {
   const { layout, taken } = backdrop;
   const box = layout.comparison ?? NOWHERE;

@@ -1,6 +1,6 @@
 /**
- * The wires beside the rows, and the places on them at which a request rests. All clients share the last part of their way to a
- * broker, so that is where a fault has its sign.
+ * The wires beside the rows, and the positions on them at which a request rests. The clients' wires to one broker share their last
+ * part, so a fault's sign is drawn there.
  *
  *     [Producer]--.                            .--(x)--.
  *                  >--(x)--[ Broker 1 ]-------'         >--| Controller
@@ -32,27 +32,30 @@ import { SIGN_RADIUS, STACK } from './sizes';
 
 export interface Route {
   readonly key: string;
-  /** Its line leads from the first of these to the second. */
+  /** The two nodes that the route connects, in the direction of `line`. */
   readonly ends: readonly [EndPoint, EndPoint];
   readonly line: Path;
   /** The place for the sign of a fault. */
   readonly sign: Point;
-  /** How far along the line that is, from 0 to 1. */
+  /** The position of `sign` along the line, from 0 to 1. */
   readonly signReach: number;
-  /** What rests on the line stays within the last of these that it is in, or else within the first. */
+  /** The boxes that confine a resting request. It stays inside the last box that contains its point, or else inside the first. */
   readonly rooms: readonly [Box, ...Box[]];
-  /** How far along the line a rejected request bounces back to. */
+  /** The position along the line, from 0 to 1, to which a rejected request bounces back. */
   readonly bounce: number;
 }
 
-/** How far under the top of a card its wires meet it. */
+/** How far below the top of a card its wires meet it. */
 const PORT = { client: 24, controller: 48 };
-/** In the stacked layout: how far from the stage's edge the wires run, a request leaves room for its focus ring, and the controller's gate stands. */
+/**
+ * Distances from the stage's edge in the stacked layout: of the wires, of a request (for its focus ring), and of the controller's
+ * gate.
+ */
 const MARGIN = { wire: 7, focus: 3.7, gate: 44 };
 const GATE_CLEARANCE = 7;
-/** How far from its gate the middle of a rejected request comes to rest. `far` is for a wide wire without a sign. */
+/** How far from the gate the centre of a rejected request comes to rest. `far` is for a long wire without a fault's sign. */
 const BOUNCE = { controller: 110, far: 135, client: 80, stacked: 36 };
-/** Where the sign stands between a broker and the controller. */
+/** The position of the sign on a wire from a broker (0) to the controller (1). */
 const SIGN_SHARE = 0.28;
 
 export function controllerPort(backdrop: Backdrop): Point {
@@ -63,7 +66,10 @@ export function controllerPort(backdrop: Backdrop): Point {
     : { x: box.x - 1, y: box.y + Math.min(PORT.controller, box.height / 2) };
 }
 
-/** Whether a consumer's wire leads into the row, to the place of its fetch. A faulty one shares the producer's sign instead. */
+/**
+ * The band of a row into which the consumer's wire leads. It is null on a faulty link, whose wire ends at the producer's fault
+ * sign.
+ */
 export function readerOf(lane: Lane, { view }: Backdrop): Box | null {
   return hasFault(view, ['client', lane.brokerId]) ? null : lane.reader;
 }
@@ -112,7 +118,7 @@ export function clientRoute(client: CardName, lane: Lane, backdrop: Backdrop): R
   };
 }
 
-/** The stacked layout's room for a request at the controller's gate. */
+/** The space for a request at the controller's gate in the stacked layout. */
 function gateRoom({ layout: { comparison, width } }: Backdrop): Box[] {
   if (comparison === null) return [];
   const x = width - STACK.request;
@@ -131,7 +137,7 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
   if (!stacked) {
     const line = sideways(port, gate);
     const whole = span(edge + 1, gate.x - GATE_CLEARANCE, backdrop);
-    // Beside the comparison's place, the room is narrower.
+    // Above the gate, requests have less width, because the comparison's place reaches over the wires.
     const upper = comparison && {
       ...whole,
       width: comparison.x - 3 - whole.x,
@@ -160,7 +166,7 @@ export function controllerRoute(lane: Lane, backdrop: Backdrop): Route {
   };
 }
 
-/** An operator has no card, and comes from the edge of the stage. */
+/** The route of an operator's request to the controller. An operator has no card, so the route starts at the stage's edge. */
 export function operatorRoute(backdrop: Backdrop): Route {
   const { stacked, height, cluster, isrPadding, comparison } = backdrop.layout;
   const gate = controllerPort(backdrop);
@@ -188,7 +194,7 @@ export function operatorRoute(backdrop: Backdrop): Route {
   };
 }
 
-/** Null for a message between two brokers. */
+/** The route that a message travels; null for a message between two brokers. */
 export function routeOf({ message }: Flight, backdrop: Backdrop): Route | null {
   const { from, to } = message;
   const [lane, other] = [from, to].flatMap((end) => laneOf(backdrop.layout, end) ?? []);
@@ -203,7 +209,7 @@ export function isBounced({ check, state }: Flight): boolean {
   return typeof check?.error === 'string' && !['checking', 'checked', 'lost'].includes(state);
 }
 
-/** Where on its route's line a request would like to rest, from 0 to 1. */
+/** The preferred position of a request along its route's line, from 0 to 1. */
 function shareOf(flight: Flight, route: Route, { view }: Backdrop): number {
   const { message, state, progress, check } = flight;
   const fromSender = (share: number): number =>
@@ -215,20 +221,20 @@ function shareOf(flight: Flight, route: Route, { view }: Backdrop): number {
     if (hasFault(view, route.ends)) return fromSender(0);
     return fromSender(stateOf(view, message.to) === 'paused' ? 1 : progress);
   }
-  // The controller sends its metadata to all brokers at once, so that is shown where their wires have parted.
+  // The controller sends metadata to all brokers at once, so the updates are drawn on the half where the wires have separated.
   return fromSender(message.kind === 'Metadata' ? 0.5 + progress / 2 : progress);
 }
 
 export interface Rest {
-  /** From 0 to 1 along its route's line. */
+  /** The position along the route's line, from 0 to 1. */
   readonly reach: number;
   readonly box: Box;
 }
 
-/** Requests that want one stop queue on their wire, this far apart and at most this many on each side. */
+/** Requests that prefer the same position queue on their wire, `step` apart and at most `length` on each side of it. */
 const QUEUE = { step: 26, length: 3 };
 
-/** Where a request of some size rests on its route; null if its stops are taken, or too small for it. */
+/** Finds a free position on its route for a request of the given size; null if every position is taken or too small. */
 export function restOn(
   route: Route,
   { flight, size }: { flight: Flight; size: Size },
@@ -239,7 +245,7 @@ export function restOn(
   const isStopped = hasFault(backdrop.view, route.ends);
   const stops = sort(range(-QUEUE.length, (isBounced(flight) ? 1 : QUEUE.length) + 1), Math.abs)
     .map((place) => wanted + (place * QUEUE.step) / lengthOf(line))
-    // What a fault holds up must not seem to have passed its sign. It stands above or below that instead.
+    // A request that a fault blocks must not seem to have passed the fault's sign. It can rest above or below the sign instead.
     .filter(
       (reach) =>
         reach >= 0 && reach <= 1 && (!isStopped || reach < signReach === wanted < signReach),
@@ -271,10 +277,10 @@ export function restOn(
 }
 
 const SPOT = { width: 0.1, height: 0.1 };
-/** A point of a wire this near to a room counts as in it. */
+/** A point of a wire within this distance of one of the route's `rooms` counts as inside it. */
 const ROOM_REACH = 8;
 
-/** Of the things that rest already, the one on which a request without a place is counted. */
+/** The nearest placed request, whose count will include a request that found no free position. */
 export function nearestTo<Each extends Rest>(
   route: Route,
   flight: Flight,

@@ -1,4 +1,6 @@
-/** Chooses each row's one note. A ring is never left out for another note, and takes that note's words if they fit. */
+/**
+ * Chooses the one note that each row shows. A note with a progress ring always wins, and takes over another note's text if it fits.
+ */
 import { series } from '#i18n/words';
 import type { Backdrop } from './backdrop';
 import { isAbout, isStoryStep, type Emphasis } from './emphasis';
@@ -6,7 +8,7 @@ import type { Label } from './labels';
 import type { Note } from './note';
 import type { Rooms } from './rooms';
 
-/** What has just happened is worth a note during playback too. Other notes would come and go with every event. */
+/** The test ids of notes about a recent event, which are shown during playback too. Other notes would flicker there. */
 const NEWS = [
   'epoch-end',
   'election',
@@ -41,7 +43,7 @@ export function rowNotes(
     for (const note of tried) {
       const { testId, wordings, tooltip = series(wordings[0] ?? []) } = note;
       const placed = rooms.row(brokerId)?.note.label(note);
-      // What a story's step is about stands out from the flags around it.
+      // In a generated step, the note about the main event is filled, so that it is as prominent as the flags around it.
       const isMain =
         isStoryStep(emphasis) && note.highlight === emphasis.highlights[0] && NEWS.includes(testId);
       const look = isMain ? ('flag' as const) : ('note' as const);
@@ -51,7 +53,7 @@ export function rowNotes(
   });
 }
 
-/** The notes that a row may show, the most important first. Those on the subject come in the order of its highlights. */
+/** The notes that a row may show, the most important first. Notes about the subject come in the order of its highlights. */
 function candidates(notes: readonly Note[], emphasis: Emphasis): readonly Note[] {
   const { highlights, brokers, isFocused, isNamed, isComplete, withheld } = emphasis;
   const own = notes.filter(({ highlight }) => !withheld.includes(highlight));

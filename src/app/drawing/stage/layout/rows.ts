@@ -32,7 +32,10 @@ export function leastRowsHeight(brokers: number, notesBelow: number): number {
   return count * (ROW.log.min + notesBelow) + ROW.progress.low + leastGaps(count);
 }
 
-/** `leaders` brokers can have progress at once. `notes` is the height of the internals under each log; null if notes have a column. */
+/**
+ * Divides `height` among `count` rows, of which `leaders` can have progress bars at once. `notes` is the height of the internals
+ * under each log, or null if the notes are beside the log.
+ */
 export function rowMeasures(
   height: number,
   given: Record<'count' | 'leaders' | 'isrPadding', number> & { notes: number | null },
@@ -43,7 +46,7 @@ export function rowMeasures(
   const share = height / count - (notes === null ? 0 : ROW.note.oneLine + notes);
   const usual = ROW.progress[share >= 120 ? 'high' : share >= 75 ? 'medium' : 'low'];
   const isLow = usual === ROW.progress.low;
-  // Each bar has its broker's number where there is room for that.
+  // The progress bars get enough height for their brokers' numbers, if that takes at most half of a row.
   const labelled = (count - 1) * ROW.bar + 4;
   const progress = labelled <= share * 0.5 ? Math.max(usual, labelled) : usual;
   const labelledGap = isLow ? GAP.labelled : GAP.labelled + isrPadding - 3;
@@ -70,7 +73,7 @@ export function rowMeasures(
 interface Needs {
   readonly brokerId: BrokerId;
   readonly hasProgress?: boolean;
-  /** The height of its verdict. */
+  /** The height for the error with which the broker rejects a client's request. */
   readonly verdict?: number;
   readonly hasDropped?: boolean;
   readonly hasReader?: boolean;
@@ -112,7 +115,7 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
     spare -= spent;
     return spent;
   };
-  // The room to step apart is always kept, so that the other rows can stay when one leaves the ISR.
+  // This height is always reserved, so that the other rows need not move when one row leaves the ISR and moves apart.
   const apart = spend(2 * rows.apart);
   const least = gapsOf(places, all);
   const wanted = least.map((gap, index) => (index === 0 ? 0 : Math.max(0, rows.gap - gap)));
@@ -135,7 +138,7 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
     };
     const log = next(rows.logHeight + growth);
     const middleY = Math.round(log.y + log.height / 2);
-    // The progress stays close to the records, however high the row is, but under the broker's controls.
+    // The progress bars stay close to the records even in a tall row, but below the broker's controls.
     const lift = Math.min(
       places.rowControls?.isBelow ? growth / 2 : growth,
       Math.max(0, (log.height - cellSize) / 2 - 8),
@@ -177,7 +180,7 @@ export function placeRows(places: Places, all: readonly Needs[]): readonly Lane[
   });
 }
 
-/** While the controller of a stacked stage rejects a request, each row lends its comparison a line, if it has one to spare. */
+/** While the controller rejects a request in the stacked layout, each row gives up a spare line to enlarge the comparison. */
 function withControllerVerdict(layout: StageLayout, flights: Keyframe['flights']): StageLayout {
   const { stacked, rows, cluster, comparison, lanes, cellSize } = layout;
   const isRejecting = flights.some(
@@ -200,7 +203,7 @@ function withControllerVerdict(layout: StageLayout, flights: Keyframe['flights']
   };
 }
 
-/** The layout with the rows of a state. Where the height is short, the leader's progress comes first, and a consumer's fetch last. */
+/** Fits the layout's rows to a keyframe. If height is short, the leader's progress bars get it first, and a consumer's fetch last. */
 export function withRows(
   usual: StageLayout,
   { frame, flights }: Pick<Keyframe, 'frame' | 'flights'>,
@@ -232,7 +235,7 @@ export function withRows(
     const { requester, receiver } = endsOf(message);
     if (requester !== 'client' || typeof check?.error !== 'string') return [];
     const height = ROW.verdict[check.comparison ? 'comparison' : 'error'];
-    // Notes under a log are beside the gate already, and only grow.
+    // Notes under a log are already beside the gate, so the error needs only the height that they lack.
     return [[receiver, { verdict: Math.max(0, height - layout.rows.notesBelow) }] as const];
   });
   const wishes = [
@@ -247,7 +250,7 @@ export function withRows(
     brokerId,
     isMember: view.partition.isr.includes(brokerId),
   }));
-  // A verdict has other places, so it must not close the gap that sets a row apart from the ISR.
+  // A rejection's error can be shown elsewhere, so it must not use up the gap that separates a row from the ISR.
   const keptFor = (wish: Omit<Needs, 'brokerId'>): number =>
     wish.hasReader ? all.length * 2 * GAP.least : wish.verdict ? 2 * layout.rows.apart : 0;
   for (const [place, [id, wish]] of wishes.entries()) {
@@ -255,7 +258,7 @@ export function withRows(
     if (place === 0 || spareOf(layout, tried) >= keptFor(wish)) all = tried;
   }
   const lanes = placeRows(layout, all);
-  // The offsets stay close to the first row.
+  // The offset numbers stay close to the first row.
   const top = Math.min(
     (lanes[0]?.box.y ?? 0) - layout.rows.labelledGap - LINE_HEIGHT,
     layout.cluster.y - LINE_HEIGHT,
@@ -263,14 +266,14 @@ export function withRows(
   return { ...layout, lanes, rulerY: Math.max(layout.rulerY, layout.stacked ? 0 : top) };
 }
 
-/** The room for a row's internals. With `keepsLine`, they leave a line for its note where there is enough. */
+/** The box for a row's internals. With `keepsLine`, one line is left free for the row's note if the height allows. */
 export function detailsBox({ notes }: Lane, keepsLine = false): Box {
   const hasLine = keepsLine && notes.height >= ROW.note.twoLines + ROW.note.oneLine - 4;
   const height = notes.height - (hasLine ? ROW.note.oneLine : 0);
   return { ...notes, x: notes.x + 4, width: notes.width - 8, height };
 }
 
-/** The height and the top of a label in the gap above a row. It stands on the ISR's outline. */
+/** The top and the height of a label in the gap above a row, where it overlaps the ISR's outline. */
 export function gapLabel(
   { rows, isrPadding }: StageLayout,
   rowTop: number,

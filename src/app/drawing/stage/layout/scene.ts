@@ -1,4 +1,4 @@
-/** Lays out one keyframe: the rows and cards, then the wires, what rests on them, and last the words in their rooms. */
+/** Lays out one keyframe: first the rows and cards, then the wires, then the requests on them, and last the labels. */
 import { endsOf, isFetch } from '#core/flight';
 import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
@@ -43,7 +43,7 @@ import { followerProgressOf, watermarksOf } from './watermarks';
 import type { Wording } from './wording';
 import { zoneBands } from './zones';
 
-/** What a frame needs of the layout. It is the same for all frames of a run. */
+/** The parts of the layout's input that come from the run. They are the same for all of its frames. */
 export function contentsOf(
   { view, staging, pinnedTiles, partition }: FrameData,
   internals: readonly Internal[],
@@ -65,7 +65,7 @@ export function contentsOf(
   return {
     brokers: view.brokers.map(({ brokerId }) => brokerId),
     hasController: view.capabilities.controller && !isUnused,
-    // Half a screen has no room for them.
+    // A side-by-side comparison has only half a screen, which is too little for MiniKafka's conditions.
     hasConditions: !view.capabilities.controller && staging.use !== 'comparison',
     hasEpochs: staging.coloursEpochs || internals.includes('epochCache'),
     internals,
@@ -76,12 +76,12 @@ export function contentsOf(
   };
 }
 
-/** A keyframe's picture, and what is needed to draw more on it. */
+/** A keyframe's picture, with the layout that other code needs to draw more marks on it. */
 export interface Scene extends Pick<Backdrop, 'layout' | 'columns' | 'cards'> {
   readonly picture: Picture;
-  /** The brokers in the enclosure. */
+  /** The brokers inside the ISR's outline. */
   readonly isr: readonly BrokerId[];
-  /** Null unless this is one of several partitions. */
+  /** The bar with the partition's name; null unless the stage shows one of several partitions. */
   readonly bar: PartitionBar | null;
 }
 
@@ -140,7 +140,7 @@ export function sceneOf(
   const { wires, links } = linksOf([...others, ...fetching], fetchWires, backdrop);
   for (const link of links)
     if (link.state !== 'open') backdrop.taken.push(boxAt(link, square(2 * SIGN_RADIUS)));
-  // A rejection comes first on the wire that a consumer shares with the producer.
+  // A consumer's fetch that is being checked is placed before the producer's requests, with which it shares a wire.
   const early = ofConsumers.some(isChecked) ? fetchesOf(fetchWires, ofConsumers, backdrop) : null;
   const requests = requestsOf(others, backdrop);
   const fetches = early ?? fetchesOf(fetchWires, ofConsumers, backdrop);
@@ -191,7 +191,7 @@ export function sceneOf(
   taken.push(...links.map((link) => boxAt(link, square(2 * SIGN_RADIUS))));
   taken.push(...gates.map((gate) => boxAt(gate, { width: 8, height: gate.size + 8 })));
   labels.push(...quietLabels(unnamed, [...backdrop.taken, ...taken], backdrop));
-  // Internals give way to a note or a comparison in their place, and an epoch to the comparison that repeats it.
+  // A row's internals, conditions and leader epoch are hidden where a label or a comparison overlaps them.
   const isClear = (box: Box): boolean =>
     ![...labels, ...comparisons].some((each) => intersects(grow(each.box, -1), box));
   const watermarks = watermarksOf(backdrop);
@@ -250,7 +250,7 @@ function controlPlaces(
   ];
 }
 
-/** The picture between two scenes, which follows `share`. The ISR's outline follows the rows as they move. */
+/** Interpolates between two scenes; `share` gives the progress from 0 to 1. The ISR's outline follows the rows as they move. */
 export function pictureBetween(
   given: Record<'from' | 'to', Pick<Scene, 'picture' | 'isr' | 'layout' | 'columns'>> & {
     share: () => number;
@@ -263,7 +263,7 @@ export function pictureBetween(
     ...given,
     from: from.picture,
     to: to.columns.first > from.columns.first ? scrollingIn(to.picture, from.columns) : to.picture,
-    // The controller shows its decision before the ISR and the crown follow it.
+    // If the ISR or the leader changes, texts switch at once, so the controller's card shows the decision before the marks move.
     switchesAt:
       from.isr.join() === to.isr.join() && from.picture.crown?.y === to.picture.crown?.y
         ? 0.5
@@ -275,7 +275,7 @@ export function pictureBetween(
   );
 }
 
-/** Records that make the logs scroll appear where their slots were, and move along with them. */
+/** When the logs scroll, new records enter at their position in the `former` columns, and scroll with the others. */
 function scrollingIn(picture: Picture, former: Columns): Picture {
   const lanes = picture.lanes.map((lane) => ({
     ...lane,

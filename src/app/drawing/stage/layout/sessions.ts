@@ -1,4 +1,7 @@
-/** Under the controller, a ring for each broker whose session is expiring. Too many for that place share the fullest ring. */
+/**
+ * Under the controller's card, a ring for each broker whose session is expiring. If they do not all fit, the fullest represents
+ * all.
+ */
 import { greatest } from 'd3';
 import { silencesOf } from '#core/timeouts';
 import annotations from '#messages/annotations';

@@ -1,8 +1,8 @@
 import { shortenText, textWidth, type Font } from '../../../ui/layout/text';
 
 /**
- * Shortens a value to fit `room`. It keeps the start or, if one of `others` starts the same way, the part that differs
- * from the most similar one. `others` is called only if the value must be shortened.
+ * Shortens a value to the width `room`. It keeps the start, or, if a value in `others` starts the same, the part that differs from
+ * the most similar value. `others` is called only if the value must be shortened.
  */
 export function shortenValue(
   value: string,

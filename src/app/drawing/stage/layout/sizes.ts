@@ -1,23 +1,23 @@
-/** The sizes of the stage's places, in the stage's own units, in which the smallest type is 14. */
+/** The sizes of the stage's places, in the stage's own units, in which the smallest font size is 14. */
 import { scaleLinear } from 'd3';
 
-/** The width of each place from left to right, on a projector. The log gets what they leave. */
+/** The width of each place from left to right on a narrow stage, such as a projector's. The log gets the remaining width. */
 const NARROW = {
   margin: 6,
   clients: 153,
   clientWires: 56,
-  /** Between a row and the ISR's outline. */
+  /** The padding between a row and the ISR's outline. */
   isrPadding: 5,
   head: 116,
-  /** The least distance between two offsets that internals leave. */
+  /** The width of an offset's column that the log keeps before the notes get more than their least width. */
   pitch: 37,
-  /** After the longest log, for the fetches' wires and what rests on them. */
+  /** The width after the longest log, for the fetches and their wires. */
   fetches: 36,
   notes: 90,
   epoch: 28,
   controllerWires: 124,
   controller: 130,
-  /** Above the controller. It reaches into the wires' place. */
+  /** The width for a comparison above the controller's card. It extends over the controller's wires. */
   comparison: 142,
 };
 
@@ -39,7 +39,7 @@ const ROOMY: Widths = {
   comparison: 202,
 };
 
-/** The widths where the cards are above and below the rows, and the wires run in the margins. */
+/** The widths in the stacked layout, where the cards are above and below the rows, and the wires run in the margins. */
 export const STACKED: Widths = {
   ...NARROW,
   clientWires: 28,
@@ -52,46 +52,49 @@ export const STACKED: Widths = {
 
 const widths = scaleLinear([900, 1366], [NARROW, ROOMY]).clamp(true);
 
-/** The widths for a wide stage of a given width. They are a copy, because d3 reuses its result. */
+/** The widths of the wide layout's places on a stage of the given width. The result is copied, because d3 reuses its object. */
 export function widthsAt(width: number): Widths {
   return { ...widths(width) };
 }
 
-/** The least width of each arrangement. A narrower stage shrinks as a whole. */
+/** The least width of each layout. On a narrower stage the whole picture is scaled down. */
 export const LEAST_WIDTH = { wide: 880, stacked: 470, phone: 378 };
 
-/** The heights of a row's parts. `progress` is the room under a leader's log. */
+/** The heights of a row's parts. `progress` is the band under a leader's log for its followers' bars. */
 export const ROW = {
   log: { min: 34, max: 116 },
   progress: { low: 26, medium: 38, high: 46 },
   bar: 18,
   verdict: { error: 38, comparison: 76 },
   note: { oneLine: 20, twoLines: 40 },
-  /** How much higher a row gets to fill the stage. */
+  /** The most that a row grows to fill spare height on the stage. */
   growth: 30,
 };
 
-/** Between two rows. A labelled gap has a high watermark's flag or the ISR's label. */
+/** The heights of the gap between two rows. A `labelled` gap holds a high watermark's flag or the ISR's label. */
 export const GAP = { least: 5, labelled: 19, most: 38 };
 
-/** A record's least and greatest height, that in a log without a known end, and the least distances between two offsets that a log aims for. */
+/**
+ * A record's height is from `min` to `max`, and at most `unscripted` outside a lesson. `pitch` and `phonePitch` are the least
+ * widths of an offset's column that the layout aims for.
+ */
 export const CELL = { min: 28, max: 66, unscripted: 50, pitch: 37, phonePitch: 52 };
 
-/** The heights of the stacked arrangement's parts from top to bottom, where there is little room and where there is more. */
+/** The heights of the stacked layout's parts, from top to bottom. */
 export const STACK = {
   clients: { min: 42, max: 60 },
-  /** The offsets, and the first row's flag. */
+  /** The height for the offset numbers and the first row's high watermark flag. */
   ruler: 52,
   comparison: 50,
   controller: 26,
-  /** Beside the comparison, the width for a request at the controller's gate. */
+  /** The width beside the comparison for a request at the controller's gate. */
   request: 114,
 };
 
-/** The height that is kept free above the controller. */
+/** The height that is kept free for a comparison above the controller's card. */
 export const COMPARISON_HEIGHT = 108;
 
 export const SIGN_RADIUS = 9;
 
-/** The distance from the epochs' place to the link between two brokers that do not fetch from each other. */
+/** How far left of the leader epochs the wire runs between two brokers that do not fetch from each other. */
 export const SIDE_LINK = 5;

@@ -14,12 +14,12 @@ import { leastTilesHeight, TILE_ROW, tileCards } from './tiles';
 import type { Wording } from './wording';
 
 const CARD_GAP = 8;
-/** Tiles have large numbers in this many times their least height. */
+/** Metric tiles need this multiple of their least height to show their values in a large font. */
 const TILE_COMFORT = 1.4;
 /** The least height of the controller's card with its usual rows, and with its title alone. */
 const LEAST_CARD = { rows: 84, title: 28 };
 
-/** In a lesson, the controller's card has these rows only if a step is about them. */
+/** The rows of the controller's card that a lesson shows only if one of its steps has one of these highlights. */
 const ROW_HIGHLIGHTS: Readonly<Record<string, readonly Highlight[]>> = {
   fenced: ['heartbeats', 'leaderEpoch'],
 };
@@ -55,7 +55,7 @@ export function cardsOf(
   };
 
   const wholeRow = { ...layout.producer, width: rightOf(layout.consumer) - layout.producer.x };
-  // The card need not repeat an error that is in the picture, or name one that the step is not about.
+  // The producer's card omits an error that a failed request already shows, or that the step is not about.
   const isAside = isStoryStep(emphasis) && !isAbout(emphasis, 'produce', 'producer');
   const namesError =
     !isAside &&
@@ -85,7 +85,7 @@ export function cardsOf(
     const height = tiles.length * TILE_ROW;
     if (tiles.length === 0 || (layout.tiles !== null && layout.tiles.height >= height))
       return [...clients, ...thirdIn(box), ...(layout.tiles ? tileCards(tiles, layout.tiles) : [])];
-    // A step's tiles take the comparison's place, and the controller's too if they need it.
+    // A step's metric tiles take the comparison's place, and replace the controller's card too if they need its height.
     const area = { ...wholeRow, y: Math.min(comparison?.y ?? 0, layout.height - height - 2) };
     const isCovered = box !== null && area.y + height > box.y;
     return [...clients, ...(isCovered ? [] : thirdIn(box)), ...tileCards(tiles, area)];
@@ -93,7 +93,7 @@ export function cardsOf(
   if (box === null) return clients;
   const heightOf = (own: typeof tiles): number =>
     own.length === 0 ? 0 : leastTilesHeight(own, box.width) + CARD_GAP;
-  // While no request is rejected, the comparison's place takes all internals, or a tile that would crowd the others.
+  // While no request is rejected, the comparison's place is free for the controller's internals, or for one metric tile.
   const above =
     emphasis.isRejecting || comparison === null
       ? null
@@ -103,7 +103,7 @@ export function cardsOf(
     above !== null && y === box.y && box.height - TILE_COMFORT * heightOf(tiles) < LEAST_CARD.rows;
   const first = isCrowded ? tileCards(tiles.slice(0, 1), above) : [];
   const rest = tiles.slice(first.length);
-  // The controller's card drops rows, and then gives way, before a tile does.
+  // The metric tiles have priority: the controller's card drops rows, and then disappears, to make space for them.
   const left = bottomOf(box) - y - heightOf(rest);
   const third = left >= LEAST_CARD.title ? thirdIn({ ...box, y, height: left }) : [];
   const top = third[0] === undefined ? y : bottomOf(third[0].box) + CARD_GAP;
@@ -115,7 +115,7 @@ export function cardsOf(
   ];
 }
 
-/** A card without what a whole lesson can do without. */
+/** Removes the rows of a card that no step of the lesson needs. */
 function trimmed(
   name: CardName,
   content: CardContent,

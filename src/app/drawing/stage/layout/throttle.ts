@@ -1,4 +1,4 @@
-/** The progress of a throttled reassignment. */
+/** The notes and the description that show the progress of a throttled reassignment. */
 import { isOutpaced, type ThrottleView } from '#core/throttle-view';
 import { brokerOf } from '#core/view';
 import { byteRate, paragraph } from '#i18n/words';

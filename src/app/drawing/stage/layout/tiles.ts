@@ -6,7 +6,7 @@ import t from '#messages/cards';
 import type { Card } from './cards';
 import { fitted, fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
 
-/** The room of a tile that has only one line. */
+/** The height of a metric tile that has only one line. */
 export const TILE_ROW = 20;
 const PADDING = 7;
 
@@ -18,7 +18,7 @@ function hasChanged({ former, value }: MetricTile): boolean {
   return former !== null && former !== value;
 }
 
-/** A rise is usually what an alert is set for. */
+/** A metric that has risen gets the warning colour, because alerts are usually set on a rise. */
 function toneOf({ former, value }: MetricTile): 'warn' | 'accent' {
   return (value ?? 0) > (former ?? 0) ? 'warn' : 'accent';
 }
@@ -28,7 +28,7 @@ function ownerOf({ broker, kind }: MetricTile): string {
   return kind === 'meter' ? t().countOn(owner) : owner;
 }
 
-/** The old value, if there is one, and the new one, from `x` to the right. */
+/** The texts for a metric's value, starting at `x`. A metric that has changed shows "old → new". */
 function valuesAt(tile: MetricTile, { x, y, size }: Record<'x' | 'y' | 'size', number>): Text[] {
   const now: Line = {
     text: valueText(tile.value),
@@ -61,7 +61,7 @@ function cardOf(tile: MetricTile, box: Box, heading: readonly Text[]): Card {
   };
 }
 
-/** The lines of each tile's name, which is broken between its words if it must be. */
+/** The lines of each metric's name. A name wider than `room` is broken before a capital letter. */
 function namesOf(tiles: readonly MetricTile[], room: number): readonly (readonly Line[])[] {
   const look = { bold: tiles.every(({ name }) => widthOf({ text: name, bold: true }) <= room) };
   return tiles.map(({ name }) => {
@@ -74,7 +74,7 @@ function namesOf(tiles: readonly MetricTile[], room: number): readonly (readonly
   });
 }
 
-/** The height of a tile whose values have this size. */
+/** The height of a tile whose values have the font size `size`. */
 function needed(size: number, name: readonly Line[]): number {
   return name.length * LINE_HEIGHT + size * 1.5 + 6;
 }
@@ -83,7 +83,7 @@ export function leastTilesHeight(tiles: readonly MetricTile[], width: number): n
   return namesOf(tiles, width - 2 * PADDING).reduce((sum, name) => sum + needed(14, name) + 3, 0);
 }
 
-/** Tiles under one another in `area`. They take one line each where it is low and wide. */
+/** Stacks metric tiles vertically in `area`. In a wide area, each tile takes only one line. */
 export function tileCards(tiles: readonly MetricTile[], area: Box): readonly Card[] {
   if (area.width >= 300) return tiles.map((tile, index) => rowTile(tile, index, area));
   const room = area.width - 2 * PADDING;

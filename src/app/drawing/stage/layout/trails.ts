@@ -1,4 +1,4 @@
-/** With reduced motion nothing is seen to travel, so a still shows where the things that moved on the way to it came from. */
+/** With reduced motion nothing is animated, so dotted trails show where the marks that moved in the last transition came from. */
 import type { Moment } from '../../../run/moment';
 import { clamp, type Point } from '../../../ui/layout/geometry';
 import { keyframeAt } from './keyframe';
@@ -6,7 +6,7 @@ import type { StageLayout } from './regions';
 import { lengthOf, partOf, type Path } from './paths';
 import { sceneOf } from './scene';
 
-/** A fetch needs no trail, because it stays tied to the one who asks. */
+/** The trails of requests, high watermarks and the crown. A fetch needs none, because its line already leads to its requester. */
 export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
   const phases = moment.frame.transition.phases.flatMap(({ kind }, phase) =>
     kind === 'countdown' ? [] : phase,
@@ -27,7 +27,7 @@ export function trailsTo(moment: Moment, layout: StageLayout): readonly Path[] {
   return [...ways.values()].filter((way) => lengthOf(way) > 30);
 }
 
-/** A request's way begins and ends inside a row or a card, where a trail would cross words. */
+/** The part of a request's path that lies on its wire. The path's ends are inside a row or a card, where a trail would cross text. */
 function onWire(way: Path, from: number, to: number): Path {
   const [start, end] = [way.slice(0, 2), way.slice(0, -1)].map(
     (part) => lengthOf(part) / lengthOf(way),

@@ -6,7 +6,7 @@ import type { Lane } from './regions';
 
 const DROPPED_HEIGHT = 34;
 
-/** The records that a broker truncates in this frame, or has truncated while that is the subject. */
+/** The records that a broker truncates in this frame, or truncated earlier while the truncation is still the subject. */
 export function truncatedIn(
   { subject, event }: FrameData,
   { brokerId }: Broker,
@@ -18,7 +18,7 @@ export function truncatedIn(
   return found?.type === 'LogTruncated' ? found.removed : [];
 }
 
-/** Where a truncated record comes to rest: under its slot, which is then free for another. Null if its row has no room for that. */
+/** The box of a truncated record, under its former slot so that a new record can take the slot; null if the row has no space. */
 export function droppedBox(slot: Box, { dropped }: Lane): Box | null {
   if (dropped === null) return null;
   const y = bottomOf(slot) + 4;

@@ -1,5 +1,5 @@
 /**
- * Every picture between two keyframes. A keyframe is plain data, and this is the only code that moves it:
+ * Interpolates the pictures between two keyframes. A keyframe is plain data, and this is the only code that animates it:
  *
  *     from   [{ key: 'a', x: 0, text: 'one' }, { key: 'b', x: 5 }]
  *     to     [{ key: 'a', x: 8, text: 'two' }]
@@ -7,27 +7,27 @@
  *
  * - Lengths and shares are interpolated. Any other value, such as a text or an offset, changes half-way.
  * - The members of a list are paired by their `key`, or else by their place.
- * - A mark with a `line` follows that from one `reach` to the other.
+ * - A mark with a `line` travels along that line from one `reach` to the other.
  * - A mark that only one keyframe has fades in or out.
  * - Whatever is equal in both stays the same object, so its nodes are not touched.
  *
- * The result is made once for a phase. Each value that differs is a getter that asks for the time, so a paint updates only
- * the attributes that read one.
+ * The result is built once for each phase. Each value that differs is a getter that reads the current time, so a paint updates only
+ * the attributes that use such a getter.
  */
 import { clamp, phase, type Box, type Point } from '../../../ui/layout/geometry';
 import { between } from './between';
 import { pointAlong, type Path } from './paths';
 
-/** What any mark can say about its motion. */
+/** The optional fields with which any mark controls its animation. */
 export interface Tweened<Mark = object> {
-  /** Absent for 1. */
+  /** From 0 to 1. A mark without it is opaque. */
   readonly opacity?: number;
-  /** How it differs before it has appeared, and once it has gone. */
+  /** The field values that the mark animates from when it appears (`enters`), and to when it disappears (`leaves`). */
   readonly enters?: Partial<Mark>;
   readonly leaves?: Partial<Mark>;
-  /** How far its way bends from a straight line, as a share of the distance. */
+  /** How far the mark's path curves away from a straight line, as a share of the distance that it travels. */
   readonly bend?: Point;
-  /** Its size grows before its words change, and shrinks after that, so that they never leave it. */
+  /** Whether the mark grows before its text changes and shrinks only afterwards, so that the text never overflows. */
   readonly holdsWords?: boolean;
 }
 
@@ -35,14 +35,14 @@ const CONTINUOUS = new Set([
   ...['x', 'y', 'width', 'height', 'top', 'bottom', 'size', 'fontSize', 'scale', 'angle'],
   ...['reach', 'open', 'ring', 'bar', 'load', 'lit', 'counted', 'highWatermarkX'],
 ]);
-/** Where records turn solid, they do so after everything else has moved, in the rest of the time. */
+/** If records turn solid in a phase, all movement ends at this share of the phase, and they turn solid in the remaining time. */
 const SOLID_FROM = 0.62;
-/** Any other movement ends a little early, which is the pause before its effect. */
+/** In other phases, movement ends at this share of the phase, which leaves a short pause before the next phase. */
 const PAUSE_FROM = 0.92;
 
 type Fields = Record<string, unknown>;
 
-/** Each is from 0 to 1. */
+/** The progress and the timing of one phase's animation. Every value is from 0 to 1. */
 interface Clock {
   readonly moved: () => number;
   readonly solid: () => number;
@@ -50,13 +50,16 @@ interface Clock {
   movesUntil: number;
 }
 
-/** `share` tells how much of the phase has passed. `isLinear` is for phases that continue each other, as those of a countdown do. */
+/**
+ * Interpolates between two pictures. `share` gives how much of the phase has passed, from 0 to 1. `isLinear` turns off the easing
+ * and the pause, for phases that continue each other, as in a countdown.
+ */
 export function tween<Picture extends object>(given: {
   from: Picture;
   to: Picture;
   share: () => number;
   isLinear?: boolean;
-  /** How far things have moved when the other values change. */
+  /** The progress of the movement, from 0 to 1, at which values that cannot be interpolated switch to their new value. */
   switchesAt?: number;
 }): { picture: Picture; moved: () => number } {
   const { from, to, share, isLinear = false, switchesAt = 0.5 } = given;
@@ -88,7 +91,7 @@ function isMark(value: unknown): value is Fields {
   return isFields(value) && ('x' in value || 'box' in value || 'key' in value);
 }
 
-/** `to` itself if nothing differs. */
+/** Interpolates each field of two objects. It returns `to` itself if no field differs. */
 function fieldsBetween(from: Fields, to: Fields, clock: Clock): Fields {
   if (from === to) return to;
   let made = to;
@@ -121,7 +124,7 @@ function fieldsBetween(from: Fields, to: Fields, clock: Clock): Fields {
 
 type Travelling = Point & Tweened & { readonly line?: Path; readonly reach?: number };
 
-/** How far a mark is from the straight line between its two places. It is 0 at both ends. */
+/** A function for a moving mark's offset from the straight line between its two positions; null if the mark moves straight. */
 function detourOf(
   from: Travelling,
   to: Travelling,
@@ -155,7 +158,7 @@ function detourOf(
   };
 }
 
-/** Makes a box as large as the larger of two while its words change. The edge or the middle that stays in place still does. */
+/** Times a box's resizing so that it has the larger of its two sizes when its text changes. A fixed edge or centre stays fixed. */
 function holdWords(box: Box, ends: { from: Box; to: Box; isCentred: boolean }, clock: Clock): void {
   for (const [place, side] of [
     ['x', 'width'],
@@ -177,7 +180,7 @@ function holdWords(box: Box, ends: { from: Box; to: Box; isCentred: boolean }, c
   }
 }
 
-/** A value, or a function that gives it for now. */
+/** The interpolation of one field: a plain value, or a function that returns the value for the current time. */
 function valueBetween(from: unknown, to: unknown, name: string, clock: Clock): unknown {
   if (from === to || name === 'enters' || name === 'leaves' || name === 'bend') return to;
   if (typeof from === 'number' && typeof to === 'number') {
@@ -196,7 +199,7 @@ function valueBetween(from: unknown, to: unknown, name: string, clock: Clock): u
   return () => (clock.moved() < clock.switchesAt ? from : to);
 }
 
-/** A mark that moves meanwhile is seen for most of its way. One that stands has gone before another takes its place. */
+/** Fades a mark in or out. A moving mark is visible for most of its path. A resting mark vanishes before its replacement appears. */
 function fading(mark: Fields, way: 'enters' | 'leaves', clock: Clock): Fields {
   const absent = { ...mark, ...(mark as Tweened)[way] };
   const [from, to] = way === 'enters' ? [absent, { ...mark }] : [mark, absent];
@@ -207,7 +210,7 @@ function fading(mark: Fields, way: 'enters' | 'leaves', clock: Clock): Fields {
   );
 }
 
-/** What a member of a list is paired by. Texts that are aligned differently are different marks. */
+/** The key that pairs a list's members across two keyframes: the mark's `key`, or else its index and its text alignment. */
 export function keyOf(mark: { key?: unknown; anchor?: unknown }, place: number): unknown {
   return mark.key ?? `${place} ${String(mark.anchor)}`;
 }

@@ -1,6 +1,6 @@
 /**
- * The high watermark as a minimum. Under a leader's log, one bar for each follower ends at the offset of its last fetch, and
- * the line stays at the end of the shortest bar that counts.
+ * Draws the high watermark as a minimum. Under a leader's log, one bar for each follower ends at the offset of its last fetch, and
+ * the high watermark's line is at the end of the shortest bar of the in-sync followers.
  *
  *              [High watermark 1]
  *               a  |  b    _
@@ -33,7 +33,7 @@ export interface Watermark extends Tweened {
   readonly tooltip: string;
 }
 
-/** What a leader knows of one follower. */
+/** The bar under a leader's log that shows how far one follower has fetched, as far as the leader knows. */
 export interface FollowerProgress extends Tweened {
   readonly key: string;
   readonly leader: BrokerId;
@@ -46,10 +46,10 @@ export interface FollowerProgress extends Tweened {
 
 type Given = Pick<Backdrop, 'view' | 'layout' | 'columns' | 'emphasis'>;
 
-/** A bar at offset 0 is this long, so that it can be seen. */
+/** The length of a progress bar at offset 0, so that an empty bar is still visible. */
 const STUB = 14;
 const LABELLED_PITCH = ROW.bar;
-/** How far a flag reaches to the left of the first offset. */
+/** How far the high watermark's flag may extend to the left of the first offset. */
 export const FLAG_OVERHANG = 8;
 
 function replicasOf({
@@ -74,7 +74,9 @@ function replicasOf({
   });
 }
 
-/** The min.insync.replicas that a leader knows, if that keeps its high watermark behind every bar that counts. */
+/**
+ * The leader's min.insync.replicas, if a too small ISR is the only reason that its high watermark does not advance; otherwise null.
+ */
 function holdingMinIsr(view: FrameView, leader: Broker): number | null {
   const { internals, highWatermark, log } = leader;
   if (internals?.strictMinIsr !== true || highWatermark >= log.endOffset) return null;
@@ -92,7 +94,7 @@ export function watermarksOf(given: Given): readonly Watermark[] {
     // MiniKafka's replicas share one high watermark, which can be beyond a follower's log.
     const offset = room === null ? Math.min(highWatermark, broker.log.endOffset) : highWatermark;
     const x = boundaryX(columns, offset);
-    // The row names one that lies outside the window at its edge.
+    // A high watermark outside the visible offsets has no line. The sign at the log's edge gives its number instead.
     const isShown = hasBoundary(columns, offset);
     const local = d().replicaWatermark(brokerId, highWatermark);
     if (room === null) {
@@ -120,7 +122,7 @@ export function watermarksOf(given: Given): readonly Watermark[] {
           plain,
         ]
       : [plain];
-    // The flag leaves the gap above the broker's name to the ISR's label, and that above its epoch to a link's sign.
+    // The flag stays clear of the ISR's label above the broker's name, and of a link's sign above the leader epoch.
     const limits = {
       min: layout.log.x - FLAG_OVERHANG,
       max: layout.epochX - SIDE_LINK - SIGN_RADIUS,
@@ -172,10 +174,11 @@ export function followerProgressOf(given: Given): readonly FollowerProgress[] {
     const pitch = Math.min(21, room.height / followers.length);
     const height = Math.min(11, pitch * 0.65);
     const top = room.y + (room.height - pitch * followers.length) / 2;
-    // Bars that are too close for a name each have one together, unless a single one holds the high watermark back.
+    // Bars that are too close for a label each share one label. If a single follower holds the high watermark back, it gets the
+    // label.
     const [only, second] = followers.filter(({ brokerId }) => slowest.includes(brokerId));
     const matters = second === undefined && only?.offset !== null ? only?.brokerId : undefined;
-    // The words end where the high watermark's line, or the first fetch, stands.
+    // The "not fetched yet" text must end before the high watermark's line and the first fetch.
     const ends = [broker.highWatermark, ...view.brokers.map(({ log }) => log.endOffset)];
     const free = boundaryX(columns, Math.min(...ends)) - x - 4;
     const unfetched = (y: number): Text[] =>

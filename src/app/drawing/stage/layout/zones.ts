@@ -1,4 +1,4 @@
-/** Zones and the controller's voters. A run without them gets nothing from this file. */
+/** Draws availability zones and the controller's voters. A run without zones or voters shows neither. */
 import type { BrokerId } from '#core/ids';
 import { lacksQuorum, zoneOfBroker, type ZoneView } from '#core/zone-view';
 import type { FrameView } from '#core/view';
@@ -16,8 +16,8 @@ const GAP = 9;
 const STATUS_LINE = 1;
 
 /**
- * The lines of a lane's head with the broker's zone, which takes a line of its own or follows the status. Zones are named in each
- * lane because the brokers of one zone need not be neighbours.
+ * Adds the broker's zone to the lines of its row's head, on a line of its own or after the status. Each row names its zone, because
+ * the brokers of one zone need not be adjacent.
  */
 export function withZone(
   lines: readonly Line[],
@@ -48,7 +48,10 @@ function zoneOfConsumer({ clients, zones }: FrameView): ZoneView | undefined {
   return other ? undefined : zones?.find(({ name }) => name === consumer?.settings['client.rack']);
 }
 
-/** A band behind each stretch of lanes in one zone. The last band includes the consumer's card if that is in its zone. */
+/**
+ * A band behind each group of adjacent rows in one zone. The last band includes the consumer's card if the consumer is in that
+ * zone.
+ */
 export function zoneBands(
   view: FrameView,
   layout: StageLayout,
@@ -72,7 +75,7 @@ export function zoneBands(
   });
 }
 
-/** How many voters the controller has, and where they run. */
+/** The row of the controller's card that says how many voters are up, and where they run. */
 export function voterRows(view: FrameView): readonly Row[] {
   if (view.quorum === undefined) return [];
   const { voters, connected, majority } = view.quorum;
@@ -88,7 +91,7 @@ export function voterRows(view: FrameView): readonly Row[] {
     {
       key: 'voters',
       name: { text: t().voters(connected, voters.length), tone, bold: !isWhole },
-      // After “1 of 3 voters up”, the places of all three would read as the place of that one.
+      // The locations are listed only while all voters are up. After “1 of 3 voters up”, they would read as that one voter's.
       notes: (isWhole ? places : []).map((text) => ({ text, tone: 'ink2' })),
       tooltip: t().votersTooltip(connected, voters.length, majority),
     },

@@ -9,7 +9,7 @@
 
   interface Props {
     readonly cell: Cell & Tweened;
-    /** From 0, hatched, to 1. */
+    /** How solid the record is, from 0 (hatched, uncommitted) to 1 (committed). */
     readonly solid: number;
     /** A broker that is down has no high watermark, so its records are neither solid nor hatched. */
     readonly down?: boolean;
@@ -42,12 +42,12 @@
   const ink = $derived(look === 'solid' || (isTurning && solid > 0.5) ? `on-${hue}` : 'ink');
 
   function baselineOf({ box, fontSize, corner }: Cell): number {
-    // A hexagon stands on the corner, so only a sequence number moves the value.
+    // An epoch's hexagon sits on the corner, so only a sequence number pushes the value down.
     const isClear = corner === null || corner.shape !== undefined;
     return (box.height + (isClear ? 0 : CORNER_HEIGHT)) / 2 + fontSize * 0.35;
   }
 
-  /** A diagonal that spares the value in the middle. */
+  /** The SVG path that strikes through a truncated record: a diagonal with a gap for the value in the middle. */
   function strikeOf({ box: { width, height } }: Cell): string {
     const share = Math.max(0, 0.5 - 7 / (width - 8));
     const [dx, dy] = [(width - 8) * share, (height - 8) * share];

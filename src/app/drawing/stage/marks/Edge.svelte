@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { LaneMark } from '../layout/lanes';
 
-  /** The sign that a log goes on. A high watermark that lies beyond it stands under it, as a tick with its number. */
+  /** The arrow that says that a log continues out of view. If the high watermark is out there too, its number is under the arrow. */
   const { edge }: { edge: LaneMark['edges'][number] } = $props();
 
   const { x, highWatermark } = $derived(edge);

@@ -4,7 +4,7 @@
   import type { FetchMark } from '../layout/fetches';
   import { lengthOf, linePath } from '../layout/paths';
 
-  /** What ties a fetch to the one who asks. It runs under the records. */
+  /** The line from a fetch back to its requester. It is drawn under the records. */
   const { fetch }: { fetch: FetchMark } = $props();
 
   const { line, opacity } = $derived(fetch);
@@ -19,7 +19,7 @@
   );
   const d = $derived(linePath(line));
   const length = $derived(lengthOf(line));
-  // The browser moves the fetch without painting the stage again, but not the line. Its end is hidden, so it can go in steps.
+  // Each change of the line repaints the stage, so its length changes only in steps of this size. The fetch hides the line's end.
   const STEP = 18;
   const drawn = $derived(fetch.isTied ? STEP * Math.round((fetch.reach * length) / STEP) : 0);
 </script>

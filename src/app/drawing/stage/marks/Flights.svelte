@@ -8,7 +8,7 @@
   import { markHasFocus } from './focus';
   import Request from './Request.svelte';
 
-  /** All messages are one tab stop, and the arrow keys reach the others. */
+  /** Draws all fetches and requests. Together they are one tab stop, and the arrow keys move among them. */
   const { fetches, requests }: Pick<Picture, 'fetches' | 'requests'> = $props();
 
   const [fetchKeysOf, requestKeysOf] = [reusedKeys(markHasFocus), reusedKeys(markHasFocus)];

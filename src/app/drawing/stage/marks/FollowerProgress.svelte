@@ -4,7 +4,7 @@
   import type { FollowerProgress } from '../layout/watermarks';
   import Texts from './Texts.svelte';
 
-  /** Bars are too thin to be targets. Inspecting the follower gives the same facts. */
+  /** A follower's progress bar. It is too thin to click, and selecting the follower shows the same facts. */
   const { progress }: { progress: FollowerProgress } = $props();
 
   const { box, state: status, texts, description } = $derived(progress);

@@ -16,7 +16,7 @@
   const { badge, sign } = $derived(head);
   const isFilled = $derived(leads && sign === null);
   const size = $derived(Math.max(14, badge.size));
-  /** A number that does not fit is still in the name. */
+  /** Whether the broker's id fits in its badge. If not, the broker's name still shows the id. */
   const hasNumber = $derived(`${brokerId}`.length * size * 0.6 < 2 * badge.size);
 </script>
 

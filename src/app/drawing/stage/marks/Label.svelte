@@ -6,7 +6,7 @@
 
   interface Props {
     readonly label: Label;
-    /** False leaves the tooltip to the mark around it. */
+    /** If false, the label has no tooltip, because the mark around it has one. */
     readonly titled?: boolean;
   }
   const { label, titled = true }: Props = $props();
@@ -21,7 +21,7 @@
   };
 
   const { box, lines, tone, look } = $derived(label);
-  // A step is about a pixel, and each change paints the stage again.
+  // The ring is rounded to hundredths, about a pixel each, because every change repaints the stage.
   const ring = $derived(label.ring === undefined ? undefined : Math.round(label.ring * 100) / 100);
   const { width, height } = $derived(box);
   const { ringSize = 0, isRingAbove = false } = $derived(label);

@@ -12,7 +12,7 @@
   import { getStage } from './context';
   import Selectable from './Selectable.svelte';
 
-  /** The sign or the handle of a link. Where links have controls, each of its `wires` can be clicked too. */
+  /** A link's fault sign or its handle. If the page has controls for links, a click on one of the link's `wires` works too. */
   const { link, wires }: { link: LinkMark; wires: readonly Wire[] } = $props();
   const stage = getStage();
 
@@ -26,12 +26,15 @@
     slow: { tone: 'warn', d: 'M0-5v5l4 3' },
     heartbeat: { tone: 'accent', d: 'M-6 0h2l2-4.5 4 9 2-4.5h2' },
   };
-  /** An arrow in the direction that works. */
+  /** The arrow for a one-way fault. It points in the direction that still works. */
   const ONE_WAY = 'M-4.5 0h9m-4-4l4 4-4 4';
   const { from, to, state: status } = $derived(link);
   const isHealthy = $derived(status === 'open' || status === 'heartbeat');
   const links = $derived([{ from, to }, ...(link.others ?? [])]);
-  /** A click gives one command, for one Undo. If no command restores just the links of a shared sign, each takes a click. */
+  /**
+   * The click's action. It gives one command, so that one Undo reverts it. If no single command restores exactly the links of a
+   * shared sign, each link takes its own click.
+   */
   const action = $derived(
     stage.toggleLink && {
       id: linkControlId(from, to),

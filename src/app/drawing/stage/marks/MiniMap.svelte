@@ -10,7 +10,7 @@
 
   interface Props {
     readonly map: MiniMap;
-    /** Makes the mini-map a scroll bar. */
+    /** Scrolls the logs to an offset, or to their end without one. With this handler, the mini-map is a scroll bar. */
     readonly onwindow: ((offset?: number) => void) | undefined;
   }
   const { map, onwindow }: Props = $props();
@@ -20,12 +20,12 @@
   const { id } = getStage();
   const area = $derived(grow(map.bar, 10));
 
-  // Without the mini-map nothing could move a held window again. Svelte reports outdated state during a teardown.
+  // Scroll the logs back to their end, since nothing else could. A microtask is used because Svelte's state is stale in a teardown.
   onDestroy(() => {
     if (onwindow !== undefined) queueMicrotask(onwindow);
   });
 
-  /** Where the window is going while the worker's frames are on their way. The next key counts from there. */
+  /** The first offset that was last requested, until the worker's frames for it arrive. The next key press scrolls from there. */
   let target = $state<number | null>(null);
   const position = $derived(Math.min(target ?? map.first, map.latest));
 

@@ -4,7 +4,7 @@
   import { epochLook } from '../../../ui/layout/epoch-look';
   import { shapesOf, SMALLEST_TYPE, textBox, type Text } from '../layout/labels';
 
-  /** A leader epoch in a hexagon of its colour, which is hollow on a record, or the numbers of brokers in circles. */
+  /** Draws a leader epoch in a hexagon of the epoch's colour, or broker ids in circles. The hexagon is hollow on a record. */
   const { text, isHollow = false }: { text: Text; isHollow?: boolean } = $props();
 
   const size = $derived(text.size ?? SMALLEST_TYPE);
@@ -12,7 +12,7 @@
   const look = $derived(text.shape === 'epoch' ? epochLook(Number(text.text)) : null);
 </script>
 
-<!-- Each transform adds to the cost of every paint, so a mark that mostly stands has none. -->
+<!-- Every transform makes each paint slower, so this rarely moving mark uses plain coordinates. -->
 <g opacity={text.opacity} data-testid={text.shape}>
   {#each shapesOf(text) as { number, x, width, height }, index (index)}
     {#if look === null}

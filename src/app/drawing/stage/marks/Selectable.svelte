@@ -8,7 +8,7 @@
   import { walk } from './focus';
 
   interface Props {
-    /** Null for a mark that is only a picture for now. */
+    /** What a click on the mark selects; null while the mark cannot be selected. */
     readonly selection: Selection | null;
     readonly opacity?: number | undefined;
     /** The accessible name and the tooltip. */
@@ -16,11 +16,11 @@
     readonly testId: string;
     /** The box around which the focus ring is drawn. */
     readonly box: Box;
-    /** -1 for a mark that the arrow keys reach from the first mark of its group. */
+    /** -1 for a mark that is no tab stop, and that the arrow keys reach from the first mark of its group. */
     readonly tabindex?: 0 | -1;
-    /** Where a mark that is too small for a finger takes the extra room. */
+    /** On which side the touch target is enlarged if the mark is too small for a finger. */
     readonly spare?: 'above' | 'around';
-    /** What a click does instead of selecting, and its name. The context menu's click or key then selects. */
+    /** An action that a click performs instead of selecting. A right click or the context menu key then selects the mark. */
     readonly action?: { id: string; name: string; perform(anchor: Anchor): void } | undefined;
     readonly children: Snippet;
   }
@@ -44,7 +44,9 @@
         ([name, value]) => Reflect.get(stage.selection, name) === value,
       ),
   );
-  /** Most marks never need their ring, so it is made only once the pointer or the focus has been here. */
+  /**
+   * Whether the pointer or the focus has been on this mark. Its focus ring is created only then, because most marks never need one.
+   */
   let visited = $state(false);
 
   function press(anchor: Anchor): void {
@@ -128,7 +130,7 @@
   g[aria-pressed='true'] > .ring {
     stroke: var(--ink);
   }
-  /* A solid blue outline means the ISR. */
+  /* The focus ring is dashed, because a solid blue outline means the ISR. */
   g:focus-visible > .ring {
     stroke: var(--focus, var(--ink));
     stroke-width: 3;

@@ -4,7 +4,7 @@
   import type { Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
 
-  /** A link. It runs under everything else, and is dotted while it has a fault, and dashed while a process at its end does not run. */
+  /** The wire of a link. It is dotted while the link has a fault, and dashed while the process at either end is not running. */
   const { wire }: { wire: Wire } = $props();
 
   const TONES = { open: 'line2', cut: 'bad', held: 'amber', slow: 'amber' };

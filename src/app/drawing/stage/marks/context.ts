@@ -5,14 +5,14 @@ import type { LinkMark } from '../layout/links';
 
 /** What every mark of one stage shares. */
 export interface StageContext {
-  /** The id of the stage's element, which also keeps its patterns apart from another stage's. */
+  /** The id of the stage's SVG element. It also prefixes the ids of the hatch patterns, so that two stages do not clash. */
   readonly id: string;
   readonly selection: Selection;
   /** On a phone, the size that makes a target large enough for a finger, in the stage's units. Otherwise 0. */
   readonly leastTarget: number;
-  /** Without it, marks are only pictures. */
+  /** Selects a mark. Without this function, no mark is interactive. */
   readonly select?: ((selection: Selection, anchor: Anchor) => void) | undefined;
-  /** With it, a click on a wire disconnects or restores its link. */
+  /** Disconnects or restores a link when its wire is clicked; absent if links have no controls. */
   readonly toggleLink?:
     | ((link: Pick<LinkMark, 'from' | 'to' | 'isolated'>, anchor: Anchor) => void)
     | undefined;
