@@ -7,7 +7,7 @@
   /** A question for the audience. It replaces the caption and is dark in both themes. The next step reveals the answer. */
   const { question }: { question: QuestionInfo } = $props();
   const labels = $derived(question.choices.map(({ label }) => label));
-  const size = $derived(sizeOfText(question.ask.length, { height: 68 }));
+  const size = $derived(sizeOfText(question.ask, { height: 68 }));
 </script>
 
 <section data-theme="dark" aria-labelledby="room-question" data-testid="room-question">

@@ -75,8 +75,8 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
 });
 
 test('long captions use a smaller font, and long presentations show part of the progress bar', () => {
-  expect(sizeOfText(60, { height: 68 })).toBe(31);
-  expect(sizeOfText(300, { height: 68 })).toBe(20);
+  expect(sizeOfText('word '.repeat(12), { height: 68 })).toBe(31);
+  expect(sizeOfText('word '.repeat(60), { height: 68 })).toBe(20);
   expect(progressBarSpace(['start', 'fence'])).toBe(9);
   expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
   expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });

@@ -1,44 +1,46 @@
 import { clamp } from '#app/ui/layout/geometry';
+import { textWidth, wrapText, type Font } from '#app/ui/layout/text';
 
 /** Sizes are in units in which the smallest widescreen display is 1280 by 720. */
 const WIDTH = 1200;
-/** Mean width of a bold letter in its own height, with what is lost at the ends of lines. */
-const LETTER = 0.61;
 const LINE = 1.2;
 const SIZES = [31, 28, 25, 22, 20] as const;
+/** A question is measured in the widest font, which leaves space for the gaps at the ends of wrapped lines. */
+const QUESTION_FONT = { bold: true };
+const CHOICE_FONT = { snug: true };
+const ONE_WORD_A_LINE = { room: 0, font: { size: 1 }, keepsWords: true };
 
-/** The largest type in which a text of so many letters fits `width` and `height`. */
-export function sizeOfText(letters: number, room: { width?: number; height: number }): number {
+/** The largest font size in which a wrapped text fits `width` and `height`. */
+export function sizeOfText(
+  text: string,
+  room: { width?: number; height: number },
+  font: Omit<Font, 'size'> = QUESTION_FONT,
+): number {
   const { width = WIDTH, height } = room;
-  const fits = (size: number): boolean => {
-    const perLine = Math.max(1, Math.floor(width / (size * LETTER)));
-    return Math.ceil(letters / perLine) * size * LINE <= height;
-  };
+  const fits = (size: number): boolean =>
+    Math.ceil(textWidth(text, { ...font, size }) / width) * size * LINE <= height;
   return SIZES.find(fits) ?? 20;
 }
 
-/** Type of the choices of a question, by the longest of their words; they stand side by side. */
+/** The font size for the choices of a question, which are side by side. Each choice must fit its box without breaking a word. */
 export function sizeOfChoices(labels: readonly string[]): number {
   const width = WIDTH / Math.max(1, labels.length) - 120;
-  const longest = Math.max(
-    1,
-    ...labels.flatMap((label) => label.split(/[ _]/)).map((w) => w.length),
+  const words = labels.flatMap((label) => wrapText(label.replaceAll('_', '_ '), ONE_WORD_A_LINE));
+  const byWord = width / Math.max(1, ...words.map((word) => textWidth(word, { size: 1 })));
+  const byText = Math.min(
+    ...labels.map((label) => sizeOfText(label, { width, height: 80 }, CHOICE_FONT)),
   );
-  const byWord = width / (longest * LETTER + LETTER);
-  const byText = Math.min(...labels.map(({ length }) => sizeOfText(length, { width, height: 80 })));
   return clamp(Math.min(byWord, byText, 28), { min: 20, max: 28 });
 }
 
 /** The progress bar shares its row with the clock. */
 const PROGRESS_BAR_WIDTH = 1110;
+const LABEL_GAP = 22;
 
 /** How many progress bar labels fit side by side, at most nine. */
 export function progressBarSpace(labels: readonly string[]): number {
-  // A Han character or punctuation mark is as wide as the type is high.
-  const widthOf = (label: string): number =>
-    label.length * 11.6 + (label.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0) * (20 - 11.6);
-  const widest = Math.max(1, ...labels.map(widthOf));
-  return clamp(Math.floor(PROGRESS_BAR_WIDTH / (widest + 14)), { min: 3, max: 9 });
+  const widest = Math.max(1, ...labels.map((label) => textWidth(label, { size: 20 })));
+  return clamp(Math.floor(PROGRESS_BAR_WIDTH / (widest + LABEL_GAP)), { min: 3, max: 9 });
 }
 
 /** The part of `total` places that is shown around `current`: from (inclusive) to (exclusive). */

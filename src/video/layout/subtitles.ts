@@ -1,5 +1,6 @@
 /** Divides a spoken line into subtitles. A recording does not tell when each word comes, so times are estimated from the text. */
 import { least, sum } from 'd3';
+import { isWide } from '#app/ui/layout/text';
 import type { Ms } from '#core/ids';
 import { charactersOf } from '#i18n/characters';
 import { firstSentence } from '#i18n/words';
@@ -7,7 +8,7 @@ import { languageTag } from '#i18n/format';
 import { printable } from './file-text';
 
 const SUBTITLE_MS_MAX = 7_000;
-/** In letters. A Han character takes the room of two. */
+/** The longest line of a subtitle, in columns. */
 const LINE_WIDTH_MAX = 42;
 
 /** How long a text takes to say, in letters. A digit or a capital of an acronym is a word, and punctuation is a pause. */
@@ -18,8 +19,9 @@ export function spokenLength(text: string): number {
   );
 }
 
+/** The width of a text in columns, because the video player chooses the font. A wide character takes two columns. */
 function widthOf(text: string): number {
-  return text.length + (text.match(/[\u2e80-\ud7af\uff00-\uff60]/g)?.length ?? 0);
+  return sum(text, (character) => (isWide(character) ? 2 : 1));
 }
 
 /** Splits a text near its middle, at best after a clause, and never between a name and its number. */

@@ -1,8 +1,6 @@
-import { isWide } from './wide-characters';
-
 /**
- * Widths of text without a DOM, so that layout is a pure function. They are those of DejaVu Sans, the widest of
- * the fonts in the stack: with another one a label has a little more room than it needs, never less.
+ * The font in which `textWidth` measures a text. It needs no DOM, so layout stays a pure function. The default widths are those
+ * of DejaVu Sans, the widest font in the stack, so in any other font a label has a little more space than it needs.
  */
 export interface Font {
   readonly size: number;
@@ -10,9 +8,13 @@ export interface Font {
   readonly bold?: boolean;
   /** Use the widths of Inter, the bundled font, for a shape that has to fit its text closely. */
   readonly snug?: boolean;
+  /** For a number: give every digit the same width, so that the shape around it depends only on the count of digits. */
+  readonly tabular?: boolean;
 }
 
+/** All widths are in shares of the font size. */
 const MONO = 0.602;
+const TABULAR = 0.65;
 const CLASSES: readonly (readonly [string, number])[] = [
   ["ijlI'|J", 0.29],
   [' .,:;!/\\()-[]ftr·', 0.39],
@@ -42,14 +44,21 @@ function widthsOf(classes: typeof CLASSES): ReadonlyMap<string, number> {
 const WIDEST = { widths: widthsOf(CLASSES), other: 0.63, bolder: 1.11 };
 const INTER = { widths: widthsOf(INTER_CLASSES), other: 0.6, bolder: 1.04 };
 
-/** Width of a line of text, in the unit of the font's size. */
-export function textWidth(text: string, { size, mono, bold, snug }: Font): number {
+/** Whether a character fills a whole square, as Han characters, their punctuation and emoji do. */
+export function isWide(character: string): boolean {
+  const code = character.charCodeAt(0);
+  return code >= 0x2e80 && code < 0xffa0;
+}
+
+/** The width of a line of text, in the unit of the font's size. Every layout measures text with this function. */
+export function textWidth(text: string, { size, mono, bold, snug, tabular }: Font): number {
   const { widths, other, bolder } = snug === true ? INTER : WIDEST;
+  const fixed = mono === true ? MONO : tabular === true ? TABULAR : undefined;
   let sum = 0;
   for (const character of text) {
-    sum += isWide(character) ? 1 : mono === true ? MONO : (widths.get(character) ?? other);
+    sum += isWide(character) ? 1 : (fixed ?? widths.get(character) ?? other);
   }
-  return sum * size * (bold === true && mono !== true ? bolder : 1);
+  return sum * size * (bold === true && fixed === undefined ? bolder : 1);
 }
 
 /** The text, or its beginning and an ellipsis when it is wider than `room`. At least one character is kept. */

@@ -53,7 +53,7 @@ export function shapesOf({ text, shape, size = SMALLEST_TYPE }: Line) {
   return (text.match(/-?\d+/g) ?? []).map((number) => {
     const width = Math.max(
       height * (shape === 'epoch' ? 0.92 : 1),
-      size * (0.65 * number.length + 0.5),
+      textWidth(number, { size, tabular: true }) + size / 2,
     );
     right += width + 3;
     return { number, x: right - width / 2, width, height };

@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { textWidth } from '../../../ui/layout/text';
   import type { LaneMark } from '../layout/lanes';
 
   /** The arrow that says that a log continues out of view. If the high watermark is out there too, its number is under the arrow. */
@@ -9,7 +10,7 @@
   const { x, highWatermark } = $derived(edge);
   const side = $derived(edge.key === 'before' ? -1 : 1);
   const y = $derived(edge.y - (highWatermark === null ? 0 : 9));
-  const half = $derived(`${highWatermark}`.length * 4.3 + 2);
+  const half = $derived(textWidth(`${highWatermark}`, { size: 14, mono: true }) / 2 + 2.17);
 </script>
 
 <g opacity={edge.opacity} data-testid="log-goes-on" pointer-events="none">

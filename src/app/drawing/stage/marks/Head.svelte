@@ -1,6 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
+  import { textWidth } from '../../../ui/layout/text';
   import type { Head } from '../layout/head';
   import Icon from './Icon.svelte';
   import Texts from './Texts.svelte';
@@ -17,7 +18,7 @@
   const isFilled = $derived(leads && sign === null);
   const size = $derived(Math.max(14, badge.size));
   /** Whether the broker's id fits in its badge. If not, the broker's name still shows the id. */
-  const hasNumber = $derived(`${brokerId}`.length * size * 0.6 < 2 * badge.size);
+  const hasNumber = $derived(textWidth(`${brokerId}`, { size, mono: true }) < 2 * badge.size);
 </script>
 
 <circle
