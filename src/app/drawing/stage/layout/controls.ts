@@ -52,7 +52,6 @@ export interface RowControls extends Size {
   readonly isBelow?: true;
 }
 
-/** The width that a broker's controls take from its row. */
 export function widthTakenBy(controls: RowControls | null): number {
   return controls === null || controls.isBelow ? 0 : controls.width + CONTROL.gap;
 }

@@ -12,12 +12,10 @@ export function linePath(points: readonly Point[]): string {
   return openLine(points) ?? '';
 }
 
-/** The SVG path of a closed polygon. */
 export function polygonPath(corners: readonly Point[]): string {
   return closedLine(corners) ?? '';
 }
 
-/** The SVG path of a vertical line. */
 export function verticalPath(x: number, top: number, bottom: number): string {
   return linePath([top, bottom].map((y) => ({ x, y })));
 }

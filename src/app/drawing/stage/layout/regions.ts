@@ -6,7 +6,7 @@ import type { ControlNeeds, RowControls } from './controls';
 
 /** The places around the brokers' rows. */
 export interface Surroundings {
-  /** The box around all rows. */
+  /** The box around all brokers' rows. */
   readonly cluster: Box;
   /** The y of the middle of the offset numbers. */
   readonly rulerY: number;
