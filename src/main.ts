@@ -7,7 +7,7 @@ import App from '#app/shell/App.svelte';
 import { PAGE_TOOLS } from '#app/tools';
 import { pageLanguage } from '#app/ui/language.svelte.ts';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-import { translated } from '#i18n/messages';
+import { translated } from '#i18n/texts';
 
 registerPageTools(PAGE_TOOLS);
 

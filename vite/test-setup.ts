@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { CLI_TOOLS } from '#cli/tools';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { registerTools } from '#input/tool';
 
 /**

@@ -50,7 +50,7 @@ function targetOf(
   const [name = ''] = specifier.split('?');
   const path = name.startsWith('#') ? name.slice(1) : posix.join(posix.dirname(from), name);
   // The compiler checks that a file outside the source exists.
-  if (/^(\.\.|compatibility|messages|scripts)\//.test(path)) return path;
+  if (/^(\.\.|compatibility|scripts|texts)\//.test(path)) return path;
   return [path, `${path}.ts`, posix.join(path, 'index.ts')].find((file) => files.has(file));
 }
 

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH, type Chosen, type Value } from '#i18n/texts';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { LOCALES, messagesIn, readMessages, type Message } from './catalogues.ts';
 import { gapsOf } from './gaps.ts';
@@ -12,15 +12,21 @@ import { areaModule, translationModule } from './modules.ts';
 const catalogue = (messages: object, tag = 'en') =>
   messagesIn(JSON.stringify({ demo: messages }, null, 2), 'xx/page.json', tag);
 
+type Demo = Record<
+  'moves' | 'pair' | 'brokers' | 'logs' | 'cause',
+  (...values: Value[]) => string
+> &
+  Record<'plain' | 'other' | 'empty', string>;
+
 /** Runs generated code. It must be inside the project, where its imports resolve. */
-async function imported(code: string) {
+async function imported<Exported = () => Demo>(code: string) {
   mkdirSync('reports', { recursive: true });
   const folder = mkdtempSync(resolve('reports', 'texts-'));
   onTestFinished(() => {
     rmSync(folder, { recursive: true });
   });
   writeFileSync(join(folder, 'module.ts'), code);
-  return (await import(join(folder, 'module.ts'))).default;
+  return ((await import(join(folder, 'module.ts'))) as { default: Exported }).default;
 }
 
 describe('a compiled message', () => {
@@ -63,7 +69,9 @@ describe('a compiled message', () => {
       'cause(why)': '因为␣{why}。',
       empty: '',
     };
-    const areas = await imported(translationModule(catalogue(translation, 'pl'), 'pl'));
+    const areas = await imported<Chosen['areas']>(
+      translationModule(catalogue(translation, 'pl'), 'pl'),
+    );
     onTestFinished(() => {
       choose(ENGLISH);
     });
@@ -158,14 +166,14 @@ describe('the English catalogues', () => {
   });
 
   test('have a note for translators on each area', () => {
-    const notes = JSON.parse(readFileSync(`${LOCALES}/notes.json`, 'utf8'));
+    const notes = JSON.parse(readFileSync(`${LOCALES}/notes.json`, 'utf8')) as object;
     expect(Object.keys(notes).toSorted()).toEqual(areas);
   });
 
   test('have no area that the code does not import', () => {
     const code = [...sourcesIn('src').values()].join('');
     // The HTML has the texts of `startup`.
-    expect(areas.filter((area) => !code.includes(`'#messages/${area}'`))).toEqual(['startup']);
+    expect(areas.filter((area) => !code.includes(`'#texts/${area}'`))).toEqual(['startup']);
   });
 });
 

@@ -38,7 +38,7 @@ function* modulesOf(root: string): Generator<[path: string, code: string]> {
   for (const [area, messages] of grouped(english, 'area')) {
     const stray = messages.find(({ catalogue }) => catalogue !== messages[0]?.catalogue);
     if (stray) throw new CatalogueError(stray.place, `Another catalogue has the area “${area}”.`);
-    yield [`messages/${area}.ts`, areaModule(messages, notes[area])];
+    yield [`texts/${area}.ts`, areaModule(messages, notes[area])];
   }
   const ids = new Set(english.map(idOf));
   for (const [code, { tag }] of Object.entries(LANGUAGES)) {

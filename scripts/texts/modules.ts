@@ -8,7 +8,7 @@ const HEAD = `// @ts-nocheck\n// Compiled from ${LOCALES}. Edit the catalogue, a
 const quoted = (text: string): string => JSON.stringify(text);
 const docComment = (text: string): string => `/** ${text.replaceAll('*/', '*\\/')} */`;
 
-/** The module of one English area, which the code imports as `#messages/AREA`. Its type shows each text in the editor. */
+/** The module of one English area, which the code imports as `#texts/AREA`. Its type shows each text in the editor. */
 export function areaModule(messages: readonly Message[], note = ''): string {
   const { catalogue = '', area = '' } = messages[0] ?? {};
   const { imports, entries } = compiled(messages, 'en');
@@ -17,10 +17,10 @@ export function areaModule(messages: readonly Message[], note = ''): string {
       `${docComment(message.text)}\nreadonly ${quoted(message.name)}: ${typeOf(message)};`,
   );
   const name = `${area.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase())}Texts`;
-  return `${HEAD}import { messages, type Value } from '#i18n/messages';
+  return `${HEAD}import { textsOf, type Value } from '#i18n/texts';
 ${imports}
 ${docComment(`${note} See ${LOCALES}/en/${catalogue}.json.`)}
-const ${name} = messages<{
+const ${name} = textsOf<{
 ${types.join('\n')}
 }>(${quoted(catalogue)}, ${quoted(area)}, {
 ${entries.join('\n')}

@@ -6,7 +6,7 @@ import { gapsOf, type Gaps } from './gaps.ts';
 const TRANSLATED = LANGUAGE_CODES.filter((code) => code !== 'en');
 
 function summary(language: Language, { english, missing, obsolete, documents }: Gaps): string {
-  const lacks = `${language} lacks ${missing.length} of ${english.length} messages and ${documents.length} documents`;
+  const lacks = `${language} lacks ${missing.length} of ${english.length} texts and ${documents.length} documents`;
   return obsolete.length === 0
     ? `${lacks}.`
     : `${lacks}, and has ${obsolete.length} that English does not.`;
@@ -22,17 +22,16 @@ function overview(language: Language, gaps: Gaps): readonly string[] {
   return [
     summary(language, gaps),
     '',
-    ...[['Catalogue', 'Messages', 'Missing', 'As in English'], ...rows].map(
-      ([name = '', ...cells]) =>
-        [name.padEnd(20), ...cells.map((cell) => cell.padStart(14))].join(''),
+    ...[['Catalogue', 'Texts', 'Missing', 'As in English'], ...rows].map(([name = '', ...cells]) =>
+      [name.padEnd(20), ...cells.map((cell) => cell.padStart(14))].join(''),
     ),
     '',
     ...gaps.documents.map((path) => `Missing: ${LOCALES}/${language}/${path}`),
     ...gaps.obsolete.map(
       ({ place, area, key, catalogue }) =>
-        `${place}: en/${catalogue}.json has no “${key}” in the area “${area}”. Correct the key, or move or delete the message.`,
+        `${place}: en/${catalogue}.json has no “${key}” in the area “${area}”. Correct the key, or move or delete the text.`,
     ),
-    `To list the missing messages of a catalogue, run: npm run -s texts -- ${language} page.json`,
+    `To list the missing texts of a catalogue, run: npm run -s texts -- ${language} page.json`,
   ];
 }
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { linkRouteOf } from '#files/link-route';
-import links from '#messages/links';
+import links from '#texts/links';
 import { readAs, type Source } from '#files/read-file';
 import { fileNameOf } from '#i18n/file-name';
 import { isSlide } from '#lessons/playlist';

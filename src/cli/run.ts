@@ -6,7 +6,7 @@ import { stepsIn } from '#engine/story/step';
 import { textOfStep } from '#engine/story/step-text';
 import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
-import links from '#messages/links';
+import links from '#texts/links';
 import { braces } from '#i18n/words';
 import { failedChecks } from '#lessons/check';
 import { invariantProblems } from '#lessons/problems';

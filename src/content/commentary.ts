@@ -1,4 +1,4 @@
-import t from '#messages/commentary';
+import t from '#texts/commentary';
 import { ONE_MINUTE } from './one-minute';
 
 /** A section that an article has in addition to its scenario's captions. */

@@ -4,7 +4,7 @@ import type { ClusterConfig } from '#core/model';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { miniKafka } from '#models/minikafka/model';
 import { appendCommand, createTrack, frameCount, framesBetween } from '#engine/track';
-import exerciseTexts from '#messages/exercises';
+import exerciseTexts from '#texts/exercises';
 import { defined } from '#core/testing/defined';
 import { exercises } from './exercises';
 import { scenarios } from './catalogue';

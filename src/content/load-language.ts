@@ -1,7 +1,7 @@
 import type { Language } from '#i18n/languages';
 import type { ScenarioTexts } from '#i18n/lesson-texts';
 import { loadLanguage } from '#i18n/load';
-import type { Chosen } from '#i18n/messages';
+import type { Chosen } from '#i18n/texts';
 import { linkNameOf } from '#input/scenario-aliases';
 
 const translations = import.meta.glob<ScenarioTexts>('../locales/*/lessons/*.md', {

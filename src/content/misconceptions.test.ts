@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { MISCONCEPTION_IDS } from '#lessons/misconception-ids';
-import beliefs from '#messages/beliefs';
+import beliefs from '#texts/beliefs';
 import { misconceptionOf } from './misconceptions';
 
 const BELIEF_MAX = 120;

@@ -1,6 +1,6 @@
 import type { MisconceptionId } from '#lessons/misconception-ids';
-import beliefs from '#messages/beliefs';
-import corrections from '#messages/corrections';
+import beliefs from '#texts/beliefs';
+import corrections from '#texts/corrections';
 
 /** A common false belief about replication, with its correction. */
 interface Misconception {

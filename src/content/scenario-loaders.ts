@@ -1,6 +1,6 @@
 import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
-import { inUse, translated } from '#i18n/messages';
+import { inUse, translated } from '#i18n/texts';
 import { COURSE } from './course/order';
 import { byScenario } from './document-name';
 import { SCENARIO_ORDER } from './scenarios/order';

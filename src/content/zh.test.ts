@@ -4,9 +4,9 @@ import { CHAPTERS } from '#lessons/scenario';
 import { localizeScenario } from '#lessons/localize';
 import { charactersOf } from '#i18n/characters';
 import { loadLanguageAndLessons } from './load-language';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { chinese as lessons } from './testing/chinese';
-import chapterTitles from '#messages/chapters';
+import chapterTitles from '#texts/chapters';
 
 /** So many scenarios at the start of the list must have Chinese. */
 const TRANSLATED = 22;

@@ -2,7 +2,7 @@ import { InputError } from '#core/model';
 import { ALL_COMMANDS, MODELS, offeredTypes } from '#models/index';
 import { typeOf } from '#models/common/command-definition';
 import { fieldOf } from './normalize';
-import t from '#messages/files';
+import t from '#texts/files';
 import { likelyName, matchingName, nearestFirst } from './names';
 
 /** The model of a file that names none: Kafka, unless only another model has all of these commands. */

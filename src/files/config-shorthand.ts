@@ -6,7 +6,7 @@ import { validate } from '#input/validate';
 import { CONSUMER_DEFAULTS, PRODUCER_DEFAULTS } from '#models/kafka/commands/client-settings';
 import { configSchema } from '#models/kafka/config-schema';
 import { isObject, type Fields } from './json';
-import t from '#messages/files';
+import t from '#texts/files';
 import { foldName, likelyName, matchingName } from './names';
 import { fieldOf, normalize, readField, withoutField } from './normalize';
 

@@ -1,5 +1,5 @@
 import { FileError, positionAt } from './file-error';
-import t from '#messages/files';
+import t from '#texts/files';
 
 const BYTE_ORDER_MARKS = [
   // UTF-32 comes first, because its little-endian mark begins with that of UTF-16.

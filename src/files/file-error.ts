@@ -1,7 +1,7 @@
 import { InputError } from '#core/model';
 import { oneLine } from '#i18n/user-text';
-import checks from '#messages/checks';
-import t from '#messages/files';
+import checks from '#texts/checks';
+import t from '#texts/files';
 
 /** A position in a text. Both numbers count from 1. Markdown has only lines. */
 export interface Position {

@@ -1,6 +1,6 @@
 import { printParseErrorCode, visit, type JSONPath, type JSONVisitor } from 'jsonc-parser';
 import { FileError, positionAt, type Position } from './file-error';
-import t from '#messages/files';
+import t from '#texts/files';
 import { foldName } from './names';
 import { withPlainSpaces } from './plain-spaces';
 

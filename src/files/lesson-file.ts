@@ -1,6 +1,6 @@
 import type { InputError } from '#core/model';
 import type { Scenario } from '#lessons/scenario';
-import { translated } from '#i18n/messages';
+import { translated } from '#i18n/texts';
 import type { FileError } from './file-error';
 import { positionOfField } from './json';
 import { isMarkdown } from './markdown/is-markdown';

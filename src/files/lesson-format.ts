@@ -10,7 +10,7 @@ import { modelOf } from '#models/index';
 import { checkCommandTypes } from './command-types';
 import { lessonVersionOf } from './format-version';
 import { isObject, type Fields } from './json';
-import t from '#messages/lesson-file';
+import t from '#texts/lesson-file';
 import { fieldOf, normalize } from './normalize';
 import { withNumericAnswers } from './quoted-answers';
 import { readConfig } from './run-config';

@@ -1,6 +1,6 @@
 import { LINK_BYTES_MAX } from '#core/limits';
 import { InputError } from '#core/model';
-import t from '#messages/links';
+import t from '#texts/links';
 
 /** The prefix of a text that was compressed with raw deflate and encoded as base64url. */
 const MARK = 'z.';

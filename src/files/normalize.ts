@@ -3,7 +3,7 @@ import { InputError } from '#core/model';
 import { recordValue } from '#input/schemas';
 import { validate } from '#input/validate';
 import { isObject, type Fields } from './json';
-import t from '#messages/files';
+import t from '#texts/files';
 import { likelyName, matchingName } from './names';
 
 /** The parts of valibot's schemas that describe their shape. A pipe has those of its first schema. */

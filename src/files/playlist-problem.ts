@@ -1,6 +1,6 @@
 import { SLIDE_CODE_LINES_MAX, SLIDE_LINES_MAX, SLIDE_LINK_MAX } from '#core/limits';
 import { isBlank } from '#input/is-blank';
-import t from '#messages/checks';
+import t from '#texts/checks';
 import {
   codeLines,
   isSlide,
@@ -8,7 +8,7 @@ import {
   type PlaylistItem,
   type PlaylistSlide,
 } from '#lessons/playlist';
-import slideFile from '#messages/slide-file';
+import slideFile from '#texts/slide-file';
 import { linkProblem } from './slide-link';
 
 interface Problem {

@@ -13,7 +13,7 @@ import { fileKinds, KINDS, type Content, type FieldReader, type Kind } from './k
 import { textOfCode } from './link-code';
 import { linkRouteOf, type LinkRoute } from './link-route';
 import { hasLessonBlock, isMarkdown } from './markdown/is-markdown';
-import t from '#messages/files';
+import t from '#texts/files';
 import { foldName } from './names';
 import { fieldOf, withoutField } from './normalize';
 import { readShareCode } from './share-code';

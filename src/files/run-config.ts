@@ -9,7 +9,7 @@ import { kafkaDefinition } from '#models/kafka/definition';
 import { behaviourOfRelease, kafkaVersionOf } from '#models/kafka/versions';
 import { withBrokerList, withKafkaNames } from './config-shorthand';
 import { isObject, type Fields } from './json';
-import t from '#messages/files';
+import t from '#texts/files';
 import { fieldOf, normalize, withDefaults, withoutField } from './normalize';
 import { withPlacement } from './placement-shorthand';
 import { withTopicDefaults } from './topic-shorthand';

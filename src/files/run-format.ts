@@ -9,7 +9,7 @@ import { commandList } from '#models/command-schema';
 import { RUN_LIMIT_MS } from '#core/limits';
 import { checkCommandTypes, modelFor } from './command-types';
 import { isObject, type Fields } from './json';
-import t from '#messages/files';
+import t from '#texts/files';
 import { booleanOf, fieldOf, normalize } from './normalize';
 import { readConfig } from './run-config';
 import { titleOf } from './title';

@@ -3,7 +3,7 @@ import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import { FileError } from './file-error';
 import { compress, decompress, TooLargeError } from './link-code';
-import t from '#messages/links';
+import t from '#texts/links';
 
 /**
  * A share code carries a run or a lesson in a URL, in the place of its id: `z1.FRAME.CHECKSUM.FILE[.LESSON].DIGEST`.

@@ -2,7 +2,7 @@ import { imageDimensionsFromData } from 'image-dimensions';
 import { PHOTO_SIDE_MAX, SLIDE_PICTURE_BYTES_MAX, SLIDE_PICTURE_SIDE_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { number } from '#i18n/format';
-import t from '#messages/slide-file';
+import t from '#texts/slide-file';
 
 const BITMAP_TYPES = ['png', 'jpeg', 'gif', 'webp'];
 

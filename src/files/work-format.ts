@@ -3,7 +3,7 @@ import { InputError } from '#core/model';
 import { shortHash } from '#core/short-hash';
 import { validate } from '#input/validate';
 import type { Fields } from './json';
-import t from '#messages/files';
+import t from '#texts/files';
 
 /**
  * One piece of a person's work, such as a run, a talk or their progress. A work file lists these entries in `savedWork`.

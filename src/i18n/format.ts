@@ -1,5 +1,5 @@
 import { LANGUAGES, type Language } from './languages';
-import { chosen } from './messages';
+import { chosen } from './texts';
 
 /** The tag of the language that is chosen, for `lang` and Intl. */
 export function languageTag(): string {

@@ -1,6 +1,6 @@
 import type { Language } from './languages';
 import type { ScenarioTexts } from './lesson-texts';
-import { ENGLISH, inUse, type Chosen, type CompiledArea } from './messages';
+import { ENGLISH, inUse, type Chosen, type CompiledArea } from './texts';
 
 /** Loads a scenario's translation. It gives undefined if there is none. */
 type ScenarioLoader = (id: string) => Promise<ScenarioTexts> | undefined;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import compared from '#messages/compared';
-import factNames from '#messages/fact-names';
-import metricNames from '#messages/metric-names';
+import compared from '#texts/compared';
+import factNames from '#texts/fact-names';
+import metricNames from '#texts/metric-names';
 
 const AREAS: Record<string, () => object> = {
   compared,

@@ -1,5 +1,5 @@
 import type { Phrase } from '#core/phrase';
-import type { Area, Messages } from './messages';
+import type { Area, AreaTexts } from './texts';
 
 type Phrases<English extends Area> = {
   readonly [Name in keyof English]: English[Name] extends (...values: infer Values) => string
@@ -14,13 +14,13 @@ type Phrases<English extends Area> = {
 /** The areas from which phrases can have been made, by name. */
 const areas = new Map<string, () => Area>();
 
-/** The messages of an area as phrases: `phrasesOf(t).isDown(1)` stands for `t().isDown(1)` in any language. */
-export function phrasesOf<English extends Area>(messages: Messages<English>): Phrases<English> {
-  const { area } = messages;
-  areas.set(area, messages);
-  const entries = Object.entries(messages()).map(([name, message]) => [
+/** The texts of an area as phrases: `phrasesOf(t).isDown(1)` stands for `t().isDown(1)` in any language. */
+export function phrasesOf<English extends Area>(texts: AreaTexts<English>): Phrases<English> {
+  const { area } = texts;
+  areas.set(area, texts);
+  const entries = Object.entries(texts()).map(([name, text]) => [
     name,
-    typeof message === 'string'
+    typeof text === 'string'
       ? { area, name, values: [] }
       : (...values: unknown[]): Phrase => ({ area, name, values }),
   ]);
@@ -29,10 +29,10 @@ export function phrasesOf<English extends Area>(messages: Messages<English>): Ph
 
 /** A phrase in the chosen language. Throws unless the code that made it has been loaded, as it is beside its model. */
 export function textOf({ area, name, values }: Phrase): string {
-  const message = areas.get(area)?.()[name];
-  if (message === undefined) throw new Error(`there is no message ${area}.${name}`);
-  if (typeof message === 'string') return message;
-  return message(...(values.map((value) => (isPhrase(value) ? textOf(value) : value)) as never[]));
+  const text = areas.get(area)?.()[name];
+  if (text === undefined) throw new Error(`there is no text ${area}.${name}`);
+  if (typeof text === 'string') return text;
+  return text(...(values.map((value) => (isPhrase(value) ? textOf(value) : value)) as never[]));
 }
 
 function isPhrase(value: unknown): value is Phrase {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { messages } from './messages';
+import { textsOf } from './texts';
 import { isolate, oneLine } from './user-text';
 import { quoted } from './words';
 
@@ -12,7 +12,7 @@ test('a quoted value cannot reorder its sentence or split its line', () => {
 });
 
 test('every message isolates its values, but only once', () => {
-  const t = messages<{ open: (title: string) => string }>('page', 'user-text', {
+  const t = textsOf<{ open: (title: string) => string }>('page', 'user-text', {
     open: ([title]) => `Open “${title}” now`,
   });
   const sentence = t().open('\u202eabc');

@@ -1,8 +1,8 @@
-import t from '#messages/words';
+import t from '#texts/words';
 import { isolate, oneLine } from './user-text';
 import { number } from './format';
 import { LANGUAGES } from './languages';
-import { chosen } from './messages';
+import { chosen } from './texts';
 import type { BrokerId, EndPoint, Offset } from '#core/ids';
 import type { RecordValue } from '#core/log';
 

@@ -1,7 +1,7 @@
 /** The folders of the site's articles, relative to its root. Links hold them, so they never change. */
 import { METHOD_QUESTION } from '#core/method-question';
 import { folderOf, type Language } from '#i18n/languages';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { ESSAY_NAME } from './article-link';
 import { linkNameOf } from './scenario-aliases';
 

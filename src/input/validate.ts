@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { InputError } from '#core/model';
 import { inQuotes } from '#i18n/words';
-import t from '#messages/checks';
+import t from '#texts/checks';
 
 /** A schema whose checks need no waiting. */
 export type Schema<Value> = v.GenericSchema<unknown, Value>;

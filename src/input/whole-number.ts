@@ -1,5 +1,5 @@
 import { NUMBER_MAX } from '#core/limits';
-import t from '#messages/number-problems';
+import t from '#texts/number-problems';
 
 /** The whole number that a person typed, or what is wrong with it. Both bounds are inclusive. */
 export function parseWholeNumber(

@@ -1,5 +1,5 @@
 import { commandNumberOfLabel } from './check';
-import t from '#messages/grading';
+import t from '#texts/grading';
 import type { MisconceptionId } from './misconception-ids';
 import { framesIn, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';

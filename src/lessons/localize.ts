@@ -1,6 +1,6 @@
 import type { StepTexts, ConclusionTexts } from '#i18n/lesson-texts';
 import { languageOfText, type Language } from '#i18n/languages';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import type { Conclusion, LessonStep, Question, Scenario } from './scenario';
 
 /** A step in the language that is chosen. */

@@ -1,7 +1,7 @@
 import type { CommandNumber } from '#core/ids';
 import { failedChecks, lessonStepsOf, commandNumberOfLabel } from './check';
 import { labelOf, rightChoiceOf } from './grading';
-import t from '#messages/lesson-problems';
+import t from '#texts/lesson-problems';
 import { knownNamesOf, partitionNamedBy } from './partitions';
 import type { LessonFrame } from './lesson-frame';
 import { probeCommand } from './probe';

@@ -1,6 +1,6 @@
 import type { ClusterView } from '#core/view';
 import { listed, nodeNamed } from '#i18n/words';
-import t from '#messages/what-if-questions';
+import t from '#texts/what-if-questions';
 import { faultsFor, readSetting, type AskedFault, type WhatIf } from './what-if';
 
 /** A question with the cluster that it was asked about. */

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '#core/config';
 import type { TimelineModel } from '#engine/timeline-model';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
-import { translated } from '#i18n/messages';
+import { translated } from '#i18n/texts';
 import { modelOf } from './index';
 
 /** Each model's rules are a chunk of their own, fetched when its first run is opened. */

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import ruleNames from '#messages/rule-names';
+import ruleNames from '#texts/rule-names';
 import { ruleName, rulesOf } from './common/rule-reference';
 import { RULE_REFERENCES } from './rule-references';
 

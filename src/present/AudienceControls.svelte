@@ -1,8 +1,8 @@
 <script lang="ts">
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { PresentAction } from './keys';
   import { getUiContext } from '#app/ui/context';
-  import common from '#messages/common';
+  import common from '#texts/common';
 
   /** The audience view's buttons. They are hidden while the pointer is idle. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import { onMount } from 'svelte';
   import { STAGE_SHARE, TRY_STAGE_SHARE } from './layout/audience-view';
   import { withoutAnswers } from './agenda';
@@ -31,7 +31,7 @@
   import { frameHash } from '#app/ui/routes/route';
   import { getRunContext } from '#app/run/context';
   import { getUiContext } from '#app/ui/context';
-  import common from '#messages/common';
+  import common from '#texts/common';
 
   /** The audience view: the stage above its caption and the progress bar, or a slide. */
   const { mode, onescape }: WindowProps = $props();

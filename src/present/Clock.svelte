@@ -3,7 +3,7 @@
   import { motionOf } from '#app/run/motion';
   import { runningClockText } from '#app/drawing/layout';
   import { modelOf } from '#models/index';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** The time since the start of the run, and whether it passes in slow motion or fast-forward. MiniKafka gives its name instead, since its rules are not Kafka's. */
   const { moment }: { moment: Moment } = $props();

@@ -4,7 +4,7 @@
   import { getUiContext } from '#app/ui/context';
   import { clockText, plannedTimes, positionText } from './agenda';
   import type { PresentAction } from './keys';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import { Presentation } from './presentation.svelte';
   import PresentationKeys from './PresentationKeys.svelte';
   import PresenterList from './PresenterList.svelte';

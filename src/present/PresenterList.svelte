@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { PresentationNavigator } from './navigator.svelte';
   import PresenterPane from './PresenterPane.svelte';
 

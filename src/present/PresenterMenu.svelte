@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PresentAction } from './keys';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { Presentation } from './presentation.svelte';
 
   /** The buttons that repeat a key, above the list of steps. It stays open, so that a mouse can drive the talk. */

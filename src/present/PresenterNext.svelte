@@ -3,7 +3,7 @@
   import { Stage } from '#app/drawing/index';
   import { getRunContext } from '#app/run/context';
   import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';
   import type { Preview } from './preview';

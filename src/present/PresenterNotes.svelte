@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/present';
+  import t from '#texts/present';
   import PresenterPane from './PresenterPane.svelte';
   import { shrinkToFit } from './shrink-to-fit';
 

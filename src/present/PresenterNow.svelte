@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { Presentation } from './presentation.svelte';
   import Miniature from './Miniature.svelte';
   import PresenterPane from './PresenterPane.svelte';

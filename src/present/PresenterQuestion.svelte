@@ -1,6 +1,6 @@
 <script lang="ts">
   import { misconceptionOf } from '#content/misconceptions';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { QuestionInfo } from '#worker/protocol/index';
   import { letterOf } from './stops';
   import PresenterPane from './PresenterPane.svelte';

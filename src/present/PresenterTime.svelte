@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/present';
+  import t from '#texts/present';
   import { onMount } from 'svelte';
   import { clockText } from './agenda';
   import type { Presentation } from './presentation.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { capitalized } from '#i18n/words';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import { progressBarSpace, progressBarWindow } from './layout/text-size';
   import type { AgendaStep } from './agenda';
 

@@ -2,7 +2,7 @@
   import { getRunContext } from '#app/run/context';
   import { preloading } from '#app/run/preloading';
   import { SLIDER_MAX } from '#app/run/step-slider';
-  import t from '#messages/present';
+  import t from '#texts/present';
   import type { Presentation } from './presentation.svelte';
 
   /** Replays the last movement, or drags through it. */

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { getRunContext } from '#app/run/context';
   import Dialog from '#app/ui/Dialog.svelte';
-  import t from '#messages/present';
-  import whatIfDialog from '#messages/what-if-dialog';
+  import t from '#texts/present';
+  import whatIfDialog from '#texts/what-if-dialog';
   import type { Presentation } from './presentation.svelte';
   import { subjectOf } from './what-if-subject';
   import WhatIfQuestions from './WhatIfQuestions.svelte';

@@ -3,8 +3,8 @@
   import { capitalized } from '#i18n/words';
   import { questionOf, targetNamed } from '#lessons/what-if-question';
   import type { FrameData, RunInfo } from '#worker/protocol/index';
-  import t from '#messages/present';
-  import whatIfDialog from '#messages/what-if-dialog';
+  import t from '#texts/present';
+  import whatIfDialog from '#texts/what-if-dialog';
   import type { Presentation } from './presentation.svelte';
   import type { WhatIfSubject } from './what-if-subject';
 

@@ -1,10 +1,10 @@
-import t from '#messages/present';
+import t from '#texts/present';
 import { choiceOf, isSlide, isStep, type Playlist, type PlaylistSlide } from '#lessons/playlist';
 import type { Catalogue } from '#worker/protocol/index';
 import { charactersOf } from '#i18n/characters';
 import { scenarioOf } from '#app/run/scenario-of';
 import { shortenText } from '#app/ui/layout/text';
-import lessonEnding from '#messages/lesson-ending';
+import lessonEnding from '#texts/lesson-ending';
 import { TRY_LABEL } from '#input/try-position';
 import { positionOf, type Stop } from './stops';
 

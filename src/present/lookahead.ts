@@ -1,5 +1,5 @@
 import { untrack } from 'svelte';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { readTryPosition, TRY_LABEL } from '#input/try-position';
 import type { RunInfo } from '#worker/protocol/index';
 import type { Session } from '#app/run/session.svelte.ts';

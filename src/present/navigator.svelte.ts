@@ -24,7 +24,7 @@ import { itemFrom, itemOf, shows, startOf, stopsOfItem } from './talk-order';
 import { tryStopFrom, type TryStop } from './try-stops';
 import type { PresentationState } from './window-messages';
 import { stopFrom, stopsOf, type Stop, type PresentationPosition } from './stops';
-import t from '#messages/present';
+import t from '#texts/present';
 import type { RunContext } from '#app/run/context';
 import type { Toast } from '#app/ui/toast.svelte.ts';
 

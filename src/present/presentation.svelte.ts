@@ -18,8 +18,8 @@ import { newPresentation, savePresentation, type SavedPresentation } from './sav
 import type { PlaylistSlide } from '#lessons/playlist';
 import { TRY_LABEL } from '#input/try-position';
 import type { RunReference, StagePoint, WindowRole, PresentationState } from './window-messages';
-import t from '#messages/present';
-import whatIfDialog from '#messages/what-if-dialog';
+import t from '#texts/present';
+import whatIfDialog from '#texts/what-if-dialog';
 import { stepsBeforeSlide, type SeenStep, type WhatIfSubject } from './what-if-subject';
 import type { RunContext } from '#app/run/context';
 import type { UiContext } from '#app/ui/context';

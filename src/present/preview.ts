@@ -6,7 +6,7 @@ import type { Moment } from '#app/run/moment';
 import { Moments } from '#app/run/moments';
 import type { Session } from '#app/run/session.svelte.ts';
 import { presentationScale, PROJECTOR_STAGE } from './layout/audience-view';
-import t from '#messages/present';
+import t from '#texts/present';
 import type { Presentation } from './presentation.svelte';
 import { stopsOf } from './stops';
 

@@ -1,5 +1,5 @@
 import type { FrameIndex } from '#core/ids';
-import t from '#messages/present';
+import t from '#texts/present';
 import type { StepInfo, QuestionInfo, RunInfo } from '#worker/protocol/index';
 
 /** A place at which a presentation stands still: one press leads from one to the next. */

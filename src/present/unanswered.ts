@@ -1,7 +1,7 @@
 import type { Moment } from '#app/run/moment';
 import { errorIn } from '#core/flight';
 import { withFlights } from '#engine/playback/transition';
-import t from '#messages/present';
+import t from '#texts/present';
 
 /** The picture above a question, without an earlier request's error that is one of its choices. */
 export function unanswered(moment: Moment, choices: readonly unknown[]): Moment {

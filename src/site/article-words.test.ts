@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { COURSE } from '#content/course/order';
 import { defined } from '#core/testing/defined';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { articleWordsOf } from './article-words';
 

@@ -1,6 +1,6 @@
 import type { ArticleGuide, ArticleWords } from '#content/course/guide';
 import { COURSE, lessonNumberOf } from '#content/course/order';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 
 const documents = import.meta.glob<ArticleGuide>(
   ['../content/course/*.md', '../locales/*/lessons/*.md'],

@@ -1,7 +1,7 @@
 /** Where the site's pages lead. Every URL here is relative to the site's root. */
 import { articleOf } from '#app/features/share/article-link';
 import { scenarioHash, parseRoute } from '#app/ui/routes/route';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { stepSection } from '#input/article-link';
 import { contentsPath, questionPath } from '#input/article-path';
 import { folderOf, LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';

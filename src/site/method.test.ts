@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { METHOD_STEPS, textsOf } from '#content/questions/method';
 import { METHOD_QUESTION } from '#core/method-question';
 import { loadLanguage } from '#i18n/load';
-import { choose } from '#i18n/messages';
+import { choose } from '#i18n/texts';
 
 /** The pages that have a figure of the same lesson as the method. Compiling the site's components is what takes long. */
 async function pagesOfLesson() {

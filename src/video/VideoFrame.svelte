@@ -1,6 +1,6 @@
 <script lang="ts">
   import { figureWording } from '#present/figure-wording';
-  import t from '#messages/video';
+  import t from '#texts/video';
   import { reachedStep } from '#engine/reached-step';
   import type { RunInfo } from '#worker/protocol/index';
   import type { VideoFrameState } from './layout/frames';

@@ -1,4 +1,4 @@
-import t from '#messages/common';
+import t from '#texts/common';
 import type { QuestionInfo } from '#worker/protocol/index';
 import type { Caption } from './layout/script';
 import { answerLine } from '#present/stops';

@@ -5,14 +5,14 @@ import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';
 import { fileStemOf } from '#app/run/file-stem';
 import type { Moment } from '#app/run/moment';
 import type { Session } from '#app/run/session.svelte.ts';
-import lessonEnding from '#messages/lesson-ending';
+import lessonEnding from '#texts/lesson-ending';
 import {
   chartedTry,
   figureMoments,
   optionsText,
   type ChartedTry,
 } from '#app/features/try-it/figure-data';
-import t from '#messages/try-figure';
+import t from '#texts/try-figure';
 import { closingLink, pathOfRun } from './closing-link';
 import type { VideoScript } from './layout/script';
 

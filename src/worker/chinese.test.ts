@@ -6,7 +6,7 @@ import { labelText } from '#models/kafka/narration/message-label';
 import { upcomingSentence } from '#models/kafka/narration/timers';
 import { openTrack } from '#models/load';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { textOf } from '#i18n/phrases';
 import type { Frame } from '#engine/frame';
 import type { TrackExplainer } from '#engine/track-handle';

@@ -1,7 +1,7 @@
 import { loadLanguageAndLessons } from '#content/load-language';
 import { partitionNamed } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
-import { choose, chosen } from '#i18n/messages';
+import { choose, chosen } from '#i18n/texts';
 import { isShareCode } from '#input/share-code';
 import {
   durationsResponse,

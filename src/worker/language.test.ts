@@ -3,7 +3,7 @@ import { scenarios } from '#content/catalogue';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { kafka } from '#models/kafka/model';
 import { openTrack } from '#models/load';
 import { miniKafka } from '#models/minikafka/model';

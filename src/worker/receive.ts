@@ -1,5 +1,5 @@
 import type { Handlers } from '#rpc/serve';
-import rejections from '#messages/rejections';
+import rejections from '#texts/rejections';
 import { PROTOCOL_VERSION, type Failure, type SimulatorCalls } from './protocol';
 import type { Simulation } from './simulation';
 

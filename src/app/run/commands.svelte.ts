@@ -6,7 +6,7 @@ import type { RunCondition } from '#models/kafka/commands/time';
 import { basicsOf } from '#models/basics';
 import type { ClusterConfig } from '#core/model';
 import type { Debriefing } from './debriefing.svelte';
-import t from '#messages/run';
+import t from '#texts/run';
 import type { Preview } from '#worker/protocol/index';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';

@@ -1,7 +1,7 @@
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { paragraph } from '#i18n/words';
 import type { TryChart, TryItInfo } from '#worker/protocol/index';
-import t from '#messages/discovery';
+import t from '#texts/discovery';
 import type { Session } from './session.svelte';
 
 type Position = Pick<TryItInfo, 'key' | 'option' | 'value'>;

@@ -3,7 +3,7 @@ import { lastUpTo } from '#engine/last-up-to';
 import { reachedStep } from '#engine/reached-step';
 import type { InvariantInfo, StepInfo, ViolationAccount } from '#worker/protocol/index';
 import { quoted } from '#i18n/words';
-import t from '#messages/run';
+import t from '#texts/run';
 import type { Session } from './session.svelte';
 import { violationsIn } from '#engine/violations-in';
 

@@ -1,5 +1,5 @@
 import type { Failure, Request, RequestType, ResponseTo, RunInfo } from '#worker/protocol/index';
-import t from '#messages/run';
+import t from '#texts/run';
 import { sendRequest, RejectedRequest, type Simulator } from './simulator';
 
 /** The requests that are about the open partition. */

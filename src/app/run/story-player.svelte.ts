@@ -1,6 +1,6 @@
 import type { StepInfo } from '#worker/protocol/index';
 import { readSaved, writeSaved } from '../ui/local-storage';
-import t from '#messages/run';
+import t from '#texts/run';
 import type { RunPlayer } from './run-player.svelte';
 import type { Session } from './session.svelte';
 import { shownSteps } from './shown-steps';

@@ -9,7 +9,7 @@ import {
   type SimulatorCalls,
   type WorkerResponse,
 } from '#worker/protocol/index';
-import t from '#messages/run';
+import t from '#texts/run';
 import type { Simulator, SimulatorNotice } from './simulator';
 
 /**

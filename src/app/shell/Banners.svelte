@@ -1,8 +1,8 @@
 <script lang="ts">
   import SaveAllWork from '../features/all-work/SaveAllWork.svelte';
   import { reloadButton } from '../ui/ChunkOutlet.svelte';
-  import common from '#messages/common';
-  import t from '#messages/shell';
+  import common from '#texts/common';
+  import t from '#texts/shell';
   import { investigate } from './chunks';
   import { getRunContext } from '../run/context';
   import { saveFile } from '../run/run-files';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { siteSections } from '../ui/routes/content-pages';
-  import t from '#messages/shell';
+  import t from '#texts/shell';
 
   /** The bar at the top of the application and of every article. */
   interface Props {

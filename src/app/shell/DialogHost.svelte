@@ -1,12 +1,12 @@
 <script lang="ts">
-  import t from '#messages/shell-dialogs';
-  import common from '#messages/common';
+  import t from '#texts/shell-dialogs';
+  import common from '#texts/common';
   import type { Command } from '#core/command';
   import CompareDialog from '../features/compare/CompareDialog.svelte';
   import CommandDialog from '../features/sandbox/CommandDialog.svelte';
   import Dialog from '../ui/Dialog.svelte';
   import ExerciseDialog from '../features/lesson/ExerciseDialog.svelte';
-  import learn from '#messages/learn';
+  import learn from '#texts/learn';
   import RunList from '../features/learn/RunList.svelte';
   import KeysDialog from './KeysDialog.svelte';
   import LegendDialog from './LegendDialog.svelte';

@@ -5,7 +5,7 @@
   import { dependOn } from '../ui/depend-on';
   import { keepFocus } from '../ui/keep-focus';
   import type { Inspector } from './inspector.svelte';
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import { panelsFor } from './panels';
 
   interface Props extends PanelProps {

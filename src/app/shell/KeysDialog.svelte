@@ -1,7 +1,7 @@
 <script lang="ts">
-  import t from '#messages/shell-dialogs';
+  import t from '#texts/shell-dialogs';
   import { keyTable } from './key-table';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import Dialog from '../ui/Dialog.svelte';
   import { MarkList } from '../drawing/legend';
 

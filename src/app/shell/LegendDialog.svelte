@@ -2,7 +2,7 @@
   import { MarkList } from '../drawing/legend';
   import { getUiContext } from '../ui/context';
   import Dialog from '../ui/Dialog.svelte';
-  import common from '#messages/common';
+  import common from '#texts/common';
 
   const { dialogs } = getUiContext();
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import { foreign } from '#i18n/format';
   import { getRunContext } from '../run/context';
   import { announcedStep } from './announced-step';

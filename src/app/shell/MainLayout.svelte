@@ -6,7 +6,7 @@
   import { Caption, RunTimeline } from '../drawing';
   import { stageColumns, phoneRowsHeight, phoneStageHeight } from '../drawing/layout';
   import { editing } from '../features/editor/editing.svelte';
-  import editorMenu from '#messages/editor-menu';
+  import editorMenu from '#texts/editor-menu';
   import type { ActiveExercise } from '../run/active-exercise.svelte';
   import ExerciseTask from '../features/lesson/ExerciseTask.svelte';
   import { LessonEnding } from '../features/lesson/lesson-ending.svelte';
@@ -27,7 +27,7 @@
   import { inspectorPanel, lessonEditor, prefetched, investigate, tryPanel } from './chunks';
   import type { Inspector } from './inspector.svelte';
   import MainDiagram from './MainDiagram.svelte';
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import { stackedLayout } from './stacked-layout';
   import LegendButton from '../ui/LegendButton.svelte';
 

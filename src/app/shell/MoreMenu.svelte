@@ -7,12 +7,12 @@
   import { getUiContext } from '../ui/context';
   import { dependOn } from '../ui/depend-on';
   import { contentTitle } from '../ui/routes/content-pages';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { openVideoExport, switchLanguage } from './actions';
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import { languageName } from '#i18n/format';
   import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
 
   interface Item {
     readonly name: string;

@@ -2,8 +2,8 @@
   import { onMount } from 'svelte';
   import type { LongTask } from '../run/simulator';
   import { rememberFocus } from '../ui/keep-focus';
-  import common from '#messages/common';
-  import t from '#messages/progress-panel';
+  import common from '#texts/common';
+  import t from '#texts/progress-panel';
 
   /** The progress of one long task, and the button that cancels it. */
   const { progress }: { progress: LongTask } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import { getUiContext } from '../ui/context';
 
   /** Shows the toast. The next click outside it dismisses it. */

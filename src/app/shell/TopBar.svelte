@@ -12,7 +12,7 @@
   import { formatContentRoute } from '../ui/routes/content-route';
   import { openPicture } from './actions';
   import type { PresentationMode } from '#present/mode.svelte.ts';
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import Bar from './Bar.svelte';
   import { investigate } from './chunks';
   import type { Inspector } from './inspector.svelte';

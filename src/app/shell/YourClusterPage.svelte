@@ -3,7 +3,7 @@
   import { listingsIn } from '../run/page-tool';
   import { contentTitle } from '../ui/routes/content-pages';
   import SketchCard from '../ui/SketchCard.svelte';
-  import t from '#messages/your-cluster';
+  import t from '#texts/your-cluster';
   import type { SitePageProps } from './site-page-props';
   import SitePage from './SitePage.svelte';
 

@@ -3,7 +3,7 @@ import { isLiveSandbox, newClusterSandbox, newSandbox } from '../features/sandbo
 import type { RunContext } from '../run/context';
 import type { UiContext } from '../ui/context';
 import { pageLanguage } from '../ui/language.svelte';
-import t from '#messages/shell';
+import t from '#texts/shell';
 import type { Language } from '#i18n/languages';
 
 /** Switches the language. The run, the frame and whatever is open stay as they are. */

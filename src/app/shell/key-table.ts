@@ -1,4 +1,4 @@
-import t from '#messages/shell-dialogs';
+import t from '#texts/shell-dialogs';
 
 /** The keys and what they do, for the keyboard help and the reference. */
 export function keyTable(): readonly (readonly [keys: string, action: string])[] {

@@ -6,7 +6,7 @@ import { scenarios } from '#content/catalogue';
 import { INTERNALS, type Internal } from '#core/internals';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { roundRobinPlacement } from '#models/kafka/zones/placement';
 import { IS_FULL, sampled } from '#testing/sweep';
 import { COMPARISON_SCRIPT } from '#worker/frames/subject/script';

@@ -6,12 +6,12 @@ import InvariantsPanel from '../features/invariants/InvariantsPanel.svelte';
 import MetricsPanel from '../features/metrics/MetricsPanel.svelte';
 import NotesPanel from '../features/notes/NotesPanel.svelte';
 import LogsPanel from '../features/replica-logs/LogsPanel.svelte';
-import replicaLogs from '#messages/replica-logs';
+import replicaLogs from '#texts/replica-logs';
 import NextPanel from '../features/upcoming/NextPanel.svelte';
 import WhyTab from '../features/why/WhyTab.svelte';
 import type { DetailLevel } from '../run/detail.svelte';
 import type { PanelProps } from '../run/panel-props';
-import t from '#messages/shell';
+import t from '#texts/shell';
 
 interface Panel<Id extends string = string> {
   readonly id: Id;

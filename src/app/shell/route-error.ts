@@ -1,7 +1,7 @@
 import { capitalized, ended, paragraph } from '#i18n/words';
 import type { Failure, RunInfo } from '#worker/protocol/index';
 import type { Route } from '../ui/routes/route';
-import t from '#messages/link-errors';
+import t from '#texts/link-errors';
 
 /**
  * The message for a URL that is malformed, was rejected by the worker, names the wrong model for its scenario, or

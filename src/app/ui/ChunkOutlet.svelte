@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import t from '#messages/common';
+  import t from '#texts/common';
 
   export { loadFailure, reloadButton };
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/common';
+  import t from '#texts/common';
   import type { Snippet } from 'svelte';
   import { rememberFocus } from './keep-focus';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getUiContext } from './context';
-  import common from '#messages/common';
+  import common from '#texts/common';
 
   /** Opens the legend. It is no part of the stage, so videos and pictures never show it. */
   const { dialogs } = getUiContext();

@@ -1,7 +1,7 @@
 import { languageTag } from '#i18n/format';
 import { loadLanguage } from '#i18n/load';
 import { languageOfTag, type Language } from '#i18n/languages';
-import { choose, chosen, watchReadsOfChosen, type Chosen } from '#i18n/messages';
+import { choose, chosen, watchReadsOfChosen, type Chosen } from '#i18n/texts';
 import { writeSaved, readSaved } from './local-storage';
 
 const KEY = 'isrscope.language';

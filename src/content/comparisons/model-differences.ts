@@ -1,4 +1,4 @@
-import t from '#messages/model-differences';
+import t from '#texts/model-differences';
 
 /** The points on which MiniKafka and Kafka differ, in the order of their page. */
 export const MODEL_DIFFERENCES = {

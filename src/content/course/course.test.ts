@@ -3,7 +3,7 @@ import { settingsOf } from '#models/kafka/defaults';
 import { defined } from '#core/testing/defined';
 import { listMetrics, readingOf } from '#core/metric';
 import { groupAround } from '#engine/partitions/frame-group';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { KAFKA_METRICS } from '#models/kafka/metrics/metrics';
 import { openTrack } from '#models/load';

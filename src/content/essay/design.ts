@@ -1,5 +1,5 @@
 /** The seven decisions of the essay, and the cluster that each combination of them makes. */
-import t from '#messages/designs';
+import t from '#texts/designs';
 import type { KafkaConfig } from '#models/kafka/config-schema';
 import { KAFKA_4_4, newRunSettings } from '#models/kafka/defaults';
 import { kafkaCluster } from '#models/kafka/scenario-config';

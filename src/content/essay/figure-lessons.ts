@@ -1,5 +1,5 @@
 /** The essay's figures that a talk can play. Each choice is a lesson, which the worker makes from the figure's run. */
-import t from '#messages/figure-choices';
+import t from '#texts/figure-choices';
 
 /** The options of figures.ts. Their order differs, so that the safe choice is not always the second. */
 const OPTIONS = [

@@ -1,5 +1,5 @@
 import type { Ms } from '#core/ids';
-import t from '#messages/designs';
+import t from '#texts/designs';
 
 /** What became of the orders by the end of a day. `blocked` means that the new one has not been acknowledged. */
 export interface Outcome {

@@ -1,5 +1,5 @@
 /** The questions that lead from an alert to its cause, in their order. */
-import t from '#messages/alert-method';
+import t from '#texts/alert-method';
 
 export const METHOD_STEPS = ['silent', 'restarted', 'directory', 'missing', 'settings'] as const;
 

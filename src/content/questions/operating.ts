@@ -1,4 +1,4 @@
-import t from '#messages/alert-method';
+import t from '#texts/alert-method';
 import { METHOD_QUESTION } from '#core/method-question';
 import {
   step,

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { METHOD_QUESTION } from '#core/method-question';
 import { questionPath } from '#input/article-path';
 import { nonStandardWording } from '#i18n/testing/dialect';

@@ -1,6 +1,6 @@
 import type { Playlist, PlaylistItem } from '#lessons/playlist';
 import { DAY_LABELS, FIGURE_LESSONS } from '../essay/figure-lessons';
-import t from '#messages/invent-talk';
+import t from '#texts/invent-talk';
 
 const FIGURES = [
   'copies',

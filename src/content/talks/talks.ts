@@ -1,7 +1,7 @@
 import type { COURSE } from '../course/order';
 import type { OBJECTIVES } from '../chapter';
 import { inventPlaylist } from './invent-talk';
-import t from '#messages/talks';
+import t from '#texts/talks';
 import type { Playlist, PlaylistItem, PlaylistSlide } from '#lessons/playlist';
 
 type Texts = ReturnType<typeof t>;

@@ -18,8 +18,8 @@ import { situationsOf } from '../partitions/totals';
 import { showsWholeCluster } from '../playback/resting-flights';
 import type { TrackHandle } from '../track-handle';
 import { deposedLeadersIn, LASTING_MS } from './key-events';
-import t from '#messages/cluster-state';
-import stepWords from '#messages/step-words';
+import t from '#texts/cluster-state';
+import stepWords from '#texts/step-words';
 import { whyWaiting } from './why-waiting';
 import { obstacleOf } from './words/telling';
 

@@ -1,7 +1,7 @@
 import type { SimulationEvent } from '#core/event';
 import type { PartitionIndex } from '#core/ids';
 import { capitalized, nodeNamed } from '#i18n/words';
-import t from '#messages/step-names';
+import t from '#texts/step-names';
 import { keyEventsIn, mainOf, type StoryStep } from './step';
 
 /** A step's short name for the timeline. The step must concern `partition`, where null means the whole cluster. */

@@ -1,11 +1,11 @@
 /** Writes the caption of a step: a headline that says what happened, and then why. It never looks past the step's last frame. */
 import { groupBy } from '#core/group-by';
 import type { PartitionIndex } from '#core/ids';
-import { chosen, type Chosen } from '#i18n/messages';
+import { chosen, type Chosen } from '#i18n/texts';
 import { brokersNamed, namedPartitions, paragraph, wordCount } from '#i18n/words';
 import type { TrackHandle } from '../track-handle';
 import { conditionIn } from './cluster-state';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import {
   byGravity,
   keyEventsIn,

@@ -4,7 +4,7 @@
  */
 import { number } from '#i18n/format';
 import { LESSON_LINES_MAX } from '#lessons/lesson-limits';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { errorAt, type Line } from './source-lines';
 
 export interface Fence {

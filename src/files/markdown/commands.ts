@@ -8,7 +8,7 @@ import type { Fields } from '../json';
 import { normalize } from '../normalize';
 import { completeCommand } from '../run-format';
 import { lineFieldsOf, usageOf } from './line-shape';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { jsonOf, readLine, takeName } from './read-line';
 import { unknownName } from './unknown-name';
 import { quoted } from './words';

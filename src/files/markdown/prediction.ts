@@ -8,7 +8,7 @@ import type { Fields } from '../json';
 import { likelyName, matchingName } from '../names';
 import { normalize } from '../normalize';
 import { BULLET, type Fence } from './blocks';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { joined, plainText } from './prose';
 import { jsonOf, readValidLine } from './read-line';
 import { errorAt, readingLine, FieldLines, type Line } from './source-lines';

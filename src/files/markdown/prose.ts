@@ -3,7 +3,7 @@ import { Lexer, type Token } from 'marked';
 import { InputError } from '#core/model';
 import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
 import { startsBlock } from './blocks';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 
 /** No spelling of a text within the limit is longer, and the time that Markdown's emphasis takes grows with the square. */
 const SPELLING_MAX = 10 * LESSON_TEXT_MAX;

@@ -15,7 +15,7 @@ import {
   usageOf,
   type Field,
 } from './line-shape';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { quantityOf } from './quantity';
 import { unknownName } from './unknown-name';
 import { argumentsOf, type Arguments, type Items, type Named, type Word } from './words';

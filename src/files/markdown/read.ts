@@ -10,7 +10,7 @@ import type { Fields } from '../json';
 import { readLesson } from '../lesson-format';
 import { foldName, matchingName } from '../names';
 import { checkSize, type Source } from '../read-file';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { outlineOf, type Outline } from './sections';
 import { BASES, configOf } from './settings';
 import { errorAt, FieldLines } from './source-lines';

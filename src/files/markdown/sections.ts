@@ -1,7 +1,7 @@
 /** Groups a document's blocks under their headings. A translation has the same structure, with only the words. */
 import { STEP_NAME_MAX } from '#lessons/lesson-limits';
 import { blocksOf, type Block, type Fence } from './blocks';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { plainText } from './prose';
 import { errorAt, readingLine, type Line } from './source-lines';
 import { unknownName } from './unknown-name';

@@ -14,7 +14,7 @@ import { matchingName } from '../names';
 import { fieldOf, readField } from '../normalize';
 import { completeConfig, readConfig } from '../run-config';
 import { isTime } from './line-shape';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { quantityOf, timeText } from './quantity';
 import { errorAt, readingLine } from './source-lines';
 import { unknownName } from './unknown-name';

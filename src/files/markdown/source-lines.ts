@@ -1,5 +1,5 @@
 import { InputError } from '#core/model';
-import checks from '#messages/checks';
+import checks from '#texts/checks';
 import { FileError } from '../file-error';
 import { foldName } from '../names';
 

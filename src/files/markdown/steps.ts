@@ -5,7 +5,7 @@ import { LESSON_COMMANDS_MAX, STEP_NAME_MAX } from '#lessons/lesson-limits';
 import { LESSON_PARTS } from '#lessons/lesson-schema';
 import type { Fields } from '../json';
 import { readCommand } from './commands';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { readPrediction } from './prediction';
 import { readValidLine } from './read-line';
 import { slugOf, type Outline, type Section } from './sections';

@@ -12,7 +12,7 @@ import { matchingName } from '../names';
 import { fieldOf } from '../normalize';
 import { readCommand, writeCommand } from './commands';
 import { lineName } from './line-shape';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { quantityOf, timeText } from './quantity';
 import { errorAt, readingLine } from './source-lines';
 import { readsBack } from './write-line';

@@ -1,6 +1,6 @@
 import { InputError } from '#core/model';
 import { foldName, likelyName } from '../names';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 
 /** What people try first, and the names that may be meant. They are suggested, and never applied. */
 const SYNONYMS: readonly (readonly [tried: RegExp, ...names: string[]])[] = [

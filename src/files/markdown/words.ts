@@ -1,6 +1,6 @@
 /** The words of a line such as `produce a "b c" acks=1`, before any schema gives them a meaning. */
 import { InputError } from '#core/model';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 
 export interface Word {
   readonly text: string;

@@ -8,7 +8,7 @@ import { foldName, matchingName } from '../names';
 import { readField, shapeOf } from '../normalize';
 import { readCommand } from './commands';
 import { alternativesOf, bare, lineFieldsOf, lineName } from './line-shape';
-import t from '#messages/markdown-errors';
+import t from '#texts/markdown-errors';
 import { joined } from './prose';
 import { quantityOf } from './quantity';
 import { checkUnit, readLine } from './read-line';

@@ -3,7 +3,7 @@ import { series } from '#i18n/words';
 import { lessonStepsOf } from '../check';
 import { TRY_RUN_MS_MAX, TRY_VALUES_MAX } from '../lesson-limits';
 import type { Scenario } from '../scenario';
-import t from '#messages/try-it-words';
+import t from '#texts/try-it-words';
 import { readTryPosition } from '#input/try-position';
 import {
   causeKey,

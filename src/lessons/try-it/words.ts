@@ -1,10 +1,10 @@
 import { number } from '#i18n/format';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { byteRate, ended, milliseconds } from '#i18n/words';
 import { MEASURE_UNITS } from './measure-names';
 import type { Measured } from './measures';
-import measureNames from '#messages/measure-names';
-import t from '#messages/try-it-words';
+import measureNames from '#texts/measure-names';
+import t from '#texts/try-it-words';
 import type { TryIt, Unit } from './try-it';
 
 export function valueText(value: number, unit: Unit): string {

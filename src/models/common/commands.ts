@@ -4,7 +4,7 @@ import type { ClusterView } from '#core/view';
 import { milliseconds, quoted } from '#i18n/words';
 import { brokerId, list, recordValue, signed, text, whole } from '#input/schemas';
 import { defineCommand, type FormContext, type InputHints } from './command-definition';
-import t from '#messages/common-commands';
+import t from '#texts/common-commands';
 import { partitionEntries, recordEntries } from './target';
 
 /** The commands that every model has. A model adds its form, and ignores fields it has no use for, except a target. */

@@ -1,5 +1,5 @@
 import { inQuotes } from '#i18n/words';
-import words from '#messages/words';
+import words from '#texts/words';
 import type { BrokerId } from '#core/ids';
 import type { RecordValue } from '#core/log';
 import type { Comparison } from '#core/why';

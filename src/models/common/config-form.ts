@@ -1,7 +1,7 @@
 import { parseWholeNumber } from '#input/whole-number';
 import type { Choice, FieldProblem, FieldValues } from './command-definition';
 import type { CommonConfig } from './config';
-import t from '#messages/common-config';
+import t from '#texts/common-config';
 
 /** One setting as an input; `choices` make it a list. Its name is its path in the configuration. */
 export interface ConfigField {

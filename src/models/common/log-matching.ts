@@ -1,7 +1,7 @@
 import type { Invariant } from '#core/invariant';
 import { brokerOf } from '#core/view';
 import { phrasesOf } from '#i18n/phrases';
-import t from '#messages/invariants';
+import t from '#texts/invariants';
 
 const findings = phrasesOf(t);
 

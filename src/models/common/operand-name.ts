@@ -1,6 +1,6 @@
-import { nameIn } from '#i18n/messages';
+import { nameIn } from '#i18n/texts';
 import type { Operand, Why } from '#core/why';
-import compared from '#messages/compared';
+import compared from '#texts/compared';
 
 /** The label of a compared number, or of a word used as a value, in the chosen language. */
 export function operandName(name: string): string {

@@ -1,7 +1,7 @@
 /** The words about several partitions that captions and previews share. */
 import type { EventGroup } from '#core/model';
 import { namedPartitions, paragraph } from '#i18n/words';
-import t from '#messages/partition-sentences';
+import t from '#texts/partition-sentences';
 
 /** MP-11: one response has a result for each partition. */
 export function electionSentence({ names, events }: Pick<EventGroup, 'names' | 'events'>): string {

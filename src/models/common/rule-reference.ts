@@ -1,5 +1,5 @@
 import type { RuleId } from '#core/why';
-import ruleNames from '#messages/rule-names';
+import ruleNames from '#texts/rule-names';
 
 /** What the rules reference says about one rule. */
 export interface RuleEntry {

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { TOPIC_NAME_MAX, VALUE_LENGTH_MAX } from '#core/limits';
 import { text, whole } from '#input/schemas';
-import t from '#messages/targets';
+import t from '#texts/targets';
 
 /** The fields by which a command names a partition. One that the run does not have is the model's to reject. */
 

@@ -13,8 +13,8 @@ import {
 import type { KafkaBehaviour, KafkaConfig, KafkaSettings } from './config-schema';
 import { kafkaDefaults, settingsOf } from './defaults';
 import { logDirsField, parseLogDirs } from './disks/log-dirs-form';
-import t from '#messages/kafka-config';
-import replicaCommands from '#messages/replica-commands';
+import t from '#texts/kafka-config';
+import replicaCommands from '#texts/replica-commands';
 import { partitionCountOf, replicationFactorOf } from './topics/topic-setup';
 import { parseTopics, topicFields, withTopicSettings } from './topics/topics-form';
 import { GENERATIONS } from './versions';

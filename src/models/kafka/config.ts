@@ -1,4 +1,4 @@
-import t from '#messages/config-checks';
+import t from '#texts/config-checks';
 import type { KafkaConfig } from './config-schema';
 import { settingsOf } from './defaults';
 import { checkPlacement } from './zones/check-placement';
@@ -6,7 +6,7 @@ import { BROKERS_MAX, NUMBER_MAX } from '#core/limits';
 import { InputError } from '#core/model';
 import { checkTopics } from './topics/check-topics';
 import { checkLogDirs } from './disks/check-log-dirs';
-import zoneChecks from '#messages/zone-checks';
+import zoneChecks from '#texts/zone-checks';
 
 /** Refuses what the rules cannot work with. Throws InputError with the field. */
 export function checkConfig(config: KafkaConfig): void {

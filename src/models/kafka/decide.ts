@@ -8,7 +8,7 @@ import { APPLICATION_HANDLERS } from './clients/commands';
 import { missingBefore } from './clients/network/order';
 import { runClients } from './clients/run';
 import type { KafkaCommand } from './commands';
-import kafkaRejections from '#messages/kafka-rejections';
+import kafkaRejections from '#texts/kafka-rejections';
 import { arrive, isPaused, passTime } from './rules/clock';
 import {
   isInState,

@@ -9,7 +9,7 @@ import { whyNot, whyNotOf } from './explain/why-not';
 import { history, type KafkaHistory } from './history';
 import { INVARIANTS } from './invariants';
 import { MEANINGS } from './meanings';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { KAFKA_METRICS } from './metrics/metrics';
 import { sentenceOfGroup } from './narration/several-partitions';
 import { Sim } from './sim';

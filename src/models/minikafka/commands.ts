@@ -4,7 +4,7 @@ import { brokersNamed, quoted } from '#i18n/words';
 import * as common from '../common/commands';
 import { brokerId, brokerList, signed, text } from '#input/schemas';
 import { defineCommand, type CommandsOf } from '../common/command-definition';
-import t from '#messages/minikafka-commands';
+import t from '#texts/minikafka-commands';
 
 /** MiniKafka's commands, in the order in which the page offers them. Their effects are in decide.ts. */
 export const COMMANDS = [

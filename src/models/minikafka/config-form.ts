@@ -6,7 +6,7 @@ import {
   type ConfigForm,
 } from '../common/config-form';
 import type { MiniKafkaConfig } from './config-schema';
-import t from '#messages/minikafka-config';
+import t from '#texts/minikafka-config';
 
 export const configForm: ConfigForm<MiniKafkaConfig> = {
   fields: (config) => [

@@ -1,4 +1,4 @@
-import t from '#messages/config-checks';
+import t from '#texts/config-checks';
 import type { MiniKafkaConfig } from './config-schema';
 import { InputError } from '#core/model';
 import { BROKER_ID_MAX, BROKERS_MAX, NUMBER_MAX } from '#core/limits';

@@ -3,7 +3,7 @@ import type { Selection } from '#core/model';
 import type { WhyNot } from '#core/why-not';
 import { brokersNamed, series } from '#i18n/words';
 import { failedComparison } from '../common/comparison-text';
-import t from '#messages/minikafka-why-not';
+import t from '#texts/minikafka-why-not';
 import { isrPredicates } from './rules/refresh-isr';
 import { leaderReplica, logEndOffset, replicaOf, type MiniKafkaState } from './state';
 import { findWaiter } from './waiter-list';

@@ -4,7 +4,7 @@
 // - MK-5 Advancing the high watermark (PartitionReplicaSet._advance_high_watermark)
 // - MK-5.1 Consumers read to the high watermark (BrokerCluster.fetch)
 
-import t from '#messages/minikafka-why';
+import t from '#texts/minikafka-why';
 import type { BrokerId, Offset, CommandNumber } from '#core/ids';
 import { recordsBetween } from '#core/log';
 import type { Explanation, Selection } from '#core/model';

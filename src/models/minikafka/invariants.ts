@@ -4,7 +4,7 @@ import { at } from '#core/vector';
 import { brokerOf } from '#core/view';
 import { phrasesOf } from '#i18n/phrases';
 import { logMatching } from '../common/log-matching';
-import t from '#messages/invariants';
+import t from '#texts/invariants';
 import type { MiniKafkaHistory } from './history';
 
 const findings = phrasesOf(t);

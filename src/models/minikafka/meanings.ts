@@ -30,7 +30,7 @@ import {
 } from '../common/narration/produce';
 import type { MiniKafkaEvent } from './events';
 import { isrCause } from './isr-cause';
-import t from '#messages/sentence';
+import t from '#texts/sentence';
 import { fetchedSentence, fetchRejectedSentence } from './narration/fetch';
 import { isrChangedSentence, isrUnchangedSentence } from './narration/isr';
 import { rejectedCommandSentence } from './narration/rejected-commands';

@@ -19,7 +19,7 @@ import type { MiniKafkaState } from './state';
 import { view } from './view';
 import { assertWellFormed } from './well-formed';
 import { phrasesOf } from '#i18n/phrases';
-import sentence from '#messages/sentence';
+import sentence from '#texts/sentence';
 
 /** The same context, on which each event is written into the state by `evolve` before it becomes a frame. */
 class EvolvingContext implements CommandContext<MiniKafkaState> {

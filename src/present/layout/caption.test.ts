@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { scenarios } from '#content/catalogue';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { localizeScenario } from '#lessons/localize';
 import { loadLanguageAndLessons } from '#content/load-language';
 import { captionText } from '#app/drawing/caption/layout/caption-text';

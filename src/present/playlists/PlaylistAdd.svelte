@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import type { PlaylistItem } from '#lessons/playlist';
   import type { Catalogue, ScenarioSummary } from '#worker/protocol/index';
   import { scenarioOf } from '#app/run/scenario-of';

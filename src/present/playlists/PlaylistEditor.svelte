@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import { tick } from 'svelte';
   import {
     SLIDE_KINDS,

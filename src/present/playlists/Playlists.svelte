@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import { isLinkCode } from '#files/link-code';
   import { ACCEPTED_FILES, getFileOpener } from '#app/ui/file-opener';
   import { playlistStore, type SavedPlaylist } from './store.svelte';

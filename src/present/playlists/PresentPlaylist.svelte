@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import type { Playlist, PlaylistPosition } from '#lessons/playlist';
   import type { Catalogue } from '#worker/protocol/index';
   import { playlistProblem } from './labels';

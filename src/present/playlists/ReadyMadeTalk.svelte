@@ -2,7 +2,7 @@
   import type { Catalogue } from '#worker/protocol/index';
   import type { PlaylistPosition } from '#lessons/playlist';
   import { lengthText } from './labels';
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import PlaylistItems from './PlaylistItems.svelte';
   import PresentPlaylist from './PresentPlaylist.svelte';
   import { playlistStore } from './store.svelte';

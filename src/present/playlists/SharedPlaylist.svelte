@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import type { Catalogue } from '#worker/protocol/index';
   import { getRunContext } from '#app/run/context';
   import { linkedPlaylist } from './linked-playlist';

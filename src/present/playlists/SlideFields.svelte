@@ -12,7 +12,7 @@
     SLIDE_PICTURE_BYTES_MAX,
     SLIDE_TEXT_MAX,
   } from './limits';
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import { loadPicture } from './picture-file';
   import SlidePreview from './SlidePreview.svelte';
 

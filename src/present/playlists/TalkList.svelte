@@ -2,7 +2,7 @@
   import type { Catalogue } from '#worker/protocol/index';
   import type { PlaylistPosition } from '#lessons/playlist';
   import { lengthText, playlistProblem } from './labels';
-  import t from '#messages/playlist';
+  import t from '#texts/playlist';
   import { readyMadeTalks } from '#content/talks/talks';
   import { toolSlides } from './talk-endings';
 

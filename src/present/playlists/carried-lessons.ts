@@ -6,7 +6,7 @@ import { GUEST_PREFIX, isUserLessonId } from '#lessons/user-lesson';
 import { scenarioOf } from '#app/run/scenario-of';
 import type { Session } from '#app/run/session.svelte.ts';
 import { RejectedRequest } from '#app/run/simulator';
-import t from '#messages/playlist';
+import t from '#texts/playlist';
 import { isSlide, isStep, type Playlist, type PlaylistItem } from '#lessons/playlist';
 import { writePlaylist } from '#files/write-playlist';
 

@@ -5,7 +5,7 @@ import type { Session } from '#app/run/session.svelte.ts';
 import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 import { playlistProblem, problemText } from './labels';
 import { linkedPlaylist } from './linked-playlist';
-import t from '#messages/playlist';
+import t from '#texts/playlist';
 import { playlistStore } from './store.svelte';
 import { toolSlides } from './talk-endings';
 

@@ -10,7 +10,7 @@ import {
   type PlaylistSlide,
 } from '#lessons/playlist';
 import { problemOf } from '#files/playlist-problem';
-import t from '#messages/playlist';
+import t from '#texts/playlist';
 import type { Catalogue } from '#worker/protocol/index';
 import { knownScenarios, scenarioOf } from '#app/run/scenario-of';
 

@@ -1,6 +1,6 @@
 import { PHOTO_BYTES_MAX, SLIDE_PICTURE_BYTES_MAX } from '#core/limits';
 import { InputError } from '#core/model';
-import slideFile from '#messages/slide-file';
+import slideFile from '#texts/slide-file';
 import { checkPictureSize, needsRedrawing, pictureDataOf } from '#files/slide-picture';
 
 const REDRAWN_SIDE_MAX = 1_920;

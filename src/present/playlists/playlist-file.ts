@@ -8,7 +8,7 @@ import {
   FORMAT_WITH_PICTURES,
   FORMAT_WITH_SLIDES,
 } from '#files/write-playlist';
-import t from '#messages/checks';
+import t from '#texts/checks';
 import { text } from '#input/schemas';
 import { validate, parseJson } from '#input/validate';
 import type { Playlist } from '#lessons/playlist';

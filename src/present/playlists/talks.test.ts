@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { registerPageTools } from '#app/run/page-tool';
 import { PAGE_TOOLS } from '#app/tools';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { scenarios } from '#content/catalogue';
 import { openTab } from '#worker/testing/worlds';
 import { lessonStepsOf } from '#lessons/check';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import DecisionFigure from '#app/features/essay/DecisionFigure.svelte';
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import Workbench from '#app/features/essay/Workbench.svelte';
   import { plainText } from '#app/ui/documents/document';
   import InlineText from '#app/ui/documents/InlineText.svelte';
-  import site from '#messages/site';
+  import site from '#texts/site';
   import type { Translations } from '../links';
   import Layout from '../pages/Layout.svelte';
   import type { EssayBlock } from './essay-content';

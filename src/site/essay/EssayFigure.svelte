@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { FigureWords } from '#app/features/essay/figure-words';
-  import essay from '#messages/essay';
-  import common from '#messages/common';
-  import t from '#messages/site';
+  import essay from '#texts/essay';
+  import common from '#texts/common';
+  import t from '#texts/site';
 
   /** A figure's still (essay-markup.ts), and its answers for where nothing can be played. */
   interface Props {

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
   import StoryStage from '#app/features/essay/StoryStage.svelte';
   import PreviewFrame from '../pages/PreviewFrame.svelte';

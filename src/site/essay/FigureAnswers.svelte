@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import { momentAt } from '#app/features/essay/playable-story.svelte.ts';
   import type { PlayedFigure } from '#app/features/essay/stories';
   import StoryStage from '#app/features/essay/StoryStage.svelte';

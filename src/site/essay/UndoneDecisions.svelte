@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import OutcomeText from '#app/features/essay/OutcomeText.svelte';
   import { NINE_DAYS } from '#content/essay/bad-days';
   import {
@@ -9,9 +9,9 @@
     type Decision,
     type Design,
   } from '#content/essay/design';
-  import designs from '#messages/designs';
+  import designs from '#texts/designs';
   import type { Outcome } from '#content/essay/outcome';
-  import cardMessages from '#messages/cards';
+  import cardTexts from '#texts/cards';
   import type { EssayBlock } from './essay-content';
 
   /** The workbench as a table: Kafka's design, and what each other choice makes worse. */
@@ -26,7 +26,7 @@
   <tr>
     <td>
       {#each decisions as name (name)}<div>
-          {cardMessages().field(designs()[name], choiceText(name, design[name]))}
+          {cardTexts().field(designs()[name], choiceText(name, design[name]))}
         </div>{/each}
     </td>
     <td>

@@ -1,7 +1,7 @@
 import documents from 'virtual:translated-documents';
-import t from '#messages/essay';
+import t from '#texts/essay';
 import type { Simulator } from '#app/run/simulator';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { essayPath } from '#input/article-path';
 import type { SitePart } from '../page';
 import { pageOf, previewOf } from '../render-page';

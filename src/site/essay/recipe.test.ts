@@ -7,7 +7,7 @@ import { KAFKA_DESIGN } from '#content/essay/design';
 import { inventPlaylist } from '#content/talks/invent-talk';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { isSlide } from '#lessons/playlist';
 import { play } from '#models/kafka/testing/player';
 import { withBehaviour } from '#models/kafka/testing/search';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { withUnitsJoined } from '#app/drawing/layout';
-  import learn from '#messages/learn';
+  import learn from '#texts/learn';
   import type { Marked } from '#app/ui/glossary/glossary';
-  import lessonEnding from '#messages/lesson-ending';
+  import lessonEnding from '#texts/lesson-ending';
   import { commentaryOf } from '#content/commentary';
   import { COURSE } from '#content/course/order';
   import { foreign } from '#i18n/format';
@@ -11,7 +11,7 @@
   import { TRY_LABEL } from '#input/try-position';
   import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, contents, playerAt, type Translations } from '../links';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import { articleWordsOf } from '../article-words';
   import type { ArticleContent } from '../reader';
   import { firstMentions } from '../first-mentions';

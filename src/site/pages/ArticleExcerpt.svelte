@@ -2,7 +2,7 @@
   import { withUnitsJoined } from '#app/drawing/layout';
   import { languageTag } from '#i18n/format';
   import { figureOf, type Excerpt } from '../excerpt';
-  import t from '#messages/site';
+  import t from '#texts/site';
 
   /** A step of an article with its figure, in that article's language. */
   const { root, excerpt }: { root: string; excerpt: Excerpt } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
   import BreakableName from '#app/ui/BreakableName.svelte';
   import { misconceptionOf } from '#content/misconceptions';
   import type { QuestionInfo } from '#worker/protocol/index';
-  import site from '#messages/site';
+  import site from '#texts/site';
 
   const { question }: { question: QuestionInfo } = $props();
   const { choices, right, corrects } = $derived(question);

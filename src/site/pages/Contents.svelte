@@ -1,16 +1,16 @@
 <script lang="ts">
   import EssayLink from '#app/features/learn/EssayLink.svelte';
-  import courseParts from '#messages/course-parts';
-  import learn from '#messages/learn';
-  import common from '#messages/common';
+  import courseParts from '#texts/course-parts';
+  import learn from '#texts/learn';
+  import common from '#texts/common';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { COURSE_PARTS, partOf } from '#content/course/order';
-  import alertMethod from '#messages/alert-method';
+  import alertMethod from '#texts/alert-method';
   import { METHOD_QUESTION } from '#core/method-question';
   import { questionPath } from '#input/article-path';
   import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, type Translations } from '../links';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import type { SiteTool } from '../site-tool';
   import Layout from './Layout.svelte';
 

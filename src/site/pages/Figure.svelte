@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { SLIDER_MAX } from '#app/run/step-slider';
-  import common from '#messages/common';
-  import t from '#messages/site';
+  import common from '#texts/common';
+  import t from '#texts/site';
 
   /** A still, which the simulator can cover with the moving picture (figure-state.ts). */
   interface Props {

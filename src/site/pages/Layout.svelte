@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import type { Translations } from '../links';
   import SiteBar from './SiteBar.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { LearnEntry } from '#worker/protocol/learn';
   import { articleOfEntry, contents } from '../links';
-  import t from '#messages/site';
+  import t from '#texts/site';
 
   /** The links at the end of an article. Before the first article and after the last, they lead to the contents. */
   interface Props {

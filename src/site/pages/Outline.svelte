@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/site';
+  import t from '#texts/site';
 
   /** The sections of an article, beside it on a wide screen. */
   const { sections }: { sections: readonly { id: string; name: string }[] } = $props();

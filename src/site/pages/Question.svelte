@@ -6,7 +6,7 @@
   import { questionPath } from '#input/article-path';
   import { toolRoute } from '#input/tool';
   import type { Excerpt } from '../excerpt';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import type { Translations } from '../links';
   import type { SiteTool } from '../site-tool';
   import AnswerLayout from './AnswerLayout.svelte';

@@ -2,7 +2,7 @@
   import Hero from '#app/features/home/Hero.svelte';
   import OneMinute from '#app/features/home/OneMinute.svelte';
   import Sections from '#app/features/home/Sections.svelte';
-  import home from '#messages/home';
+  import home from '#texts/home';
   import { OrderPlayer } from '#app/features/home/order-player.svelte.ts';
   import { startHash } from '#app/features/learn/entries.svelte.ts';
   import SitePage from '#app/shell/SitePage.svelte';
@@ -10,7 +10,7 @@
   import { COURSE } from '#content/course/order';
   import { contentsPath } from '#input/article-path';
   import type { OrderStill } from '#worker/protocol/home';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import { translationsOf } from '../links';
   import SiteBar from './SiteBar.svelte';
 

@@ -5,7 +5,7 @@
   import { chartLayout } from '#app/features/try-it/layout/chart';
   import OutcomeChart from '#app/features/try-it/OutcomeChart.svelte';
   import { valueText } from '#lessons/try-it/words';
-  import t from '#messages/site';
+  import t from '#texts/site';
   import type { ArticleTry } from '../reader';
   import Figure from './Figure.svelte';
 

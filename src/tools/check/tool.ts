@@ -1,5 +1,5 @@
 import type { Tool } from '#input/tool';
-import t from '#messages/check-tool';
+import t from '#texts/check-tool';
 
 declare module '#input/tool' {
   interface ToolPages {

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
-import alertMethod from '#messages/alert-method';
-import drillTexts from '#messages/drill-texts';
+import alertMethod from '#texts/alert-method';
+import drillTexts from '#texts/drill-texts';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { leftOfflineBy, OUTAGES } from '#models/kafka/testing/outages';
 
 afterEach(() => {

@@ -4,7 +4,7 @@ import { groupBy } from '#core/group-by';
 import type { BrokerId } from '#core/ids';
 import { brokersNamed, paragraph, series } from '#i18n/words';
 import type { Fault } from './drill';
-import t from '#messages/drill-method';
+import t from '#texts/drill-method';
 import type { Findings } from './report';
 
 /** The question whose answer shows each fault. */

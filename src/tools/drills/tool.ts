@@ -1,5 +1,5 @@
 import type { Tool } from '#input/tool';
-import t from '#messages/drills-tool';
+import t from '#texts/drills-tool';
 
 declare module '#input/tool' {
   interface ToolPages {

@@ -1,5 +1,5 @@
 import type { Tool, ToolFileKind } from '#input/tool';
-import t from '#messages/logs-tool';
+import t from '#texts/logs-tool';
 
 declare module '#input/tool' {
   interface ToolPages {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/video';
+  import t from '#texts/video';
   import { onDestroy, untrack } from 'svelte';
   import type { VideoScript } from '../layout/script';
   import {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/video';
+  import t from '#texts/video';
   import type { StepInfo } from '#worker/protocol/index';
   import type { VideoFormat } from '../encoder/protocol';
   import type { VideoScript } from '../layout/script';

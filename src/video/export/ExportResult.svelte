@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/video';
+  import t from '#texts/video';
   import { bytesText } from './plan';
   import type { ExportPhase } from './exporter.svelte';
 

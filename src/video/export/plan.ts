@@ -1,4 +1,4 @@
-import t from '#messages/video';
+import t from '#texts/video';
 import type { Ms } from '#core/ids';
 import type { StepInfo } from '#worker/protocol/index';
 import { shotsOf } from '../layout/pacing';

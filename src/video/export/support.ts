@@ -1,4 +1,4 @@
-import t from '#messages/video';
+import t from '#texts/video';
 import type { VideoFormat } from '../encoder/protocol';
 
 /** Codecs of which one is enough for a format, as WebCodecs names them. */

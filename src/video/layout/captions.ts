@@ -1,5 +1,5 @@
 import { subtitlesOf } from './subtitles';
-import t from '#messages/video-captions';
+import t from '#texts/video-captions';
 import type { Ms } from '#core/ids';
 import { printable, withoutHtml } from './file-text';
 import { videoMs } from './frames';

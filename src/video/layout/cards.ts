@@ -1,6 +1,6 @@
 /** The slides of a video: its title card, its closing card and a playlist's own slides. */
 import { ended, paragraph } from '#i18n/words';
-import t from '#messages/video-captions';
+import t from '#texts/video-captions';
 import type { Caption, Slide, VideoScript } from './script';
 
 export type Card = Extract<Caption, { kind: 'card' }>;

@@ -10,7 +10,7 @@ import type { StepInfo, QuestionInfo } from '#worker/protocol/index';
 import { charactersOf } from '#i18n/characters';
 import { IMPORTANCE } from '#engine/importance';
 import { firstSentence } from '#i18n/words';
-import t from '#messages/video-captions';
+import t from '#texts/video-captions';
 import { closingCard, titleCard, type Card } from './cards';
 import { splitShots, videoMs } from './frames';
 import {

@@ -2,7 +2,7 @@
 import type { Ms } from '#core/ids';
 import { isolate } from '#i18n/user-text';
 import type { FrameSource } from '../encoder/protocol';
-import t from '#messages/video-captions';
+import t from '#texts/video-captions';
 import { chapterListOf, chaptersOf, cuesOf, vttOf, type Cue } from './captions';
 import { asMarkdown } from './file-text';
 import { posterOf, stillsOf, thumbnailOf, type VideoFrameState } from './frames';

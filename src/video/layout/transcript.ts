@@ -1,4 +1,4 @@
-import t from '#messages/video-captions';
+import t from '#texts/video-captions';
 import type { Ms } from '#core/ids';
 import { isolate, oneLine } from '#i18n/user-text';
 import { milliseconds } from '#i18n/words';

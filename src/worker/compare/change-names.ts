@@ -2,7 +2,7 @@ import type { Pair } from '#engine/comparison/axis';
 import type { TrackHandle } from '#engine/track-handle';
 import { series } from '#i18n/words';
 import { configFormOf } from '#models/config-forms';
-import t from '#messages/comparisons';
+import t from '#texts/comparisons';
 import type { SettingChanges } from '../protocol';
 import { CLIENT_SETTING } from '../vary/settings';
 

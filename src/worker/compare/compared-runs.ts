@@ -15,14 +15,14 @@ import { isShareCode } from '#input/share-code';
 import { configOfSide, type Comparison, type Side } from '#lessons/comparison';
 import { comparisons } from '#content/comparisons/index';
 import { modelPairs, type StepLabel } from '#content/comparisons/model-pairs';
-import modelDifferences from '#messages/model-differences';
+import modelDifferences from '#texts/model-differences';
 import { differenceId, differenceTexts } from '#content/comparisons/model-differences';
 import { loadModel, openTrack } from '#models/load';
 import { changeNames } from './change-names';
 import { withLastPause } from './last-pause';
 import { findRun } from '../runs/find-run';
 import { replayLink } from '../links/read-link';
-import t from '#messages/comparisons';
+import t from '#texts/comparisons';
 import type { ComparisonInfo, ComparisonSource, SettingChanges } from '../protocol';
 import { UnusableRun } from '../storage/store-problem';
 import type { RunContext } from '../runs/run-context';
@@ -32,7 +32,7 @@ import { namesMessage } from '../vary/faults';
 import { startVaried } from '../vary/replay-varied';
 import { cannotCompare } from '../vary/settings';
 import { isolate } from '#i18n/user-text';
-import worker from '#messages/worker';
+import worker from '#texts/worker';
 
 type Context = Pick<RunContext, 'scenarios' | 'repository' | 'runs' | 'loader'>;
 

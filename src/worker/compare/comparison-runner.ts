@@ -19,7 +19,7 @@ import { columnsOf } from '../frames/queries';
 import { COMPARISON_SCRIPT } from '../frames/subject/script';
 import type { RunContext } from '../runs/run-context';
 import { withProgress } from '../tasks/long-task';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import { mostImportant } from '#engine/importance';
 import { shownTransition } from '../frames/whole-cluster';
 

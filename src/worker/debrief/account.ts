@@ -2,7 +2,7 @@
 import { timeOf } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
-import t from '#messages/debrief-outcomes';
+import t from '#texts/debrief-outcomes';
 import type { Account } from '../protocol';
 import { FAULTS_TRIED_MAX, type Verdict } from './causes';
 import { mechanismOf } from './mechanism';

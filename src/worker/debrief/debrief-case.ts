@@ -1,8 +1,8 @@
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, namedPartitions } from '#i18n/words';
-import targets from '#messages/targets';
-import t from '#messages/debrief-outcomes';
+import targets from '#texts/targets';
+import t from '#texts/debrief-outcomes';
 import type { Account, Debrief, DebriefQuery, Remedy } from '../protocol';
 import { faultsOf } from '../vary/faults';
 import { accountOf } from './account';

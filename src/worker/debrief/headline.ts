@@ -7,7 +7,7 @@ import { frameAt, framesIn } from '#engine/frame-at-time';
 import { batchIn, framesOfRecord, holdersOf } from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, quoted, roundedDuration } from '#i18n/words';
-import t from '#messages/debrief-outcomes';
+import t from '#texts/debrief-outcomes';
 import type { Debrief } from '../protocol';
 import { faultsOf } from '../vary/faults';
 import { outcomesIn, overlap, recordsOf, type Outcome } from './outcomes';

@@ -10,7 +10,7 @@ import { mechanismOfLoss } from '#engine/story/words/records';
 import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
 import { quoted, roundedDuration } from '#i18n/words';
-import t from '#messages/debrief-steps';
+import t from '#texts/debrief-steps';
 import type { Outcome } from './outcomes';
 import { longestOf, stretchesOfWaits, type Stretch } from './waits';
 

@@ -12,7 +12,7 @@ import {
 } from '#engine/story/record-frames';
 import type { TrackHandle } from '#engine/track-handle';
 import { brokersNamed, quoted } from '#i18n/words';
-import t from '#messages/debrief-steps';
+import t from '#texts/debrief-steps';
 import { captionOf, headlineOf, type Step } from './step';
 
 const ENDS_ATTEMPT: readonly EventType[] = ['RecordAcknowledged', 'RecordRetried', 'RecordFailed'];

@@ -7,7 +7,7 @@ import { whyWaiting } from '#engine/story/why-waiting';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, roundedDuration, namedPartitions } from '#i18n/words';
 import { commandSentence, modelOf } from '#models/index';
-import t from '#messages/debrief-steps';
+import t from '#texts/debrief-steps';
 import { faultsOf, wasApplied, type Fault } from '../vary/faults';
 import { FAULTS_TRIED_MAX, subsetsOf, type Verdict } from './causes';
 import { counterpartsIn, outcomesIn, RECURS_WITHIN_MS, type Outcome } from './outcomes';

@@ -14,7 +14,7 @@ import { finalScoreboard } from '#engine/partitions/totals';
 import type { TimelineModel } from '#engine/timeline-model';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, roundedDuration } from '#i18n/words';
-import t from '#messages/debrief-remedies';
+import t from '#texts/debrief-remedies';
 import type { Remedy } from '../protocol';
 import { Rejection } from '../validation/rejection';
 import { CannotVary, vary } from '../vary';

@@ -1,6 +1,6 @@
 import type { TrackHandle } from '#engine/track-handle';
 import type { Language } from '#i18n/languages';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { loadModel } from '#models/load';
 import type { Account, DebriefQuery, DebriefReport, Remedy } from '../protocol';
 import { DebriefCase } from './debrief-case';

@@ -5,7 +5,7 @@ import { brokerOf, type ClusterView } from '#core/view';
 import { frameAt } from '#engine/frame-at-time';
 import type { TrackHandle } from '#engine/track-handle';
 import { roundedDuration } from '#i18n/words';
-import t from '#messages/debrief-remedies';
+import t from '#texts/debrief-remedies';
 import type { SettingChanges } from '../protocol';
 import type { Outcome } from './outcomes';
 import { overtakingOf } from './record-steps';

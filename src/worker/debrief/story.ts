@@ -12,7 +12,7 @@ import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph, roundedDuration } from '#i18n/words';
 import { commandSentence } from '#models/index';
-import t from '#messages/debrief-steps';
+import t from '#texts/debrief-steps';
 import type { DebriefLine } from '../protocol';
 import type { Fault } from '../vary/faults';
 import { spreadFrom } from '../vary/schedule';

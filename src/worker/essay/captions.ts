@@ -8,7 +8,7 @@ import type { RecordValue } from '#core/log';
 import { brokerOf } from '#core/view';
 import type { TrackHandle } from '#engine/track-handle';
 import { brokersNamed, capitalized, quoted, quotedList } from '#i18n/words';
-import t from '#messages/story';
+import t from '#texts/story';
 import type { FrameData } from '../protocol';
 import type { Story } from '../protocol/essay';
 import { resendIn } from './figure-frames';

@@ -3,7 +3,7 @@ import { MORNING } from '#content/essay/bad-days';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
-import t from '#messages/design-talk';
+import t from '#texts/design-talk';
 import type { Story } from '../protocol/essay';
 import { wordsFor } from '../runs/chosen-steps';
 import { rankedMoments } from './day-moments';

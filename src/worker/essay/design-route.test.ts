@@ -5,7 +5,7 @@ import { clusterOf, KAFKA_DESIGN, producerConfigOf, type Design } from '#content
 import { FIGURES, SHOWN_IN_WORKBENCH, talkRequest } from '#content/essay/figures';
 import { writeLesson } from '#files/lesson-format';
 import { readAs } from '#files/read-file';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { openTab } from '../testing/worlds';
 import { problemsOf } from '#lessons/problems';
 import { replayLesson } from '../lessons/replay-lesson';

@@ -1,7 +1,7 @@
 import { configOf } from '#content/essay/bad-days';
 import type { Design } from '#content/essay/design';
 import { linkCode } from '#files/link-code';
-import t from '#messages/design-talk';
+import t from '#texts/design-talk';
 import { unstoredRun } from '../links/write-link';
 import type { DesignRouteParams } from '../protocol/requests';
 import type { RunContext } from '../runs/run-context';

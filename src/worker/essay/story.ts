@@ -7,7 +7,7 @@ import type { RecordValue } from '#core/log';
 import { recordHarmsOf } from '#core/scoreboard-of';
 import { brokerOf } from '#core/view';
 import { paragraph, quoted, quotedList } from '#i18n/words';
-import t from '#messages/story';
+import t from '#texts/story';
 import type { Story } from '../protocol/essay';
 import { captionsOf } from './captions';
 import { figureFrames, flightsIn } from './figure-frames';

@@ -1,13 +1,13 @@
 import { NINE_DAYS } from '#content/essay/bad-days';
 import { choiceText, DECISIONS } from '#content/essay/design';
 import type { LinkedDesign } from '#content/essay/design-link';
-import designs from '#messages/designs';
+import designs from '#texts/designs';
 import { outcomeText } from '#content/essay/outcome';
 import { writeLesson } from '#files/lesson-format';
 import { linkProblem } from '#files/slide-link';
 import { writePlaylist } from '#files/write-playlist';
 import type { PlaylistItem, PlaylistSlide } from '#lessons/playlist';
-import t from '#messages/design-talk';
+import t from '#texts/design-talk';
 import { dayLesson } from './day-lesson';
 import { outcomesOf } from './replay';
 

@@ -4,8 +4,8 @@ import { checkLossesAbove, type ProduceRequests } from '#core/produce-requests';
 import { establishedLeader, type PartitionView } from '#core/view';
 import type { PreviewedEvent } from '#engine/preview';
 import { brokersNamed, capitalized } from '#i18n/words';
-import targets from '#messages/targets';
-import t from '#messages/preview';
+import targets from '#texts/targets';
+import t from '#texts/preview';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 
 export interface Consequence {

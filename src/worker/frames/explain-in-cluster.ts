@@ -4,7 +4,7 @@ import type { Selection } from '#core/model';
 import type { ClusterView } from '#core/view';
 import { eachPartition } from '#engine/partitions/each-partition';
 import type { TrackHandle } from '#engine/track-handle';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { explainerOf } from '#models/explainers';
 import type { Answer } from '../protocol';
 import { explainSelection } from './explain-selection';

@@ -3,7 +3,7 @@ import type { SimulationEvent } from '#core/event';
 import type { CommandNumber } from '#core/ids';
 import type { PreviewedEvent } from '#engine/preview';
 import { quoted } from '#i18n/words';
-import t from '#messages/preview';
+import t from '#texts/preview';
 
 /** The event that ends a command's request; undefined while the request has no outcome. `events` starts with the command's own. */
 export function responseTo(

@@ -4,7 +4,7 @@ import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import type { ClusterView } from '#core/view';
 import type { PreviewedEvent } from '#engine/preview';
 import { namedPartitions } from '#i18n/words';
-import t from '#messages/preview';
+import t from '#texts/preview';
 import { losesRecords, timeOf, type Consequence, type HandMade } from './consequences';
 
 /** The sentences on other partitions that follow the one about `main`. `caused` are all major consequences of the command. */

@@ -18,7 +18,7 @@ import type { PreviewedEvent } from '#engine/preview';
 import type { TrackHandle } from '#engine/track-handle';
 import { ended, firstSentence, paragraph, roundedDuration } from '#i18n/words';
 import { electionSentence } from '#models/common/partition-sentences';
-import t from '#messages/preview';
+import t from '#texts/preview';
 import type { Preview } from '../protocol';
 import { checkFrame } from '../validation/check-frame';
 import { checkCommand } from '../validation/check-input';

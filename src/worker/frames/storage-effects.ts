@@ -5,7 +5,7 @@ import { isOutpaced } from '#core/throttle-view';
 import { brokerOf, type ClusterView } from '#core/view';
 import type { PreviewedEvent } from '#engine/preview';
 import { roundedDuration } from '#i18n/words';
-import t from '#messages/preview';
+import t from '#texts/preview';
 
 /** Whether a command makes a disk or a fetcher fail or slow down. Such a fault has an effect only at the next writes. */
 export function isStorageFault({ type }: Command): boolean {

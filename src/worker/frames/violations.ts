@@ -5,7 +5,7 @@ import type { Violation } from '#engine/record-frame';
 import type { TrackHandle } from '#engine/track-handle';
 import { textOf } from '#i18n/phrases';
 import { paragraph } from '#i18n/words';
-import t from '#messages/violations';
+import t from '#texts/violations';
 import type { ViolationAccount } from '../protocol';
 
 /** Explains each invariant violation of the run. For a violation up to frame `index`, also says what its partition has lost by then. */

@@ -4,13 +4,13 @@ import { localizeScenario } from '#lessons/localize';
 import { TRY_LABEL } from '#input/try-position';
 import { GUEST_PREFIX } from '#lessons/user-lesson';
 import { DAY_LABELS, FIGURE_LESSONS } from '#content/essay/figure-lessons';
-import { chosen, nameIn } from '#i18n/messages';
-import designTalk from '#messages/design-talk';
+import { chosen, nameIn } from '#i18n/texts';
+import designTalk from '#texts/design-talk';
 import { MODELS } from '#models/index';
 import { charactersOf } from '#i18n/characters';
-import t from '#messages/worker';
-import chapterTitles from '#messages/chapters';
-import exerciseTexts from '#messages/exercises';
+import t from '#texts/worker';
+import chapterTitles from '#texts/chapters';
+import exerciseTexts from '#texts/exercises';
 import type { RunRepository } from '../runs/run-repository';
 import type { StepSummary, Catalogue, ScenarioSummary } from '../protocol';
 

@@ -1,10 +1,10 @@
-import { chosen, nameIn } from '#i18n/messages';
+import { chosen, nameIn } from '#i18n/texts';
 import { minutesOf } from '#lessons/duration';
 import { labelOf } from '#lessons/grading';
 import { kafkaVersionOf } from '#lessons/kafka-version';
 import { localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Chapter, Scenario, Source } from '#lessons/scenario';
-import chapterTitles from '#messages/chapters';
+import chapterTitles from '#texts/chapters';
 import type { LessonRecap, LearnEntry, LearnGroup } from '../protocol/learn';
 
 const GROUP_OF_CHAPTER: Partial<Record<Chapter, LearnGroup>> = {

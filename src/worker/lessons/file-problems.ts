@@ -5,7 +5,7 @@ import { paragraph } from '#i18n/words';
 import { commandNumberOfLabel } from '#lessons/check';
 import { breaksOf, problemsOf, type LessonProblem } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 import { replayOf } from './review';
 import { whyNever } from './why-never';
 

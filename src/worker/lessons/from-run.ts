@@ -4,7 +4,7 @@ import { localizeConclusion, localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
 import { localizeTryIt } from '#lessons/try-it/words';
 import { sharedCommands } from '../scenarios/lesson';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 
 /** A scenario with its texts in the current language, which is what the author wants to edit. */
 export function localizedCopy(scenario: Scenario): Scenario {

@@ -17,7 +17,7 @@ import { goalsBetween } from '#lessons/goals-between';
 import { LESSON_TEXT_MAX, SOLUTION_MOVES_MAX } from '#lessons/lesson-limits';
 import type { Challenge, Scenario } from '#lessons/scenario';
 import { commandSentence, offeredTypes } from '#models/index';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 import type { GoalChoice, ProposedChallenge } from '../protocol/lessons';
 import { SETTLE_MS } from '../scenarios/attempt';
 import { afterWaiting, solves } from '../scenarios/solution';

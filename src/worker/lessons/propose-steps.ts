@@ -9,7 +9,7 @@ import { endAtLastStep } from '#lessons/ending';
 import { LESSON_COMMANDS_MAX, PROPOSED_STEPS_MAX } from '#lessons/lesson-limits';
 import { breaksOf } from '#lessons/problems';
 import type { Scenario } from '#lessons/scenario';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 import { momentsOf, wordsFor } from '../runs/chosen-steps';
 import { withProgress } from '../tasks/long-task';
 import { replayLesson } from './replay-lesson';

@@ -3,7 +3,7 @@ import type { ClusterView } from '#core/view';
 import type { Aim } from '#core/why-not';
 import type { TrackHandle } from '#engine/track-handle';
 import { capitalized, ended } from '#i18n/words';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 
 /** Why the event that a command waited for has not come, as far as the model knows, and what to try. */
 export function whyNever(track: TrackHandle, commandNumber: CommandNumber): readonly string[] {

@@ -2,7 +2,7 @@ import { InputError, LimitError } from '#core/model';
 import type { TrackHandle } from '#engine/track-handle';
 import { FileError, FormatVersionError } from '#files/file-error';
 import { readLessonFile } from '#files/lesson-file';
-import t from '#messages/links';
+import t from '#texts/links';
 import { kindOf, readAs } from '#files/read-file';
 import { LinkError, readShareCode, type Shared } from '#files/share-code';
 import { replayInput } from '../runs/replay';

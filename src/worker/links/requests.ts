@@ -1,5 +1,5 @@
 import type { FrameIndex } from '#core/ids';
-import t from '#messages/links';
+import t from '#texts/links';
 import type { RunFile } from '#files/run-format';
 import { isShareCode } from '#input/share-code';
 import { isUserLessonId } from '#lessons/user-lesson';

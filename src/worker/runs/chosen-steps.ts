@@ -12,7 +12,7 @@ import { roundedDuration, capitalized } from '#i18n/words';
 import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
 import { commandName } from '#models/index';
 import { startMsOf } from '../frames/frame-answer';
-import t from '#messages/own-lessons';
+import t from '#texts/own-lessons';
 
 interface Part {
   /** Steps are chosen only after this command, because the commands up to it already have steps. */

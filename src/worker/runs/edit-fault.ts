@@ -1,8 +1,8 @@
 import { firstIndex } from '#core/first-index';
 import { CLUSTER_TIME_MAX_MS } from '#core/limits';
 import type { TrackHandle } from '#engine/track-handle';
-import t from '#messages/variations';
-import worker from '#messages/worker';
+import t from '#texts/variations';
+import worker from '#texts/worker';
 import type { FaultEdit, OfRun } from '../protocol';
 import { Rejection } from '../validation/rejection';
 import { CannotVary, vary, type Variation } from '../vary';

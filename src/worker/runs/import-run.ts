@@ -1,11 +1,11 @@
 import type { EventType } from '#core/event';
 import type { TrackHandle } from '#engine/track-handle';
 import { paragraph } from '#i18n/words';
-import worker from '#messages/worker';
+import worker from '#texts/worker';
 import { raisedValuesOf } from './raised-values';
 import { InputError, LimitError } from '#core/model';
 import { FormatVersionError } from '#files/file-error';
-import t from '#messages/files';
+import t from '#texts/files';
 import { locate, readAs, type Source } from '#files/read-file';
 import { replayNew, type CreatedRun, type NewRun } from './create-run';
 import { Rejection } from '../validation/rejection';

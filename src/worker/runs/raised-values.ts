@@ -2,7 +2,7 @@ import type { ClientConfig } from '#core/clients-view';
 import { CLUSTER_INTERVAL_MIN_MS, SEND_INTERVAL_MIN_MS } from '#core/limits';
 import type { TrackHandle } from '#engine/track-handle';
 import { oneLine } from '#i18n/user-text';
-import t from '#messages/worker';
+import t from '#texts/worker';
 
 /** The client settings that the model raises to its shortest interval, so that a clock command has bounded work. */
 const INTERVALS = /^((retry|reconnect)\.backoff(\.max)?|fetch\.max\.wait)\.ms$/;

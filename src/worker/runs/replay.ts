@@ -4,7 +4,7 @@ import type { TimelineModel } from '#engine/timeline-model';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
 import { isolate } from '#i18n/user-text';
 import { openTrack } from '#models/load';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import type { RunSource } from '../storage/run';
 import { runCommands, runningCommands, type RunOptions } from './run-commands';
 

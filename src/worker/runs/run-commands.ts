@@ -5,7 +5,7 @@ import type { Progress } from '../protocol';
 import type { TrackHandle } from '#engine/track-handle';
 import { checkGrowth, checkSize } from '../validation/growth-limits';
 import { isPauseDue, pause } from '../tasks/long-task';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import { CLUSTER_COMMAND_MS_MAX, RUN_FRAMES_MAX } from '#core/limits';
 
 /** In the estimate of progress, each command counts as this much cluster time. */

@@ -12,7 +12,7 @@ import { endsFrom } from '#engine/runs-clock';
 import { conclusionOf } from '../scenarios/conclusion';
 import { scenarioCommandCount, lessonOf } from '../scenarios/lesson';
 import type { RunRepository } from './run-repository';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import { faultBarsOf } from '../vary/bars';
 import { liveInfo } from './live-play';
 import { undoTarget, type ActiveRun } from './open-run';

@@ -23,7 +23,7 @@ import {
 } from './open-run';
 import type { NewRunOptions, StorageTrouble } from '../protocol';
 import { runCommand } from './run-commands';
-import rejections from '#messages/rejections';
+import rejections from '#texts/rejections';
 import { checkFrame } from '../validation/check-frame';
 import {
   changedByAnotherTab,

@@ -5,7 +5,7 @@ import type { KeyValue } from '../storage/key-value';
 import { EditHistory } from './edit-history';
 import type { OpenRun } from './open-run';
 import type { RunBranch, RunSummary, StorageTrouble } from '../protocol';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import { rootOf, type Run } from '../storage/run';
 import { RunStore } from '../storage/run-store';
 import type { ListedRun, Solution } from '../storage/stored-run';

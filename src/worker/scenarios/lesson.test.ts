@@ -3,7 +3,7 @@ import { scenarios } from '#content/catalogue';
 import { gradeQuestions } from '#lessons/grading';
 import { openTrack } from '#models/load';
 import { loadLanguageAndLessons } from '#content/load-language';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { lessonOf } from './lesson';
 
 const played = await Promise.all(

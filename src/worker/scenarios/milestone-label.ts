@@ -2,8 +2,8 @@ import type { SimulationEvent } from '#core/event';
 import { capitalized, listed, series } from '#i18n/words';
 import { partitionNamedBy } from '#lessons/partitions';
 import { PARTITION_COUNTS, type Expectation, type Milestone } from '#lessons/scenario';
-import challengeVerdict from '#messages/challenge-verdict';
-import t from '#messages/milestone-labels';
+import challengeVerdict from '#texts/challenge-verdict';
+import t from '#texts/milestone-labels';
 
 /** A milestone's line in a challenge's checklist, for a lesson that has no text of its own for that line. */
 export function labelOf(milestone: Milestone): string {

@@ -1,5 +1,5 @@
 import type { Scenario } from '#lessons/scenario';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { localizeScenario } from '#lessons/localize';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { LessonStore } from '../storage/lesson-store';

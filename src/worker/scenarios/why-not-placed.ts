@@ -3,7 +3,7 @@ import type { EndPoint } from '#core/ids';
 import type { ClusterView } from '#core/view';
 import type { WhyNot } from '#core/why-not';
 import type { Expectation } from '#lessons/scenario';
-import t from '#messages/challenge-verdict';
+import t from '#texts/challenge-verdict';
 
 /** Advice on an unmet expectation. `unmet` names its fields that do not hold yet. Null if there is no advice on any of them. */
 export function whyNotPlaced(

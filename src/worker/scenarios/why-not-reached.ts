@@ -22,7 +22,7 @@ import {
   type Milestone,
   type PartitionCount,
 } from '#lessons/scenario';
-import t from '#messages/challenge-verdict';
+import t from '#texts/challenge-verdict';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
 

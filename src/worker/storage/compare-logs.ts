@@ -3,7 +3,7 @@ import type { Offset } from '#core/ids';
 import type { Batch } from '#core/log';
 import { slice, type Vector } from '#core/vector';
 import type { TrackHandle } from '#engine/track-handle';
-import t from '#messages/rejections';
+import t from '#texts/rejections';
 import { validateText } from '#input/validate';
 import type { KeyValue } from './key-value';
 import { segmentText } from './run-writer';

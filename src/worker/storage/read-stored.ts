@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import { InputError } from '#core/model';
-import t from '#messages/rejections';
+import t from '#texts/rejections';
 import { validateText } from '#input/validate';
 import { commandList } from '#models/command-schema';
 import { headKey, SESSION_KEY, STORE_VERSION, type Head } from './stored-format';

@@ -1,6 +1,6 @@
 import { InputError } from '#core/model';
 import { Superseded } from './key-value';
-import rejections from '#messages/rejections';
+import rejections from '#texts/rejections';
 import type { StorageTrouble } from '../protocol';
 
 /** Stored data cannot be used. The data is never changed or repaired because of this error. */

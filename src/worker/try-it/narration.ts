@@ -4,7 +4,7 @@ import { paragraph } from '#i18n/words';
 import { localizeScenario } from '#lessons/localize';
 import type { Scenario } from '#lessons/scenario';
 import { MEASURE_UNITS } from '#lessons/try-it/measure-names';
-import t from '#messages/try-it-words';
+import t from '#texts/try-it-words';
 import { TRY_LABEL } from '#input/try-position';
 import { valuesOf, type TryIt } from '#lessons/try-it/try-it';
 import {

@@ -4,7 +4,7 @@ import { series } from '#i18n/words';
 import type { Scenario } from '#lessons/scenario';
 import { MEASURE_NAMES } from '#lessons/try-it/measure-names';
 import { MEASURES } from '#lessons/try-it/measures';
-import t from '#messages/try-it-words';
+import t from '#texts/try-it-words';
 import { tryLabel, type TryPosition } from '#input/try-position';
 import { optionsOf, valuesOf } from '#lessons/try-it/try-it';
 import { framesResponse } from '../frames/queries';

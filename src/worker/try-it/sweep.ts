@@ -10,7 +10,7 @@ import { MEASURES, type Measured } from '#lessons/try-it/measures';
 import { tryLabel } from '#input/try-position';
 import { optionsOf, valuesOf, type Cause, type Shown, type TryIt } from '#lessons/try-it/try-it';
 import { loadModel } from '#models/load';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import type { TryChart } from '../protocol';
 import { replayInput } from '../runs/replay';
 import { runCommands } from '../runs/run-commands';

@@ -9,7 +9,7 @@ import {
   RUN_WORK_MAX,
 } from '#core/limits';
 import { InputError, LimitError } from '#core/model';
-import t from '#messages/worker';
+import t from '#texts/worker';
 import { latestMs } from '#engine/live';
 import type { TrackHandle } from '#engine/track-handle';
 import { number } from '#i18n/format';

@@ -1,16 +1,16 @@
 import { InputError, LimitError } from '#core/model';
 import { ModelNotLoaded } from '#models/load';
-import rejections from '#messages/rejections';
-import { translated } from '#i18n/messages';
+import rejections from '#texts/rejections';
+import { translated } from '#i18n/texts';
 import type { Failure } from '../protocol';
 
-type Messages = ReturnType<typeof rejections>;
+type RejectionTexts = ReturnType<typeof rejections>;
 
 /** A request that cannot be carried out. Simulation catches it and responds with `failed`. */
 export class Rejection extends Error {
   constructor(
     readonly of: Pick<Failure, 'kind' | 'field' | 'needsReload' | 'isRunClosed' | 'unopenedRunId'>,
-    readonly describe: (t: Messages) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
+    readonly describe: (t: RejectionTexts) => Pick<Failure, 'reason' | 'advice' | 'sentence'>,
   ) {
     super(`${of.kind} ${of.field ?? ''}`);
     this.name = 'Rejection';
@@ -18,7 +18,7 @@ export class Rejection extends Error {
 }
 
 /** The Rejection for an invalid value in a request's `field`. */
-export function wrongInput(field: string, reason: (t: Messages) => string): Rejection {
+export function wrongInput(field: string, reason: (t: RejectionTexts) => string): Rejection {
   return new Rejection({ kind: 'input', field }, (t) => ({
     reason: reason(t),
     advice: t.correctTheField,

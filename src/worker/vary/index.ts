@@ -5,7 +5,7 @@ import type { Ms } from '#core/ids';
 import { InputError } from '#core/model';
 import type { TrackHandle } from '#engine/track-handle';
 import { modelOf } from '#models/index';
-import t from '#messages/variations';
+import t from '#texts/variations';
 import type { SettingChanges } from '../protocol';
 import { checkCommand } from '../validation/check-input';
 import { faultsOf, startMsOf, wasApplied, type Fault, namesMessage } from './faults';

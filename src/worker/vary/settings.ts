@@ -4,7 +4,7 @@ import type { ClusterConfig } from '#core/model';
 import { series } from '#i18n/words';
 import { configFormOf } from '#models/config-forms';
 import { followTopic } from '#models/index';
-import t from '#messages/comparisons';
+import t from '#texts/comparisons';
 import type { SettingChanges } from '../protocol';
 import { Rejection } from '../validation/rejection';
 

@@ -21,7 +21,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { quoted, roundedDuration } from '#i18n/words';
 import { readSetting } from '#lessons/what-if';
 import type { Work } from '../debrief/replays';
-import t from '#messages/what-if';
+import t from '#texts/what-if';
 import { momentsOf } from '../runs/chosen-steps';
 import { replayInput } from '../runs/replay';
 import type { Run } from '../storage/run';

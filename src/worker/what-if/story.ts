@@ -2,7 +2,7 @@
 import { isOfRecords } from '#core/harms';
 import { OUTAGE_AFTER_MS } from '#core/scoreboard';
 import { timeOf } from '#engine/frame-at-time';
-import clusterState from '#messages/cluster-state';
+import clusterState from '#texts/cluster-state';
 import { whyWaiting } from '#engine/story/why-waiting';
 import { obstacleOf } from '#engine/story/words/telling';
 import type { TrackHandle } from '#engine/track-handle';
@@ -14,8 +14,8 @@ import { endMsOf } from '../debrief/replays';
 import { headlineOf, type Step } from '../debrief/step';
 import { faultStep, inOrder, linesOf, WAIT_MS_MIN } from '../debrief/story';
 import { stretchesOfWaits, longestOf, stretchesOf } from '../debrief/waits';
-import debriefOutcomes from '#messages/debrief-outcomes';
-import t from '#messages/what-if';
+import debriefOutcomes from '#texts/debrief-outcomes';
+import t from '#texts/what-if';
 import type { PlayedOut } from './play-out';
 
 export function storyOf(

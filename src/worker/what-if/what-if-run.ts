@@ -4,7 +4,7 @@ import { whatIfId, type AskedWhatIf } from '#lessons/what-if-id';
 import type { StoryStep } from '#engine/story/step';
 import type { TrackHandle } from '#engine/track-handle';
 import { scriptOf } from '../frames/subject/script';
-import t from '#messages/what-if';
+import t from '#texts/what-if';
 import { momentsOf } from '../runs/chosen-steps';
 import { newRun } from '../runs/load-run';
 import type { OpenRun } from '../runs/open-run';

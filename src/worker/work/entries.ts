@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Command } from '#core/command';
 import { InputError } from '#core/model';
-import files from '#messages/files';
+import files from '#texts/files';
 import { readAs } from '#files/read-file';
 import type { WorkEntry } from '#files/work-format';
 import { validateText } from '#input/validate';

@@ -1,11 +1,11 @@
 import { InputError } from '#core/model';
 import { FileError } from '#files/file-error';
 import { writeLesson } from '#files/lesson-format';
-import files from '#messages/files';
+import files from '#texts/files';
 import { readAs, type Source } from '#files/read-file';
 import type { WorkEntry } from '#files/work-format';
 import { historyKey, mergeDocuments, renaming, type Merged } from '#files/work-merge';
-import t from '#messages/work-file';
+import t from '#texts/work-file';
 import type { MergedWork, WorkEntries } from '../protocol/work';
 import { runOf } from '../runs/load-run';
 import { replay } from '../runs/replay';

@@ -4,7 +4,7 @@ import { writeWork, type WorkEntry } from '#files/work-format';
 import { entryOf, historyKey, historyOf } from '#files/work-merge';
 import { number } from '#i18n/format';
 import { isOwnLessonId } from '#lessons/user-lesson';
-import t from '#messages/work-file';
+import t from '#texts/work-file';
 import type { WorkEntries, WorkFile } from '../protocol/work';
 import { replay } from '../runs/replay';
 import type { RunContext } from '../runs/run-context';

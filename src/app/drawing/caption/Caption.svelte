@@ -3,13 +3,13 @@
   import type { Attachment } from 'svelte/attachments';
   import { foreign } from '#i18n/format';
   import { getRunContext } from '../../run/context';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { keepFocus } from '../../ui/keep-focus';
   import StepCode from './StepCode.svelte';
   import type { CaptionButton } from './caption-button';
   import { addsReason } from './layout/adds-reason';
   import { captionText, withUnitsJoined } from './layout/caption-text';
-  import t from '#messages/caption';
+  import t from '#texts/caption';
   import PlayButton from '../timeline/PlayButton.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
 

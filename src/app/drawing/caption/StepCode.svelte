@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/caption';
+  import t from '#texts/caption';
 
   /** The MiniKafka calls of a step, and what the chapter's program prints after them. */
   const { calls, printed }: { calls: readonly string[]; printed: string | null } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import { emphasisOf } from '../stage/layout/emphasis';

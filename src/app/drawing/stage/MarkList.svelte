@@ -19,7 +19,7 @@
   import Label from './marks/Label.svelte';
   import Edge from './marks/Edge.svelte';
   import { marksOnStage, type MarkName } from './marks-on-stage';
-  import t from '#messages/legend';
+  import t from '#texts/legend';
 
   /** The legend: the colours and marks of the stage, with what they mean. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { motionOf, phaseOf } from '../../run/motion';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
   import PartitionBar from '../cluster/marks/PartitionBar.svelte';

@@ -27,7 +27,7 @@
   import Watermark from './marks/Watermark.svelte';
   import Wire from './marks/Wire.svelte';
   import { markHasFocus } from './marks/focus';
-  import t from '#messages/descriptions';
+  import t from '#texts/descriptions';
 
   /** Draws a picture, from a run or from a real cluster's logs. */
   interface Props {

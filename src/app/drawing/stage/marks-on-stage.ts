@@ -1,4 +1,4 @@
-import type legend from '#messages/legend';
+import type legend from '#texts/legend';
 
 export type MarkName = keyof ReturnType<typeof legend>;
 

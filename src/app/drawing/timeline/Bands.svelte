@@ -4,7 +4,7 @@
   import type { IdleMark } from './layout/idle-time';
   import { firstThatFits, type Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** One band per broker, the marks of skipped idle time above them, and a placeholder for the hidden frames. */
   interface Props {

@@ -3,7 +3,7 @@
   import { getRunContext } from '../../run/context';
   import { branchButtons, branchName, branchPoints } from './layout/branches';
   import type { FrameScale } from './layout/scale';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** A list of a run's branches, and a button where each one diverges. They lie in the tracks' margins, so the stage keeps its size. */
   const {

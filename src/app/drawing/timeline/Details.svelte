@@ -4,7 +4,7 @@
   import type { Layout } from './layout/layout';
   import { offsetLines } from './layout/offset-lines';
   import type { FrameScale } from './layout/scale';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** The rows of the Internals level: the leader's log end offset, the high watermark, and the name of the events' row. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import { glyphOf, emphasisOf, type Emphasis } from './layout/glyphs';
   import type { PlacedMark } from './layout/marks';
   import { placedPath } from './layout/placed-path';

@@ -7,7 +7,7 @@
   import { placeBars, placeFixedBars, stripOf, type Grip } from './layout/fault-bars';
   import type { Layout } from './layout/layout';
   import type { TimeScale } from './layout/time-axis';
-  import t from '#messages/fault-bars';
+  import t from '#texts/fault-bars';
 
   /** A bar for each fault, from its start to its repair. The first lane lies over the row of step labels. */
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FaultBar, FaultSpan } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
-  import t from '#messages/fault-bars';
+  import t from '#texts/fault-bars';
 
   /** Edits a fault without dragging. */
   interface Props {

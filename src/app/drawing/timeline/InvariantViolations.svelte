@@ -1,7 +1,7 @@
 <script lang="ts">
   import { paragraph, series } from '#i18n/words';
   import type { ViolationMark } from './layout/marks';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** A button at each frame that first violates an invariant, and a red line to `right` from the first that is no known gap in Kafka. */
   interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Player } from '../../run/player.svelte';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   const { player }: { player: Player } = $props();
   const playLabel = $derived(player.playing ? t().pauseButton : t().playButton);

@@ -16,7 +16,7 @@
   import { drawnUntil } from './layout/live';
   import { violationMarks } from './layout/marks';
   import { showsTime, spanOf } from './layout/time-axis';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import Tracks from './Tracks.svelte';
   import UnderReplicated from './UnderReplicated.svelte';
   import { timeAt } from '#engine/frame-times';

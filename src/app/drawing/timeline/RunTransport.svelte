@@ -2,7 +2,7 @@
   import { getRunContext } from '../../run/context';
   import { motionOf, type Pace } from '../../run/motion';
   import { clockText, runningClockText } from './layout/clock';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import Transport from './Transport.svelte';
 
   /** The playback controls of the run in context. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Layout } from './layout/layout';
   import type { Marker, MarkerLabel } from './layout/steps';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import { verticalPath } from '../stage/layout/paths';
 
   /** A tick for every marker, and a dot with a name for those that have room. The slider above takes the clicks. */

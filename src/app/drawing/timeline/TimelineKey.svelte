@@ -1,7 +1,7 @@
 <script lang="ts">
   import { IMPORTANCE } from '#engine/importance';
   import EventGlyphs from './EventGlyphs.svelte';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
 
   /** What the marks above the bands mean. */
   const MARKS = ['highWatermark', 'isrShrank', 'isrGrew', 'elected', 'refused'] as const;

@@ -9,7 +9,7 @@
   import { hasDot, namesAbove } from './layout/step-names';
   import { chooseLabels, withCurrent } from './layout/steps';
   import { targetAt, type Drawn, type Target } from './layout/target';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import { scrub, type Point } from './scrub';
 
   /** Everything that is drawn along the frames, under one slider. */

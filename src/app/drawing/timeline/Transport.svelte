@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Player } from '../../run/player.svelte';
   import type { RunPlayer } from '../../run/run-player.svelte';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import PlayButton from './PlayButton.svelte';
 
   /** The play button, the clock and the speed. */

@@ -3,7 +3,7 @@
   import type { Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
   import { underReplicatedMarks, underReplicatedName } from './layout/under-replicated';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import { linePath } from '../stage/layout/paths';
 
   /** The rows of a whole cluster: its under-replicated partitions and, in a detailed timeline, the name of its events' row. */

@@ -4,7 +4,7 @@
   import type { Layout } from './layout/layout';
   import type { TimeScale } from './layout/time-axis';
   import { LEAST_SPAN_MS } from './layout/zoom';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import type { TimeZoom } from './time-zoom.svelte';
 
   /** The buttons beside an axis in cluster time, and how much of it a zoomed one shows. */

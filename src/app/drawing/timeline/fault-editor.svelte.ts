@@ -3,7 +3,7 @@ import type { RunContext } from '../../run/context';
 import { FaultGesture } from '../../run/fault-gesture';
 import { draggedBar, shiftedBar, type Grip } from './layout/fault-bars';
 import type { TimeScale } from './layout/time-axis';
-import t from '#messages/fault-bars';
+import t from '#texts/fault-bars';
 
 /** The bars and their axis. A gesture holds on to those that it began with. */
 export interface Scene extends RunFaults {

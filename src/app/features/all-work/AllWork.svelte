@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ACCEPTED_FILES, getFileOpener } from '../../ui/file-opener';
-  import t from '#messages/all-work';
+  import t from '#texts/all-work';
   import SaveAllWork from './SaveAllWork.svelte';
 
   /** Says that a browser may delete work, and offers the file that keeps it. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import t from '#messages/all-work';
+  import t from '#texts/all-work';
   import { saveAllWork } from './actions';
 
   const context = getRunContext();

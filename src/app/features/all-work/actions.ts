@@ -3,11 +3,11 @@ import type { Source } from '#files/read-file';
 import type { RunContext } from '../../run/context';
 import { saveFile } from '../../run/run-files';
 import { RejectedRequest } from '../../run/simulator';
-import common from '#messages/common';
+import common from '#texts/common';
 import { requestPersistentStorage } from '../../ui/persistent-storage';
 import { loadKinds } from './kinds';
-import t from '#messages/all-work';
-import { translated } from '#i18n/messages';
+import t from '#texts/all-work';
+import { translated } from '#i18n/texts';
 
 export async function saveAllWork(context: RunContext): Promise<void> {
   const { session, notify, report } = context;

@@ -4,7 +4,7 @@ import type { WorkKind } from '../../run/work-kind';
 import { ANSWERS_KEY, GOALS_KEY, PROGRESS_KEY, SOLVED_KEY } from '../../ui/saved-work/keys';
 import { mergeOf } from '../../ui/saved-work/migration';
 import { fieldsOf } from '../../ui/saved-work/parse';
-import t from '#messages/all-work';
+import t from '#texts/all-work';
 
 const fields = {
   isValid: (text: string) => Object.keys(fieldsOf(text)).length > 0,

@@ -1,5 +1,5 @@
 import { FileError } from '#files/file-error';
-import files from '#messages/files';
+import files from '#texts/files';
 import type { Source } from '#files/read-file';
 import type { WorkEntry } from '#files/work-format';
 import { mergeDocuments, mergeRecord, renaming, type Merged } from '#files/work-merge';
@@ -11,7 +11,7 @@ import type { Texts } from '../../ui/saved-work/database';
 import { PLAYLIST_START } from '../../ui/saved-work/keys';
 import { savedWork } from '../../ui/saved-work/store.svelte';
 import { kindOf } from './kinds';
-import t from '#messages/all-work';
+import t from '#texts/all-work';
 import { Talks } from './talks';
 
 /** What a work file has changed for one kind of text. */

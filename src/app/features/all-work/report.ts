@@ -1,7 +1,7 @@
 import type { Merged, Outcome } from '#files/work-merge';
 import { isOwnLessonId } from '#lessons/user-lesson';
 import type { Report } from '../../ui/dialogs.svelte';
-import t from '#messages/all-work';
+import t from '#texts/all-work';
 import type { OpenedWork } from './open-work';
 
 /** Says what opening a work file has changed. */

@@ -5,7 +5,7 @@ import type { WorkKind } from '../../run/work-kind';
 import { PLAYLIST_START } from '../../ui/saved-work/keys';
 import { savedWork } from '../../ui/saved-work/store.svelte';
 import { kindOf } from './kinds';
-import t from '#messages/all-work';
+import t from '#texts/all-work';
 import { Talks } from './talks';
 
 /** The text of a work file, and the names of what is left out because it could not be opened again. Rejects with RejectedRequest. */

@@ -8,7 +8,7 @@
   import type { LessonProgress } from '../learn/progress.svelte';
   import ScenarioList from '../learn/ScenarioList.svelte';
   import Objective from './Objective.svelte';
-  import t from '#messages/chapter';
+  import t from '#texts/chapter';
 
   /** The companion to chapter 6 of the MiniKafka book. */
   const { progress }: { progress: LessonProgress } = $props();

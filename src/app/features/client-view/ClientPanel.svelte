@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/client';
+  import t from '#texts/client';
   import type { PanelProps } from '../../run/panel-props';
   import { consumerLines } from './layout/consumer';
   import { describeLines, describeTopic, partitionOfTopic } from './layout/describe';

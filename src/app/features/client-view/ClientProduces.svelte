@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/client';
+  import t from '#texts/client';
   import type { ProduceLine } from './layout/produces';
 
   const { lines, total }: { lines: readonly ProduceLine[]; total: number } = $props();

@@ -7,7 +7,7 @@
   import { scenarioOf } from '../../run/scenario-of';
   import { RejectedRequest } from '../../run/simulator';
   import Dialog from '../../ui/Dialog.svelte';
-  import t from '#messages/compare';
+  import t from '#texts/compare';
   import { comparableSettings } from '../configuration/comparable-settings';
   import { openComparison } from '../../ui/routes/comparison-route';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import links from '#messages/links';
+  import links from '#texts/links';
   import { foreign } from '#i18n/format';
   import type { ComparisonInfo, ComparisonSource } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
@@ -15,7 +15,7 @@
   import ComparisonNotes from './ComparisonNotes.svelte';
   import ComparisonPresentation from './ComparisonPresentation.svelte';
   import ComparisonScreen from './ComparisonScreen.svelte';
-  import t from '#messages/compare';
+  import t from '#texts/compare';
   import { PlayableComparison } from './playable-comparison.svelte';
   import { tabTitle } from '#i18n/user-text';
 

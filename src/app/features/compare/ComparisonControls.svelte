@@ -3,8 +3,8 @@
   import type { ComparedMoment } from './compared-moments';
   import { timeText, type ComparisonCaption } from './layout/caption';
   import { instantScale } from './layout/track';
-  import t from '#messages/compare';
-  import timeline from '#messages/timeline';
+  import t from '#texts/compare';
+  import timeline from '#texts/timeline';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import Track from './Track.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';

@@ -4,7 +4,7 @@
   import { getRunContext } from '../../run/context';
   import { scenarioLink } from '../reference/scenario-link';
   import { differenceSentence } from './layout/sentence';
-  import t from '#messages/compare';
+  import t from '#texts/compare';
 
   /** What is below a comparison: all of its differences, and the sources of one from the KIP page. */
   const { info, onseek }: { info: ComparisonInfo; onseek: (at: number) => void } = $props();

@@ -8,7 +8,7 @@
   import type { ComparedMoment } from './compared-moments';
   import ComparisonSlide from './ComparisonSlide.svelte';
   import { columnsFor, slideLayout } from './layout/slide';
-  import t from '#messages/compare';
+  import t from '#texts/compare';
   import type { PlayableComparison } from './playable-comparison.svelte';
   import LegendButton from '../../ui/LegendButton.svelte';
 

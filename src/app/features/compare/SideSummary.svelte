@@ -2,7 +2,7 @@
   import { foreign } from '#i18n/format';
   import { paragraph, roundedDuration } from '#i18n/words';
   import type { ComparedSide } from '#worker/protocol/index';
-  import t from '#messages/compare';
+  import t from '#texts/compare';
 
   /** How one of two runs ends: its authored outcome, or the scoreboard of its clients. */
   const {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { series } from '#i18n/words';
-  import t from '#messages/configuration';
+  import t from '#texts/configuration';
   import type { ClusterConfig } from '#core/model';
   import BreakableName from '../../ui/BreakableName.svelte';
   import { configFormOf } from '#models/config-forms';

@@ -1,5 +1,5 @@
 import type { Session } from '../../run/session.svelte';
-import t from '#messages/configuration';
+import t from '#texts/configuration';
 import { modelOf } from '#models/index';
 import type { ClusterConfig } from '#core/config';
 

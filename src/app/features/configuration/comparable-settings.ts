@@ -1,7 +1,7 @@
 import type { ClientConfig } from '#core/clients-view';
 import { configFormOf } from '#models/config-forms';
 import type { RunInfo } from '#worker/protocol/index';
-import t from '#messages/configuration';
+import t from '#texts/configuration';
 
 /** A setting that a comparison can change. */
 export interface ComparableSetting {

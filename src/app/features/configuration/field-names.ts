@@ -1,4 +1,4 @@
-import t from '#messages/field-names';
+import t from '#texts/field-names';
 
 /** What the fields of a run file and of a request are called, without the places in lists. */
 const wordsByPath = (): Readonly<Record<string, string>> => ({

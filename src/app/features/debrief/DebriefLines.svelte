@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { DebriefLine } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
-  import t from '#messages/debrief';
+  import t from '#texts/debrief';
 
   /** The steps from the causes to the outcome. Each leads to its moment. */
   const { lines }: { lines: readonly DebriefLine[] } = $props();

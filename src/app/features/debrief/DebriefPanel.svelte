@@ -7,7 +7,7 @@
   import { dependOn } from '../../ui/depend-on';
   import { openComparison } from '../../ui/routes/comparison-route';
   import DebriefLines from './DebriefLines.svelte';
-  import t from '#messages/debrief';
+  import t from '#texts/debrief';
 
   /** Takes the caption's place: an outcome at once, and then its causes and the setting that would have avoided it. */
   const { shown }: { shown: ShownDebrief } = $props();

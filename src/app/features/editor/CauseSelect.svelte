@@ -1,6 +1,6 @@
 <script lang="ts" generics="Offer extends Slider | Switch">
   import { causeKey, type Slider, type Switch } from '#lessons/try-it/try-it';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
 
   /** What a slider or a switch changes. A cause that the run rejects is not chosen. */
   interface Props {

@@ -4,9 +4,9 @@
   import { sameValue } from '#lessons/probe';
   import type { ProbeValue, Question } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
 
   /** Lets the author choose one more answer that a question could have. */
   interface Props {

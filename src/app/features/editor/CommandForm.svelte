@@ -5,7 +5,7 @@
   import { moveCommand, moveToTime, removeCommand } from '#lessons/edit';
   import { offeredCommand, offeredTypes } from '#models/index';
   import type { Edit, LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import { revealItem } from './reveal';
 
   interface Props {

@@ -11,7 +11,7 @@
   import { formValuesOf, mergeCommands } from './command-values';
   import CommandForm from './CommandForm.svelte';
   import type { Edit, LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import PlayheadFooter from './PlayheadFooter.svelte';
   import RestOfRun from './RestOfRun.svelte';
 

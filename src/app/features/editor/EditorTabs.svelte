@@ -4,7 +4,7 @@
   import { getUiContext } from '../../ui/context';
   import { keepFocus } from '../../ui/keep-focus';
   import { actionOf, pressOf } from '../../ui/keys';
-  import lessonEnding from '#messages/lesson-ending';
+  import lessonEnding from '#texts/lesson-ending';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import CommandList from './CommandList.svelte';
   import { downloadLesson } from './download';
@@ -12,10 +12,10 @@
   import type { LessonEditor } from './editor.svelte';
   import EndingTab from './EndingTab.svelte';
   import LessonDetails from './LessonDetails.svelte';
-  import t from '#messages/editor';
-  import editorMenu from '#messages/editor-menu';
-  import endingForm from '#messages/ending-form';
-  import tryForm from '#messages/try-form';
+  import t from '#texts/editor';
+  import editorMenu from '#texts/editor-menu';
+  import endingForm from '#texts/ending-form';
+  import tryForm from '#texts/try-form';
   import StepList from './StepList.svelte';
   import TryTab from './TryTab.svelte';
 

@@ -6,7 +6,7 @@
   import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/ending-form';
+  import t from '#texts/ending-form';
   import PlayheadFooter from './PlayheadFooter.svelte';
   import Problem from './Problem.svelte';
 

@@ -8,8 +8,8 @@
   import { modelOf } from '#models/index';
   import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
-  import subjectForm from '#messages/subject-form';
+  import t from '#texts/editor';
+  import subjectForm from '#texts/subject-form';
 
   /** What belongs to the whole lesson. */
   const {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MEASURE_NAMES, type MeasureName } from '#lessons/try-it/measure-names';
-  import measureNames from '#messages/measure-names';
+  import measureNames from '#texts/measure-names';
 
   interface Props {
     label: string;

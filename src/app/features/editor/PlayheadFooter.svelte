@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
 
   /** A tab's main action, which happens at the playhead, between buttons that move the playhead by one event. */
   const { action, onaction }: { action: string; onaction: () => void } = $props();

@@ -5,7 +5,7 @@
   import type { Scenario } from '#lessons/scenario';
   import { getRunContext } from '../../run/context';
   import type { Edit, LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import { withNextAnswer } from './question-templates';
 
   /** Something that disagrees with the lesson's run, and the ways to fix it. */

@@ -5,7 +5,7 @@
   import type { ProbeValue, Question } from '#lessons/scenario';
   import ChoicePicker from './ChoicePicker.svelte';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
 
   const {
     editor,

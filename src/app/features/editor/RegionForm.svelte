@@ -3,10 +3,10 @@
   import { without } from '#lessons/edit';
   import { LESSON_TEXT_MAX } from '#lessons/lesson-limits';
   import { MEASURE_UNITS, type MeasureName } from '#lessons/try-it/measure-names';
-  import tryItWords from '#messages/try-it-words';
+  import tryItWords from '#texts/try-it-words';
   import type { Region, Unit } from '#lessons/try-it/try-it';
   import MeasureSelect from './MeasureSelect.svelte';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
   import { shownNumber, storedNumber, withUnit } from './try-units';
 
   /** A region of a Try it's chart, with its first condition. A file can have further ones. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { endAtLastStep, playsPastLastStep, withRestOfRun } from '#lessons/ending';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/ending-form';
+  import t from '#texts/ending-form';
 
   /** Sets aside the commands after the last step, or brings them back. */
   const { editor }: { editor: LessonEditor } = $props();

@@ -6,7 +6,7 @@
   import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
   import { shownNumber, storedNumber, withUnit } from './try-units';
 
   /** The cause and the range of a Try it's slider. */

@@ -4,7 +4,7 @@
   import type { LessonProblem } from '#lessons/problems';
   import type { LessonStep, Question, Scenario } from '#lessons/scenario';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import Problem from './Problem.svelte';
   import QuestionForm from './QuestionForm.svelte';
   import { revealItem } from './reveal';

@@ -5,7 +5,7 @@
   import { stepAt, freeLabel, splitAt, withStep } from '#lessons/edit';
   import type { LessonProblem } from '#lessons/problems';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import PlayheadFooter from './PlayheadFooter.svelte';
   import Problem from './Problem.svelte';
   import RestOfRun from './RestOfRun.svelte';

@@ -6,7 +6,7 @@
   import { modelOf } from '#models/index';
   import Checkboxes from './Checkboxes.svelte';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/subject-form';
+  import t from '#texts/subject-form';
 
   interface Props {
     readonly editor: LessonEditor;

@@ -7,7 +7,7 @@
   import CauseSelect from './CauseSelect.svelte';
   import { CheckedFields } from './checked-fields.svelte';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
 
   /** The cause and the values of a Try it's switch, if it has one. */
   const {

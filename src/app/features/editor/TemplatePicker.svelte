@@ -3,9 +3,9 @@
   import type { AwaitedRecord } from '#lessons/awaited-record';
   import { withQuestion } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/editor';
+  import t from '#texts/editor';
   import { templatesOf } from './question-templates';
 
   /** Adds a prediction: the author chooses what to ask about, and the model supplies the choices. */

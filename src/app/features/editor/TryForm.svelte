@@ -5,12 +5,12 @@
   import { without, withTryIt } from '#lessons/edit';
   import { LESSON_TEXT_MAX, TRY_REGIONS_MAX } from '#lessons/lesson-limits';
   import { MEASURE_NAMES, type MeasureName } from '#lessons/try-it/measure-names';
-  import tryItWords from '#messages/try-it-words';
+  import tryItWords from '#texts/try-it-words';
   import { causeKey, optionsOf, valuesOf, type Region, type TryIt } from '#lessons/try-it/try-it';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
   import MeasureSelect from './MeasureSelect.svelte';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
   import RegionForm from './RegionForm.svelte';
   import SliderForm from './SliderForm.svelte';
   import SwitchForm from './SwitchForm.svelte';

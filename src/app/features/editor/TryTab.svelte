@@ -3,7 +3,7 @@
   import { without } from '#lessons/edit';
   import { getRunContext } from '../../run/context';
   import type { LessonEditor } from './editor.svelte';
-  import t from '#messages/try-form';
+  import t from '#texts/try-form';
   import { newTryIt, offersOf } from './try-offers';
   import TryForm from './TryForm.svelte';
 

@@ -10,7 +10,7 @@ import type { EditedLesson, LessonReview } from '#worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { RejectedRequest } from '../../run/simulator';
 import { editing } from './editing.svelte';
-import t from '#messages/editor';
+import t from '#texts/editor';
 
 const UNDO_MAX = 200;
 

@@ -11,8 +11,8 @@ import {
   type Scenario,
 } from '#lessons/scenario';
 import { modelOf } from '#models/index';
-import targets from '#messages/targets';
-import t from '#messages/editor';
+import targets from '#texts/targets';
+import t from '#texts/editor';
 
 const VALUE_SHOWN = 40;
 

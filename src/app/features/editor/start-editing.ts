@@ -2,7 +2,7 @@ import { isOwnLessonId } from '#lessons/user-lesson';
 import type { RunInfo } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { editing } from './editing.svelte';
-import t from '#messages/editor-menu';
+import t from '#texts/editor-menu';
 
 /** What {@link startEditing} does for a run, as a menu item. */
 export function editActionName(run: RunInfo | null): string {

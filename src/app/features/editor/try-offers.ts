@@ -5,7 +5,7 @@ import type { Scenario } from '#lessons/scenario';
 import { longestDurationOf, type Slider, type Switch, type TryIt } from '#lessons/try-it/try-it';
 import { commandLabel, modelOf } from '#models/index';
 import { comparableSettings } from '../configuration/comparable-settings';
-import t from '#messages/try-form';
+import t from '#texts/try-form';
 
 /** A lesson ends soon after its last event, but a longer or later fault needs time to take effect. */
 const AFTERMATH: Command = { type: 'advanceClock', ms: 30_000 };

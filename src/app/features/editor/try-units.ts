@@ -1,7 +1,7 @@
 /** The editor shows a Try it's times in seconds. */
 import { NUMBER_MAX } from '#core/limits';
 import type { Unit } from '#lessons/try-it/try-it';
-import t from '#messages/try-form';
+import t from '#texts/try-form';
 
 const factorOf = (unit: Unit): number => (unit === 'ms' ? 1_000 : 1);
 

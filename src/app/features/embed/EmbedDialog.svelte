@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/embed-dialog';
+  import t from '#texts/embed-dialog';
   import { tryLabelAt } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
   import { phoneStageHeight } from '../../drawing/layout';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/embed-dialog';
+  import t from '#texts/embed-dialog';
   import { copyToClipboard } from '../../ui/clipboard';
 
   /** The HTML that embeds a scenario, to be read and copied. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { readHostMessage } from './host-message';
 
 describe('messages of the host', () => {

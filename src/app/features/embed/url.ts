@@ -1,5 +1,5 @@
 import type { Problem } from './host-message';
-import t from '#messages/embed';
+import t from '#texts/embed';
 import { LANGUAGE_CODES, languageOfTag, type Language } from '#i18n/languages';
 import { plainQuery } from '#input/link';
 import {

@@ -3,7 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import Segmented from '../../ui/Segmented.svelte';
   import { reveal } from './essay-markup';
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import OutcomeText from './OutcomeText.svelte';
   import type { PlayedFigure } from './stories';
   import { StoryPlayer } from './story-player.svelte';

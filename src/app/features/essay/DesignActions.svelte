@@ -1,13 +1,13 @@
 <script lang="ts">
   import { isRejected, KAFKA_DESIGN } from '#content/essay/design';
   import { designFragment, type LinkedDesign } from '#content/essay/design-link';
-  import { chosen as chosenLanguage } from '#i18n/messages';
+  import { chosen as chosenLanguage } from '#i18n/texts';
   import { essayPath } from '#input/article-path';
   import { sendRequest } from '../../run/simulator';
   import { copyToClipboard } from '../../ui/clipboard';
   import type { DesignTrial } from './design-trial.svelte';
-  import t from '#messages/design-actions';
-  import essay from '#messages/essay';
+  import t from '#texts/design-actions';
+  import essay from '#texts/essay';
 
   interface Notice {
     readonly about: LinkedDesign;

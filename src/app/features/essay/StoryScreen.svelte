@@ -1,7 +1,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { WIDE_FIGURES } from '../article/figure-size';
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import type { StoryPlayer } from './story-player.svelte';
   import StoryStage from './StoryStage.svelte';
 

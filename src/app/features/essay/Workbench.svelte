@@ -3,12 +3,12 @@
   import { NINE_DAYS, type BadDay } from '#content/essay/bad-days';
   import { CHOICES, choiceText, DECISIONS, isRejected, type Decision } from '#content/essay/design';
   import { designFragment, readDesignFragment } from '#content/essay/design-link';
-  import designs from '#messages/designs';
+  import designs from '#texts/designs';
   import Segmented from '../../ui/Segmented.svelte';
   import { DESIGN_PREFIX } from './essay-markup';
   import { FIRST, type DesignTrial } from './design-trial.svelte';
   import DesignActions from './DesignActions.svelte';
-  import t from '#messages/essay';
+  import t from '#texts/essay';
   import OutcomeText from './OutcomeText.svelte';
   import StoryScreen from './StoryScreen.svelte';
 

@@ -5,7 +5,7 @@ import { ORDER } from '#content/lost-order';
 import { quoted, series } from '#i18n/words';
 import type { Story } from '#worker/protocol/essay';
 import type { Wording } from '../../drawing/parts';
-import t from '#messages/essay';
+import t from '#texts/essay';
 
 const NOTES: Readonly<
   Record<BrokerNote, (broker: FrameView['brokers'][number], view: FrameView) => string | null>

@@ -3,7 +3,7 @@ import type { Ms } from '#core/ids';
 import { series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
 import { plainRow, type Row, type Wording } from '../../drawing/parts';
-import t from '#messages/essay';
+import t from '#texts/essay';
 
 /** The clients' cards as the shop and its warehouse. */
 export function shopCards(orderedAtMs: Ms): Wording['card'] {

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import t from '#messages/events';
-  import common from '#messages/common';
+  import t from '#texts/events';
+  import common from '#texts/common';
   import { untrack } from 'svelte';
   import { milliseconds } from '#i18n/words';
   import type { FrameSentence } from '#worker/protocol/index';

@@ -2,7 +2,7 @@
   import type { OrderAcks } from '#worker/protocol/home';
   import Segmented from '../../ui/Segmented.svelte';
   import EssayLink from '../learn/EssayLink.svelte';
-  import t from '#messages/home';
+  import t from '#texts/home';
   import type { OrderPlayer } from './order-player.svelte';
   import OrderPicture from './OrderPicture.svelte';
 

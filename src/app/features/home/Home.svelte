@@ -9,7 +9,7 @@
   import Hero from './Hero.svelte';
   import OneMinute from './OneMinute.svelte';
   import Sections from './Sections.svelte';
-  import t from '#messages/home';
+  import t from '#texts/home';
   import { OrderPlayer } from './order-player.svelte';
   import { positionText } from './position';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { ONE_MINUTE } from '#content/one-minute';
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { articlePath } from '#input/article-path';
-  import t from '#messages/home';
+  import t from '#texts/home';
 
   /** The place of the home page's player. It has its size from the start, so that nothing moves when that arrives. */
   const { children }: { children?: Snippet } = $props();

@@ -13,7 +13,7 @@
   import { actionOf, pressOf } from '../../ui/keys';
   import { pageLanguage } from '../../ui/language.svelte';
   import { observeSize } from '../../ui/observe-size';
-  import t from '#messages/home';
+  import t from '#texts/home';
 
   /** Plays a run of its own, so that the place where the visitor left off stays as it is. */
   const { session, player, caption } = setRunContext(

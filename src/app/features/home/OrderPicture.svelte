@@ -7,7 +7,7 @@
   import { grow } from '../../ui/layout/geometry';
   import LegendButton from '../../ui/LegendButton.svelte';
   import { observeSize } from '../../ui/observe-size';
-  import t from '#messages/home';
+  import t from '#texts/home';
 
   interface Props {
     readonly stills: readonly OrderStill[];

@@ -2,8 +2,8 @@
   import { siteSections } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import SketchCard from '../../ui/SketchCard.svelte';
-  import learn from '#messages/learn';
-  import t from '#messages/home';
+  import learn from '#texts/learn';
+  import t from '#texts/home';
 
   const SKETCH_OF = {
     library: 'replicas',

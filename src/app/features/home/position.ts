@@ -1,6 +1,6 @@
 import { reachedStep } from '#engine/reached-step';
 import type { LastVisit } from '#worker/protocol/learn';
-import t from '#messages/home';
+import t from '#texts/home';
 
 /** The position in the last run: a scenario's step, or a frame of the user's own run. */
 export function positionText({ isOwn, steps, frame, frames }: LastVisit): string {

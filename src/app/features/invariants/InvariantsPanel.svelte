@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
-  import t from '#messages/invariants-panel';
+  import t from '#texts/invariants-panel';
 
   /** Lost records first, then the violated invariants, then the rest. Nothing here is green: a record can be lost while all hold. */
   const { run }: Pick<PanelProps, 'run'> = $props();

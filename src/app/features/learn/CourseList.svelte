@@ -1,16 +1,16 @@
 <script lang="ts">
   import { COURSE_PARTS, partOf } from '#content/course/order';
   import { foreign } from '#i18n/format';
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { contentsPath } from '#input/article-path';
   import type { LearnEntry } from '#worker/protocol/learn';
   import { contentTitle } from '../../ui/routes/content-pages';
   import { CLUSTER_SANDBOX_HASH } from '../../ui/routes/route';
   import { startHash } from './entries.svelte';
-  import courseParts from '#messages/course-parts';
+  import courseParts from '#texts/course-parts';
   import type { LessonProgress } from './progress.svelte';
   import ProgressMark from './ProgressMark.svelte';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
 
   interface Props {
     readonly lessons: readonly LearnEntry[];

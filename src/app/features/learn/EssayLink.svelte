@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { essayPath } from '#input/article-path';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
 
   interface Props {
     /** The way from this page to the site's root. */

@@ -16,7 +16,7 @@
   import { learnEntries, requestLocalized, startHash } from './entries.svelte';
   import EssayLink from './EssayLink.svelte';
   import LearnGroups from './LearnGroups.svelte';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import documents from 'virtual:translated-documents';
   import { OwnLessonList } from './own-lessons.svelte';
   import type { LessonProgress } from './progress.svelte';

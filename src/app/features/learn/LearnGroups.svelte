@@ -8,7 +8,7 @@
 <script lang="ts">
   import type { LearnEntry, LearnGroup } from '#worker/protocol/learn';
   import { getRunContext } from '../../run/context';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioList from './ScenarioList.svelte';
 

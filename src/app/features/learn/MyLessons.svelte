@@ -4,11 +4,11 @@
   import { modelOf } from '#models/index';
   import { getRunContext } from '../../run/context';
   import { keepFocus } from '../../ui/keep-focus';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { downloadLesson } from '../editor/download';
   import { editing } from '../editor/editing.svelte';
   import { startHash } from './entries.svelte';
-  import t from '#messages/my-lessons';
+  import t from '#texts/my-lessons';
   import type { OwnLessonList } from './own-lessons.svelte';
 
   const { list }: { list: OwnLessonList } = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import type { Progress } from './progress.svelte';
 
   /** A half-filled circle for a scenario that was started, and a tick for one that was finished. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import type { RunSummary } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { getUiContext } from '../../ui/context';

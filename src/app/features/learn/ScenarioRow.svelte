@@ -7,7 +7,7 @@
   import { getRunContext } from '../../run/context';
   import { comparisonHash } from '../../ui/routes/comparison-route';
   import { startHash } from './entries.svelte';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import type { LessonProgress } from './progress.svelte';
   import ProgressMark from './ProgressMark.svelte';
 

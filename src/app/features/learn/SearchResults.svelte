@@ -1,18 +1,18 @@
 <script lang="ts">
   import { foreign } from '#i18n/format';
-  import { chosen } from '#i18n/messages';
+  import { chosen } from '#i18n/texts';
   import { essayPath, questionPath } from '#input/article-path';
   import type { ToolSearch } from '../../run/page-tool';
   import InlineText from '../../ui/documents/InlineText.svelte';
   import { formatContentRoute } from '../../ui/routes/content-route';
   import AnswerRow from './AnswerRow.svelte';
-  import t from '#messages/learn';
+  import t from '#texts/learn';
   import type { LessonProgress } from './progress.svelte';
   import ScenarioRow from './ScenarioRow.svelte';
   import { LEFT_OUT_HEADING } from './search/left-out';
   import type { SearchResult } from './search/search';
   import { MarkList } from '../../drawing/legend';
-  import common from '#messages/common';
+  import common from '#texts/common';
 
   interface Props {
     readonly query: string;

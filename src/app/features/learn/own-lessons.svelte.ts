@@ -2,7 +2,7 @@ import { untrack } from 'svelte';
 import type { OwnLessons } from '#worker/protocol/lessons';
 import type { RunContext } from '../../run/context';
 import { dependOn } from '../../ui/depend-on';
-import t from '#messages/my-lessons';
+import t from '#texts/my-lessons';
 
 /** The user's lessons on Learn, and what can be done to them there. */
 export class OwnLessonList {

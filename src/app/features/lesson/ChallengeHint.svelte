@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { dependOn } from '../../ui/depend-on';
-  import t from '#messages/lesson-ending';
+  import t from '#texts/lesson-ending';
 
   /** The hint button, which gives first the nudge and then the solution. */
   interface Props {

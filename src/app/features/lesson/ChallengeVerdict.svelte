@@ -3,7 +3,7 @@
   import { capitalized } from '#i18n/words';
   import type { RunInfo, Verdict } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
-  import t from '#messages/lesson-ending';
+  import t from '#texts/lesson-ending';
   import ChallengeHint from './ChallengeHint.svelte';
 
   /** What an unsolved challenge says about the attempt so far. `hint` is the lesson's whole solution. */

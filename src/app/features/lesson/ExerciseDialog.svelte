@@ -1,6 +1,6 @@
 <script lang="ts">
-  import t from '#messages/lesson';
-  import common from '#messages/common';
+  import t from '#texts/lesson';
+  import common from '#texts/common';
   import type { ExerciseSummary } from '#worker/protocol/index';
   import Dialog from '../../ui/Dialog.svelte';
 

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { ExerciseSummary } from '#worker/protocol/index';
   import { getUiContext } from '../../ui/context';
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
 
   /** The exercise that the user is working on, shown in the caption. */
   interface Props {

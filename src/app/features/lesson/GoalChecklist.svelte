@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GoalPart } from '#worker/protocol/index';
-  import t from '#messages/lesson-ending';
+  import t from '#texts/lesson-ending';
 
   /** The parts of a goal, of which the first `done` are ticked. */
   const { parts, done }: { parts: readonly GoalPart[]; done: number } = $props();

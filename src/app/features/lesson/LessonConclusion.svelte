@@ -4,7 +4,7 @@
   import ChallengeVerdict from './ChallengeVerdict.svelte';
   import GoalChecklist from './GoalChecklist.svelte';
   import type { LessonEnding } from './lesson-ending.svelte';
-  import t from '#messages/lesson-ending';
+  import t from '#texts/lesson-ending';
 
   /** A lesson's takeaway or challenge, shown in the caption. */
   interface Props {

@@ -5,7 +5,7 @@
   import { clamp } from '../../ui/layout/geometry';
   import GuessTag from './GuessTag.svelte';
   import type { OffsetScale } from './layout/guess';
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
 
   /** A dashed line that is dragged along a log. With `guess`, it stays there. */
   interface Props {

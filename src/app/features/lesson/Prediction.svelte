@@ -4,7 +4,7 @@
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import GuessVerdict from './GuessVerdict.svelte';
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
   import Question from './Question.svelte';
 
   /** A question, then the guess while its answer plays, and then the verdict. */

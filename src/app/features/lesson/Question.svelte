@@ -5,7 +5,7 @@
   import type { QuestionInfo, RunInfo } from '#worker/protocol/index';
   import BreakableName from '../../ui/BreakableName.svelte';
   import { gestureOf } from './layout/guess';
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
 
   interface Props {
     readonly run: RunInfo;

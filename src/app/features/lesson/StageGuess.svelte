@@ -8,7 +8,7 @@
   import type { QuestionInfo } from '#worker/protocol/index';
   import GuessTag from './GuessTag.svelte';
   import { gestureOf, offsetScale, replicasOf } from './layout/guess';
-  import t from '#messages/lesson';
+  import t from '#texts/lesson';
   import OffsetGuess from './OffsetGuess.svelte';
 
   /** Takes a guess on the stage, or shows one as a ghost. The keyboard and screen readers have the list of choices. */

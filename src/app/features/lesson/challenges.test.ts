@@ -9,7 +9,7 @@ import type { TrackHandle } from '#engine/track-handle';
 import { nonStandardWording } from '#i18n/testing/dialect';
 import { commandNumberOfLabel } from '#lessons/check';
 import { sampled } from '#testing/sweep';
-import challengeVerdict from '#messages/challenge-verdict';
+import challengeVerdict from '#texts/challenge-verdict';
 import type { Obstacle } from '#worker/protocol/index';
 import { afterActions, clockAfterAction, obstacleOf } from '#worker/scenarios/attempt';
 import { menuOf } from '../sandbox/menu';

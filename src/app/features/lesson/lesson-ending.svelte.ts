@@ -6,7 +6,7 @@ import type { ConclusionInfo, ExerciseSummary } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import type { CaptionButton } from '../../drawing';
 import type { ActiveExercise } from '../../run/active-exercise.svelte';
-import t from '#messages/lesson-ending';
+import t from '#texts/lesson-ending';
 
 /** What follows the last step of a lesson: its Try it, the takeaway, the challenge, and then the next lesson. */
 export class LessonEnding {

@@ -3,7 +3,7 @@ import { feedbackOf, labelOf } from '#lessons/grading';
 import { sameValue } from '#lessons/probe';
 import type { ProbeValue } from '#lessons/scenario';
 import type { QuestionInfo } from '#worker/protocol/index';
-import t from '#messages/lesson';
+import t from '#texts/lesson';
 
 /** What is said once an answer has been played: the guess, the answer, and the feedback on a wrong guess or else what has happened. */
 export function verdictText(

@@ -7,7 +7,7 @@ import { loadLanguageAndLessons } from '#content/load-language';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { openTrackOf, type TrackHandle } from '#engine/track-handle';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { commandNumberOfLabel } from '#lessons/check';
 import type { Scenario } from '#lessons/scenario';
 import { kafka } from '#models/kafka/model';

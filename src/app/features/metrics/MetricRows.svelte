@@ -1,6 +1,6 @@
 <script lang="ts">
   import { metricTitle } from '#core/metric-name';
-  import t from '#messages/metrics';
+  import t from '#texts/metrics';
   import type { MetricGroup } from './layout/groups';
 
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/metrics';
+  import t from '#texts/metrics';
   import { untrack } from 'svelte';
   import { METRIC_TILES_MAX } from '#core/subject';
   import type { Moment } from '../../run/moment';

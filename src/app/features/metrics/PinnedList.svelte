@@ -2,7 +2,7 @@
   import { metricTitle } from '#core/metric-name';
   import { METRIC_TILES_MAX } from '#core/subject';
   import { keepFocus } from '../../ui/keep-focus';
-  import t from '#messages/metrics';
+  import t from '#texts/metrics';
 
   /** The metrics on the stage, which can be unpinned here without opening their groups. */
   const { pinned, onpin }: { pinned: readonly string[]; onpin: (name: string) => void } = $props();

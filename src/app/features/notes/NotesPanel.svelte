@@ -1,6 +1,6 @@
 <script lang="ts">
-  import t from '#messages/notes';
-  import common from '#messages/common';
+  import t from '#texts/notes';
+  import common from '#texts/common';
   import { foreign } from '#i18n/format';
   import { revealLine } from '../../ui/reveal-line';
   import Terms from '../../ui/glossary/Terms.svelte';

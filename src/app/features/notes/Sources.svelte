@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/notes';
+  import t from '#texts/notes';
   import type { Source } from '#worker/protocol/index';
   import { sourceLink } from './layout/source-link';
 

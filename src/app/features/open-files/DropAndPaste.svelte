@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import t from '#messages/open-files';
+  import t from '#texts/open-files';
   import { openFiles } from './open';
 
   /** Opens what is dropped anywhere on the page, or pasted outside a text field. */

@@ -1,8 +1,8 @@
 import type { RunContext } from '../../run/context';
 import { pageTools } from '../../run/page-tool';
 import type { Input } from '../../ui/file-opener';
-import t from '#messages/open-files';
-import { translated } from '#i18n/messages';
+import t from '#texts/open-files';
+import { translated } from '#i18n/texts';
 
 /** Opens files or pasted text of any kind. Every entry point calls this; it loads the reader on first use. */
 export async function openFiles(

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Moment } from '../../run/moment';
-  import t from '#messages/partition-choice';
+  import t from '#texts/partition-choice';
   import PartitionSelect from './PartitionSelect.svelte';
 
   /** Wraps what is true of one partition only. In the cluster view, it asks for one instead. */

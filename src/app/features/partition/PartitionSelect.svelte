@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import t from '#messages/partition-choice';
+  import t from '#texts/partition-choice';
 
   /** Opens one of the run's partitions. A run with one has no choice. */
   const { session } = getRunContext();

@@ -3,11 +3,11 @@
   import { foreign } from '#i18n/format';
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
-  import lessonEnding from '#messages/lesson-ending';
+  import lessonEnding from '#texts/lesson-ending';
   import Figure from './HandoutFigure.svelte';
   import HandoutHeader from './HandoutHeader.svelte';
   import HandoutLinks from './HandoutLinks.svelte';
-  import t from '#messages/pictures';
+  import t from '#texts/pictures';
   import { loadFigure, slideMoments, type LoadedFigure } from './slide-moments';
 
   /** The steps of a run as figures with their captions, for printing. */

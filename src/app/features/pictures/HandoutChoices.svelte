@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { letterOf } from '#present/stops';
-  import t from '#messages/pictures';
+  import t from '#texts/pictures';
 
   /** A question with choices to tick. Any later figure could give the answer away, so it ends its page. */
   const {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/pictures';
+  import t from '#texts/pictures';
 
   interface Props {
     readonly title: string;

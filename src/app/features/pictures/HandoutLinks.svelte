@@ -6,7 +6,7 @@
   import { isUserLessonId } from '#lessons/user-lesson';
   import SlideLink from '#present/SlideLink.svelte';
   import type { RunInfo } from '#worker/protocol/index';
-  import t from '#messages/pictures';
+  import t from '#texts/pictures';
 
   /** The way back from paper to the built-in lessons. A user's own lesson exists only in their browser. */
   const { runs }: { runs: readonly RunInfo[] } = $props();

@@ -9,7 +9,7 @@
   import { readSaved, writeSaved } from '../../ui/local-storage';
   import { chartedTry } from '../try-it/figure-data';
   import { copyFile } from './copy-file';
-  import t from '#messages/pictures';
+  import t from '#texts/pictures';
   import { pngFile, svgFile } from './picture-files';
   import Slide from './Slide.svelte';
   import { slideMoments } from './slide-moments';

@@ -2,7 +2,7 @@
   import type { LearnEntry } from '#worker/protocol/learn';
   import { startHash } from '../learn/entries.svelte';
   import type { LessonProgress } from '../learn/progress.svelte';
-  import t from '#messages/recap';
+  import t from '#texts/recap';
 
   const { lessons, progress }: { lessons: readonly LearnEntry[]; progress: LessonProgress } =
     $props();

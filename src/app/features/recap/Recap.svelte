@@ -5,10 +5,10 @@
   import { contentTitle } from '../../ui/routes/content-pages';
   import Sections from '../home/Sections.svelte';
   import { learnEntries, startHash } from '../learn/entries.svelte';
-  import courseParts from '#messages/course-parts';
+  import courseParts from '#texts/course-parts';
   import type { LessonProgress } from '../learn/progress.svelte';
   import LessonTakeaways from './LessonTakeaways.svelte';
-  import t from '#messages/recap';
+  import t from '#texts/recap';
   import WrongPredictions from './WrongPredictions.svelte';
 
   interface Props {

@@ -2,7 +2,7 @@
   import type { LearnEntry } from '#worker/protocol/learn';
   import { getRunContext } from '../../run/context';
   import { answeredPredictions } from './answered-predictions';
-  import t from '#messages/recap';
+  import t from '#texts/recap';
 
   const { lessons }: { lessons: readonly LearnEntry[] } = $props();
   const { predictions } = getRunContext();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '#i18n/format';
-  import t from '#messages/reference';
+  import t from '#texts/reference';
   import { untrack } from 'svelte';
   import type { ComparisonSummary } from '#worker/protocol/index';
   import { formatContentRoute } from '../../ui/routes/content-route';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { foreign } from '#i18n/format';
-  import t from '#messages/reference';
+  import t from '#texts/reference';
   import type { Verdict } from '#content/questions/entry';
   import { questionGroups } from '#content/questions/index';
   import { questionPath } from '#input/article-path';

@@ -2,7 +2,7 @@
   import { foreign } from '#i18n/format';
   import { ruleName, type RuleReference } from '#models/common/rule-reference';
   import { RULE_REFERENCES } from '#models/rule-references';
-  import t from '#messages/rules';
+  import t from '#texts/rules';
 
   /** The rules of every model. Names are translated; everything else exists only in English. */
   const references: readonly RuleReference[] = RULE_REFERENCES;

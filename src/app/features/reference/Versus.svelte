@@ -6,7 +6,7 @@
     differenceTexts,
   } from '#content/comparisons/model-differences';
   import { formatContentRoute } from '../../ui/routes/content-route';
-  import t from '#messages/versus';
+  import t from '#texts/versus';
 
   /** How MiniKafka differs from Kafka. A difference with an authored pair opens both models where they diverge. */
   const GROUPS = ['failover', 'producers', 'isr', 'watermark'] as const;

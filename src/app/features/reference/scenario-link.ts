@@ -5,7 +5,7 @@ import { contentTitle } from '../../ui/routes/content-pages';
 import { formatContentRoute, isContentPage } from '../../ui/routes/content-route';
 import { scenarioHash } from '../../ui/routes/route';
 import { scenarioOf } from '../../run/scenario-of';
-import t from '#messages/reference';
+import t from '#texts/reference';
 
 /** A link with its words. */
 export interface PlaceLink {

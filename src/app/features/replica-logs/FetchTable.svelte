@@ -3,7 +3,7 @@
   import type { FetchReplica } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { latestResponse } from './latest-response.svelte';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
   import type { TablePosition } from './table-position.svelte';
   import WindowedTable from './WindowedTable.svelte';
 

@@ -5,7 +5,7 @@
   import { dependOn } from '../../ui/depend-on';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import FetchTable from './FetchTable.svelte';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
   import RecordsTable from './RecordsTable.svelte';
   import StoredLogs from './StoredLogs.svelte';
   import { TablePosition } from './table-position.svelte';

@@ -4,7 +4,7 @@
   import { oneLine } from '#i18n/user-text';
   import type { ReplicaState } from '#worker/protocol/index';
   import { epochLook } from '../../ui/layout/epoch-look';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
 
   interface Props {
     readonly offset: Offset;

@@ -4,7 +4,7 @@
   import { getRunContext } from '../../run/context';
   import { latestResponse } from './latest-response.svelte';
   import { divergenceSentences, recordsDiffer, surplusSentences } from './layout/divergences';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
   import RecordCell from './RecordCell.svelte';
   import type { TablePosition } from './table-position.svelte';
   import WindowedTable from './WindowedTable.svelte';

@@ -5,7 +5,7 @@
   import { getRunContext } from '../../run/context';
   import { revealLine } from '../../ui/reveal-line';
   import { latestResponse } from './latest-response.svelte';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
 
   const { run }: { run: RunInfo } = $props();
   const { session } = getRunContext();

@@ -6,7 +6,7 @@
   import { keepFocus } from '../../ui/keep-focus';
   import { observeSize } from '../../ui/observe-size';
   import { gapsAround, middleRow, topFor } from './layout/scrolling';
-  import t from '#messages/replica-logs';
+  import t from '#texts/replica-logs';
   import type { TablePosition } from './table-position.svelte';
 
   interface Props {

@@ -7,7 +7,7 @@
   import { experimentMenus } from './experiment-menu';
   import { inClusterView, menuOf } from './menu';
   import { callItem } from './menu-item';
-  import t from '#messages/action-menu';
+  import t from '#texts/action-menu';
 
   /** The menu of what the user clicked on the stage. `Selector.activate` opens it. */
   const context = getRunContext();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '../../run/context';
-  import t from '#messages/run-labels';
+  import t from '#texts/run-labels';
 
   /** Says that the open run is a branch, and leads back to where it began. Shows nothing for any other run. */
   const { session, runs } = getRunContext();

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import t from '#messages/sandbox';
-  import common from '#messages/common';
+  import t from '#texts/sandbox';
+  import common from '#texts/common';
   import type { Command, CommandType } from '#core/command';
   import { commandFrom, fieldsOf } from './command-form';
   import { groupsOf } from './command-groups';

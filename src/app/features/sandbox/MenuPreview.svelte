@@ -4,8 +4,8 @@
   import { withUnitsJoined } from '../../drawing/layout';
   import { getRunContext } from '../../run/context';
   import type { MenuItem } from './menu-item';
-  import t from '#messages/action-menu';
-  import sandbox from '#messages/sandbox';
+  import t from '#texts/action-menu';
+  import sandbox from '#texts/sandbox';
 
   /** The foot of a menu: what its focused item will do, or why that item is unavailable. */
   const { item }: { item: MenuItem | undefined } = $props();

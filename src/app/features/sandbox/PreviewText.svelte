@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Preview } from '#worker/protocol/index';
-  import t from '#messages/sandbox';
+  import t from '#texts/sandbox';
 
   /** What a command would do, with the events that lead there behind a disclosure. */
   let { preview, isOpen = $bindable() }: { preview: Preview; isOpen: boolean } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { BrokerId } from '#core/ids';
   import { brokersNamed, capitalized, nodeNamed, paragraph } from '#i18n/words';
-  import actionMenu from '#messages/action-menu';
-  import t from '#messages/sandbox';
+  import actionMenu from '#texts/action-menu';
+  import t from '#texts/sandbox';
   import { isReassigning, movesTo, type Assignment } from './reassignment';
 
   /** The inputs of a reassignment. */

@@ -10,7 +10,7 @@ import type {
   InputHints,
 } from '#models/common/command-definition';
 import { typeOf } from '#models/common/command-definition';
-import t from '#messages/command-form';
+import t from '#texts/command-form';
 import { schemaField, type SchemaField } from './schema-field';
 
 /** One input of a command's form. */

@@ -4,7 +4,7 @@ import { listed, paragraph, roundedDuration } from '#i18n/words';
 import { KAFKA_FAULTS as faults, stallingDelayMs } from '#models/index';
 import type { WholeCluster } from '#worker/protocol/index';
 import { faultItem, formItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
-import t from '#messages/action-menu';
+import t from '#texts/action-menu';
 
 type Broker = BrokerView<LogEnd>;
 

@@ -4,7 +4,7 @@ import type { Selection } from '#core/model';
 import type { FrameData } from '#worker/protocol/index';
 import type { RunContext } from '../../run/context';
 import { callItem, submenu, type MenuItem } from './menu-item';
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 
 /** The ready-made faults of a broker or of the controller, which repair themselves and end in a debrief. */
 export function experimentMenus(

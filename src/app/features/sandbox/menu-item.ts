@@ -1,7 +1,7 @@
 import type { Command, CommandType } from '#core/command';
 import type { KAFKA_FAULTS } from '#models/index';
 import type { FieldValues } from '#models/common/command-definition';
-import t from '#messages/action-menu';
+import t from '#texts/action-menu';
 
 /** What choosing an item does. */
 type MenuAction =

@@ -27,7 +27,7 @@ import {
   unless,
   type MenuItem,
 } from './menu-item';
-import t from '#messages/action-menu';
+import t from '#texts/action-menu';
 import { isReassigning } from './reassignment';
 import { voterMenus, zoneMenus } from './zone-menu';
 

@@ -1,7 +1,7 @@
 import type { ClusterConfig } from '#core/model';
 import { basicsOf } from '#models/basics';
 import type { RunInfo } from '#worker/protocol/index';
-import t from '#messages/run-labels';
+import t from '#texts/run-labels';
 
 /** Slow enough for each record to be followed on the stage. */
 const SEND_INTERVAL_MS = 2_000;

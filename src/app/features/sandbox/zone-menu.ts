@@ -3,7 +3,7 @@ import type { ZoneView } from '#core/zone-view';
 import { KAFKA_FAULTS as faults } from '#models/index';
 import { zoneName } from '#i18n/zone-name';
 import { faultItem, repairItem, submenu, unless, type MenuItem } from './menu-item';
-import t from '#messages/action-menu';
+import t from '#texts/action-menu';
 
 /** A submenu for each zone that matches. */
 export function zoneMenus(

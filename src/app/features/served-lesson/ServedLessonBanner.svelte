@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { paragraph } from '#i18n/words';
   import { getRunContext } from '../../run/context';
-  import t from '#messages/served-lesson';
+  import t from '#texts/served-lesson';
   import { ServedLesson, type Shell } from './served-lesson.svelte';
 
   /** Follows the served lesson file, and shows what is wrong with it. Unlike a failure, that outlasts a change of run, and shows in a presentation. */

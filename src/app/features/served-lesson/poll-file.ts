@@ -1,8 +1,8 @@
 import { decodeText } from '#files/decode';
 import { FileError } from '#files/file-error';
-import files from '#messages/files';
+import files from '#texts/files';
 import { number } from '#i18n/format';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import {
   FILE_NAME_HEADER,
   isLoopbackName,

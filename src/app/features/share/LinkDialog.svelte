@@ -3,7 +3,7 @@
   import { copyToClipboard } from '../../ui/clipboard';
   import { getUiContext } from '../../ui/context';
   import Dialog from '../../ui/Dialog.svelte';
-  import t from '#messages/share';
+  import t from '#texts/share';
 
   /** Shows a link that could not be copied. Safari allows copying only directly after a click, so Copy tries again. */
   const { url, canEmbed }: { url: string; canEmbed: boolean } = $props();

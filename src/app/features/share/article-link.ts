@@ -1,6 +1,6 @@
 import { partOf } from '#content/course/order';
 import { ONE_MINUTE } from '#content/one-minute';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { stepSection, TRY_SECTION } from '#input/article-link';
 import { articlePath } from '#input/article-path';
 import { isUserLessonId } from '#lessons/user-lesson';

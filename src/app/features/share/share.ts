@@ -11,7 +11,7 @@ import { scenarioHash, withDisplay } from '../../ui/routes/route';
 import { downloadLesson } from '../editor/download';
 import { editing } from '../editor/editing.svelte';
 import { articleOf } from './article-link';
-import t from '#messages/share';
+import t from '#texts/share';
 
 /**
  * Copies a link to the current frame that works in any browser, or offers a file if the run is too large. A built-in

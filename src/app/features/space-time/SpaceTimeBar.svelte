@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import { getRunContext } from '../../run/context';
   import PartitionSelect from '../partition/PartitionSelect.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import { tick, untrack } from 'svelte';
   import { frameSpacing, frameUnder, spaceTimeLayout } from './layout/layout';
   import { pageAround, type Page as FramePage } from './layout/pages';

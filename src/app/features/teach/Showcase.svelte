@@ -1,6 +1,6 @@
 <script lang="ts">
   import { pageLanguage } from '../../ui/language.svelte';
-  import t from '#messages/teach';
+  import t from '#texts/teach';
 
   /** The path of each recording that this build has, by language and without an extension (vite/showcase.ts). */
   const recorded = new URLSearchParams(import.meta.env['SHOWCASE'] as string | undefined);

@@ -10,7 +10,7 @@
   import { learnEntries } from '../learn/entries.svelte';
   import MyLessons from '../learn/MyLessons.svelte';
   import { OwnLessonList } from '../learn/own-lessons.svelte';
-  import t from '#messages/teach';
+  import t from '#texts/teach';
   import Showcase from './Showcase.svelte';
 
   /** `onopen` leaves this page for the open run. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/tour';
+  import t from '#texts/tour';
   import { rememberFocus } from '../../ui/keep-focus';
   import { tourSteps } from './tour-steps';
   import type { TourState } from './tour-state.svelte';

@@ -1,4 +1,4 @@
-import t from '#messages/tour';
+import t from '#texts/tour';
 
 export interface TourStep {
   /** The selector of the part of the page that the step describes. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/transcript';
+  import t from '#texts/transcript';
   import { foreign } from '#i18n/format';
   import { untrack } from 'svelte';
   import { milliseconds } from '#i18n/words';

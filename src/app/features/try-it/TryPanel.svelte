@@ -5,12 +5,12 @@
   import type { TryItInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../run/context';
   import { shareUnchanged } from '../../ui/layout/structural-sharing';
-  import lessonEnding from '#messages/lesson-ending';
+  import lessonEnding from '#texts/lesson-ending';
   import { observeSize } from '../../ui/observe-size';
   import SegmentedSwitch from '../../ui/SegmentedSwitch.svelte';
   import { chartDescription } from './chart-description';
   import { chartLayout, highestOf } from './layout/chart';
-  import t from '#messages/try-panel';
+  import t from '#texts/try-panel';
   import OutcomeChart from './OutcomeChart.svelte';
   import { TryControls } from './try-controls.svelte';
   import { isolate } from '#i18n/user-text';

@@ -2,7 +2,7 @@ import { paragraph } from '#i18n/words';
 import { valueText } from '#lessons/try-it/words';
 import type { TryItInfo } from '#worker/protocol/index';
 import type { ChartLayout } from './layout/chart';
-import t from '#messages/try-panel';
+import t from '#texts/try-panel';
 
 /** The chart in words, for a screen reader. */
 export function chartDescription(

@@ -4,7 +4,7 @@ import { stageColumns } from '../../drawing/layout';
 import { Moments } from '../../run/moments';
 import type { Session } from '../../run/session.svelte';
 import { FIGURE_STAGE } from './layout/figure';
-import t from '#messages/try-figure';
+import t from '#texts/try-figure';
 
 /** A Try it at one position, with its complete chart. */
 export interface ChartedTry {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/next-panel';
+  import t from '#texts/next-panel';
   import type { ClusterView, LogWindow } from '#core/view';
   import { soonest } from './layout/next';
   import { durationText } from '../../ui/layout/duration';

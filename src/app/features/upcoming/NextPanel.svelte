@@ -1,6 +1,6 @@
 <script lang="ts">
-  import t from '#messages/next-panel';
-  import common from '#messages/common';
+  import t from '#texts/next-panel';
+  import common from '#texts/common';
   import { milliseconds } from '#i18n/words';
   import { upcoming, type Upcoming } from './layout/next';
   import { durationText } from '../../ui/layout/duration';

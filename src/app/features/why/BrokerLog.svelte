@@ -7,7 +7,7 @@
   import type { PanelProps } from '../../run/panel-props';
   import OfOnePartition from '../partition/OfOnePartition.svelte';
   import BrokerLogLines from './BrokerLogLines.svelte';
-  import t from '#messages/why';
+  import t from '#texts/why';
 
   const { run, moment }: PanelProps = $props();
 </script>

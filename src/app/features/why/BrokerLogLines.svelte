@@ -2,7 +2,7 @@
   import { textOf, versionOfRun, type LogLine } from '#models/kafka/log-lines/line';
   import { logLinesOf } from '#models/kafka/log-lines/log-lines';
   import type { PanelProps } from '../../run/panel-props';
-  import t from '#messages/broker-log';
+  import t from '#texts/broker-log';
 
   const { run, moment }: PanelProps = $props();
   const { frame, before } = $derived(moment);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/why';
+  import t from '#texts/why';
   import { untrack } from 'svelte';
   import type { FrameData, FrameSentence } from '#worker/protocol/index';
   import { decidingFrames } from '../../run/clock-step';

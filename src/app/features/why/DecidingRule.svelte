@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Why } from '#core/why';
   import { ruleName } from '#models/common/rule-reference';
-  import t from '#messages/why';
+  import t from '#texts/why';
   import WhyTable from './WhyTable.svelte';
 
   /** The rule that decided, as a link to its entry on the rules page, and what it compared. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { nodeNamed } from '#i18n/words';
-  import t from '#messages/why';
+  import t from '#texts/why';
   import type { Answer, StepInfo, FrameData, InvariantInfo } from '#worker/protocol/index';
   import type { Selection } from '#core/model';
   import { foreign } from '#i18n/format';
   import type { Language } from '#i18n/languages';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { endsClock } from '../../run/clock-step';
   import { termOf } from '../../ui/glossary/term-lookup.svelte';
   import Terms from '../../ui/glossary/Terms.svelte';

@@ -6,12 +6,12 @@
   import { getRunContext } from '../../run/context';
   import type { PanelProps } from '../../run/panel-props';
   import Prediction from '../lesson/Prediction.svelte';
-  import lesson from '#messages/lesson';
+  import lesson from '#texts/lesson';
   import BrokerLog from './BrokerLog.svelte';
   import DecidingFrames from './DecidingFrames.svelte';
   import { clockStepFrom } from '../../run/clock-step';
   import WhyPanel from './WhyPanel.svelte';
-  import t from '#messages/why';
+  import t from '#texts/why';
 
   interface Props extends PanelProps {
     /** Whether the panel also asks the lesson's questions, for a page whose caption does not. */

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/why';
+  import t from '#texts/why';
   import { whyTable, type WhyCell } from './layout/why-table';
   import type { Comparison } from '#core/why';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import t from '#messages/embed';
+  import t from '#texts/embed';
   import WhyTab from '../../features/why/WhyTab.svelte';
-  import shellTexts from '#messages/shell';
+  import shellTexts from '#texts/shell';
   import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { stageColumns, phoneStageHeight } from '../../drawing/layout';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/embed';
+  import t from '#texts/embed';
   import type { EmbedUrl } from '../../features/embed/url';
   import EmbedScrubber from './EmbedScrubber.svelte';
   import { ownUrl, type Embedding } from './embedding.svelte';

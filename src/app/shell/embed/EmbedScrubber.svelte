@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RunInfo } from '#worker/protocol/index';
-  import t from '#messages/timeline';
+  import t from '#texts/timeline';
   import { getRunContext } from '../../run/context';
   import { JUST_STARTED } from '../../run/pacing';
   import { nearestFrame } from '../../run/playable';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import t from '#messages/embed';
+  import t from '#texts/embed';
   import { foreign } from '#i18n/format';
   import GuessVerdict from '../../features/lesson/GuessVerdict.svelte';
   import Question from '../../features/lesson/Question.svelte';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { captionText, type CaptionText } from '../../drawing/layout';
   import type { RunInfo } from '#worker/protocol/index';
   import Prediction from '../../features/lesson/Prediction.svelte';

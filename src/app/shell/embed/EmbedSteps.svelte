@@ -1,9 +1,9 @@
 <script lang="ts">
   import { TRY_LABEL } from '#input/try-position';
   import type { RunInfo } from '#worker/protocol/index';
-  import t from '#messages/embed';
+  import t from '#texts/embed';
   import { getRunContext } from '../../run/context';
-  import lessonEnding from '#messages/lesson-ending';
+  import lessonEnding from '#texts/lesson-ending';
   import type { Embedding } from './embedding.svelte';
   import { stopNumber, stopsOf } from './stops';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/shell';
+  import t from '#texts/shell';
   import type { Overview, RunInfo } from '#worker/protocol/index';
   import { RunTimeline } from '../../drawing';
 

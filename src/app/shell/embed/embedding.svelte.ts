@@ -1,6 +1,6 @@
 import { readHostMessage, type Problem } from '../../features/embed/host-message';
 import { urlReason, NOT_READY, noSuchStep, noSuchFrame } from '../../features/embed/error-reasons';
-import t from '#messages/embed';
+import t from '#texts/embed';
 import type { Language } from '#i18n/languages';
 import { readTryPosition, tryLabelAt } from '#input/try-position';
 import type { FrameSentence, RunInfo, StepInfo } from '#worker/protocol/index';

@@ -3,7 +3,7 @@ import type { EmbedMessage } from '../../features/embed/host-message';
 import { scenarios } from '#content/catalogue';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import type { Request } from '#worker/protocol/index';
 import { stubPaints } from '../../run/testing/paints';
 import { realSimulator } from '../../run/testing/real-simulator';

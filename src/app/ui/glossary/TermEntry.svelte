@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/glossary';
+  import t from '#texts/glossary';
   import type { Term } from './glossary';
   import InlineText from '../documents/InlineText.svelte';
 

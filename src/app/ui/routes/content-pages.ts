@@ -1,6 +1,6 @@
 import { toolLinks, toolRoute, type ToolPages } from '#input/tool';
 import type { ContentRoute } from './content-route';
-import t from '#messages/routes';
+import t from '#texts/routes';
 
 /** The sections of the site, in the order of the top bar. Each is named by the first part of its hash. */
 export function siteSections() {

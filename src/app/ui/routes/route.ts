@@ -5,7 +5,7 @@ import { carriesSettings } from '#input/tool';
 import { tryLabelAt } from '#input/try-position';
 import type { OpeningRequest, RunInfo } from '#worker/protocol/index';
 import { isContentPage, type ContentRoute } from './content-route';
-import t from '#messages/routes';
+import t from '#texts/routes';
 
 /** How a run is drawn. */
 export type Diagram = 'stage' | 'space-time';

@@ -5,7 +5,7 @@ import { brokerOf, type ClusterView } from '#core/view';
 import { brokersNamed, capitalized, roundedDuration } from '#i18n/words';
 import type { TrackHandle } from '../../track-handle';
 import { isBlocked } from '../key-events';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import type { KeyEvent } from '../step';
 import { modelTelling, type Teller } from './telling';
 

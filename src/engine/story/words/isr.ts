@@ -4,7 +4,7 @@ import { effectiveMinIsrOf, type ClusterView } from '#core/view';
 import { braces, brokersNamed, capitalized, roundedDuration, paragraph } from '#i18n/words';
 import type { TrackHandle } from '../../track-handle';
 import { without } from '../key-events';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import { stepsBack, type KeyEvent } from '../step';
 import { modelTelling, obstacleOf, type Teller } from './telling';
 

@@ -1,7 +1,7 @@
 import { brokerOf, isUp } from '#core/view';
 import { brokersNamed, capitalized, paragraph } from '#i18n/words';
 import { deposedLeadersIn } from '../key-events';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import type { KeyEvent } from '../step';
 import { controllersReasons, isrNow } from './isr';
 import { modelTelling, obstacleOf, type Teller } from './telling';

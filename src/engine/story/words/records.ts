@@ -8,7 +8,7 @@ import { brokersNamed, quoted } from '#i18n/words';
 import type { Frame } from '../../frame';
 import type { TrackHandle } from '../../track-handle';
 import { isBlocked } from '../key-events';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import { batchIn, framesOfRecord, holdersOf } from '../record-frames';
 import { stepsIn, type KeyEvent } from '../step';
 import { modelTelling, type Teller } from './telling';

@@ -4,7 +4,7 @@ import { brokerOf } from '#core/view';
 import { textOf } from '#i18n/phrases';
 import { brokersNamed, capitalized, ended, nodeNamed, quoted } from '#i18n/words';
 import type { TrackHandle } from '../../track-handle';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import { stepsBack, type KeyEvent } from '../step';
 import { whyWaiting } from '../why-waiting';
 import { modelTelling, obstacleOf, type Teller, type Telling } from './telling';

@@ -3,7 +3,7 @@ import { recordsBetween } from '#core/log';
 import { brokerOf, type ClusterView } from '#core/view';
 import { braces, capitalized, ended, quoted, brokersNamed } from '#i18n/words';
 import { holdersIn } from '../key-events';
-import t from '#messages/step-words';
+import t from '#texts/step-words';
 import { modelTelling, obstacleOf, type Teller } from './telling';
 
 const NAMED_MAX = 3;

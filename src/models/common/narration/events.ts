@@ -2,8 +2,8 @@ import type { ClusterOpened, CommandRejected, EventOf, LogTruncated } from '#cor
 import { quoted, roundedDuration } from '#i18n/words';
 import { textOf } from '#i18n/phrases';
 import { commandName } from '../..';
-import t from '#messages/common-events';
-import produceSentence from '#messages/produce-sentence';
+import t from '#texts/common-events';
+import produceSentence from '#texts/produce-sentence';
 
 /** How much time passed. Sentences give durations only, because model time is not the timeline's clock. */
 export function elapsedSentence({ fromMs, toMs }: { fromMs: number; toMs: number }): string {

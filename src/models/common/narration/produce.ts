@@ -1,5 +1,5 @@
-import t from '#messages/produce-sentence';
-import words from '#messages/words';
+import t from '#texts/produce-sentence';
+import words from '#texts/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,

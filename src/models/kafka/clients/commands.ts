@@ -10,7 +10,7 @@ import type { CommandsOf } from '../../common/command-definition';
 import type { Target } from '../../common/target';
 import type { ConsumerSetup } from '../client-schemas';
 import { POLL_QUIET_MS, type APPLICATION_COMMANDS } from '../commands/applications';
-import clientCommands from '#messages/client-commands';
+import clientCommands from '#texts/client-commands';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
 import { hasKnownTarget, targetOfPartition } from '../topics/target';

@@ -19,7 +19,7 @@ import {
   resolveProducerSettings,
   type SettingsProblem,
 } from '../commands/client-settings';
-import t from '#messages/client-commands';
+import t from '#texts/client-commands';
 import type { Sim } from '../sim';
 import { initProducerId } from './producer/sequencing';
 import { setSendInterval } from './producer/workload';

@@ -13,7 +13,7 @@ import {
 import { quoted, paragraph, milliseconds } from '#i18n/words';
 import { exceptionOf, problemText } from '../commands/client-settings';
 import { lastDiskFault } from '../disks/meanings';
-import t from '#messages/client-events';
+import t from '#texts/client-events';
 import {
   configuredSentence,
   failedSentence,

@@ -5,10 +5,10 @@ import { parseWholeNumber } from '#input/whole-number';
 import { brokerInput } from '../../common/commands';
 import { brokerId, brokerList, whole } from '#input/schemas';
 import { defineCommand, type FieldValues } from '../../common/command-definition';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { partitionEntries, topicEntry } from '../../common/target';
-import t from '#messages/kafka-commands';
-import replicaCommands from '#messages/replica-commands';
+import t from '#texts/kafka-commands';
+import replicaCommands from '#texts/replica-commands';
 import { partitionInputs, topicInput } from './target-inputs';
 
 /** The form has a throttle in MB/s. */

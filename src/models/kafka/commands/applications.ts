@@ -4,10 +4,10 @@ import { CLUSTER_COMMAND_MS_MAX, CLUSTER_TIME_MAX_MS, KEYS_MAX } from '#core/lim
 import { milliseconds, quoted, series } from '#i18n/words';
 import { recordValue, whole } from '#input/schemas';
 import { defineCommand, type FieldProblem } from '../../common/command-definition';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { recordEntries } from '../../common/target';
 import { clientName, consumerEntries, producerEntries } from '../client-schemas';
-import t from '#messages/client-commands';
+import t from '#texts/client-commands';
 import {
   problemText,
   resolveConsumerSettings,

@@ -1,6 +1,6 @@
 import type { ClientConfig } from '#core/clients-view';
 import type { Acks } from '#core/event';
-import t from '#messages/client-settings';
+import t from '#texts/client-settings';
 
 const INT_MAX = 2_147_483_647;
 const IDEMPOTENT_IN_FLIGHT_MAX = 5;

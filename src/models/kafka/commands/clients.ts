@@ -3,7 +3,7 @@ import * as common from '../../common/commands';
 import { brokerId, signed } from '#input/schemas';
 import { defineCommand } from '../../common/command-definition';
 import { partitionEntries } from '../../common/target';
-import t from '#messages/kafka-commands';
+import t from '#texts/kafka-commands';
 import { partitionInputs, recordInputs } from './target-inputs';
 
 /** What Kafka's requests carry in place of an epoch. */

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { brokerInput } from '../../common/commands';
 import { brokerId } from '#input/schemas';
 import { defineCommand } from '../../common/command-definition';
-import t from '#messages/kafka-commands';
+import t from '#texts/kafka-commands';
 
 /** Commands that delete files of a stopped broker. */
 export const DISK_COMMANDS = [

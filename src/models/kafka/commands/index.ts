@@ -1,7 +1,7 @@
 import type { CommandsOf } from '../../common/command-definition';
-import t from '#messages/kafka-commands';
-import clientCommands from '#messages/client-commands';
-import zoneCommands from '#messages/zone-commands';
+import t from '#texts/kafka-commands';
+import clientCommands from '#texts/client-commands';
+import zoneCommands from '#texts/zone-commands';
 import { APPLICATION_COMMANDS } from './applications';
 import { ADMIN_COMMANDS } from './admin';
 import { CLIENT_COMMANDS } from './clients';

@@ -5,7 +5,7 @@ import { brokerId, whole } from '#input/schemas';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { brokerInput } from '../../common/commands';
 import { partitionEntries } from '../../common/target';
-import t from '#messages/log-dir-commands';
+import t from '#texts/log-dir-commands';
 import { partitionInputs } from './target-inputs';
 
 /** Without `dir`, a command concerns directory 0. */

@@ -8,7 +8,7 @@ import {
   type FieldProblem,
   type FormContext,
 } from '../../common/command-definition';
-import t from '#messages/kafka-commands';
+import t from '#texts/kafka-commands';
 import { holdsInput } from './outage';
 
 /** Commands for links and for single messages in flight. */

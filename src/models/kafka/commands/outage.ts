@@ -1,5 +1,5 @@
 import type { InputHints } from '../../common/command-definition';
-import t from '#messages/kafka-commands';
+import t from '#texts/kafka-commands';
 
 /** The input for `holds`: an outage, or a dropped connection. */
 export function holdsInput(): InputHints {

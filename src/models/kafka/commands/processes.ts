@@ -9,7 +9,7 @@ import {
   type FieldProblem,
   type FormContext,
 } from '../../common/command-definition';
-import t from '#messages/kafka-commands';
+import t from '#texts/kafka-commands';
 
 /** Commands that stop, freeze and start a broker or the controller. */
 export const PROCESS_COMMANDS = [

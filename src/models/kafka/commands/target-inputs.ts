@@ -1,5 +1,5 @@
 import type { FormContext, InputHints } from '../../common/command-definition';
-import t from '#messages/targets';
+import t from '#texts/targets';
 import { splitPartitionName } from '#core/partition-name';
 
 /** The inputs by which a form names what its command concerns. A run with one partition has none of them. */

@@ -4,10 +4,10 @@ import { milliseconds, nodeNamed } from '#i18n/words';
 import * as common from '../../common/commands';
 import { brokerId, duration, nodeId, signed, text, whole } from '#input/schemas';
 import { defineCommand, type InputHints } from '../../common/command-definition';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { partitionEntries } from '../../common/target';
-import t from '#messages/kafka-commands';
-import runUntilEvent from '#messages/run-until-event';
+import t from '#texts/kafka-commands';
+import runUntilEvent from '#texts/run-until-event';
 import { AWAITED_KINDS, isAwaitedEvent } from './awaited-events';
 import { partitionInputs } from './target-inputs';
 

@@ -3,7 +3,7 @@ import { signed } from '#input/schemas';
 import { zoneName as shownZone } from '#i18n/zone-name';
 import { defineCommand, type FormContext } from '../../common/command-definition';
 import { zoneName } from '../config-schema';
-import t from '#messages/zone-commands';
+import t from '#texts/zone-commands';
 import { holdsInput } from './outage';
 
 /** Commands for a whole zone, and for one dedicated voter of the controller quorum. */

@@ -2,7 +2,7 @@ import { InputError } from '#core/model';
 import { listed } from '#i18n/words';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
-import t from '#messages/log-dir-checks';
+import t from '#texts/log-dir-checks';
 import { layoutOf } from '../topics/layout';
 
 /** Throws InputError if the log directories do not fit the brokers and their replicas. */

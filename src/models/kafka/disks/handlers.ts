@@ -10,7 +10,7 @@ import { because, type RuleId } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import type { CommandsOf } from '../../common/command-definition';
 import type { LOG_DIR_COMMANDS } from '../commands/log-dirs';
-import logDirChecks from '#messages/log-dir-checks';
+import logDirChecks from '#texts/log-dir-checks';
 import { isInState, isKnown, notApplicable } from '../rules/command-guards';
 import { markPartitionFailed } from '../rules/follower-fetch';
 import { inheritFetches } from '../rules/inherited-fetch';

@@ -2,7 +2,7 @@ import type { FieldValues } from '../../common/command-definition';
 import type { ConfigField } from '../../common/config-form';
 import type { KafkaConfig, KafkaSettings } from '../config-schema';
 import { settingsOf } from '../defaults';
-import t from '#messages/kafka-config';
+import t from '#texts/kafka-config';
 
 const NAME = 'kafka.logDirs';
 

@@ -5,7 +5,7 @@ import type { Meanings } from '#engine/meaning';
 import type { ModelRows } from '#engine/rows';
 import { lastAbout, newest, searchBack } from '#engine/search-back';
 import { paragraph, capitalized, roundedDuration, namedPartitions } from '#i18n/words';
-import t from '#messages/disk-events';
+import t from '#texts/disk-events';
 import type { DiskEvent, LogDirChanged, LogDirWentOffline } from './events';
 
 export const DISK_MEANINGS: Meanings<DiskEvent['type']> = {

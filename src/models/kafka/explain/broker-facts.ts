@@ -1,4 +1,4 @@
-import t from '#messages/kafka-facts';
+import t from '#texts/kafka-facts';
 import { braces, milliseconds } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';

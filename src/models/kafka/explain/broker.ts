@@ -5,14 +5,14 @@
 // - BL-2 Becoming the leader (Partition.makeLeader)
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 
-import t from '#messages/kafka-why';
+import t from '#texts/kafka-why';
 import { braces } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { because, compare, compareKnown, condition, knownOrNull } from '#core/why';
 import { brokerState, replicaState, type BrokerState, type KafkaState } from '../state';
-import diskWhy from '#messages/disk-why';
+import diskWhy from '#texts/disk-why';
 import { explainOfflineReplica, offlineNote } from './disks';
 import { electionComparisons, notElected } from './election';
 import { idleNote, sessionNote } from './fetching';

@@ -18,7 +18,7 @@ import { isPolling, phaseOf } from '../clients/consumer/position';
 import { oldestBuffered } from '../clients/producer/delivery-timeout';
 import type { Client, Consumer, Producer } from '../clients/state';
 import { knownLeader } from '../clients/store';
-import t from '#messages/client-why';
+import t from '#texts/client-why';
 import { replicaState, type KafkaState } from '../state';
 import { fact } from './facts';
 import { offlineNote } from './disks';

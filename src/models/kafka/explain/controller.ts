@@ -1,8 +1,8 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import t from '#messages/kafka-facts';
-import targets from '#messages/targets';
+import t from '#texts/kafka-facts';
+import targets from '#texts/targets';
 import { braces, milliseconds } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Explanation, Fact } from '#core/model';

@@ -7,7 +7,7 @@ import { because } from '#core/why';
 import { milliseconds } from '#i18n/words';
 import { storageOf } from '../disks/log-dirs';
 import { hasOfflineReplica, slowIoBetween, stallEndMs } from '../disks/effects';
-import t from '#messages/disk-why';
+import t from '#texts/disk-why';
 import { isInOfflineLogDir } from '../metadata-image';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../state';
 import { followerQuotaCheck, isThrottled, leaderQuotaCheck } from '../throttle/quota';

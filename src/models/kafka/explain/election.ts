@@ -1,13 +1,13 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - EL-7 Losing the last ISR member (PartitionChangeBuilder.build)
 
-import t from '#messages/kafka-why';
+import t from '#texts/kafka-why';
 import { braces } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';
 import { about, because, condition, type Comparison } from '#core/why';
-import diskWhy from '#messages/disk-why';
+import diskWhy from '#texts/disk-why';
 import { isInOfflineLogDir, registrationOf } from '../metadata-image';
 import { type KafkaState } from '../state';
 import { partitionOf, topicConfigOf } from '../topics/scope';

@@ -1,10 +1,10 @@
-import t from '#messages/kafka-facts';
-import { nameIn } from '#i18n/messages';
+import t from '#texts/kafka-facts';
+import { nameIn } from '#i18n/texts';
 import { braces, milliseconds } from '#i18n/words';
 import type { BrokerId, Ms } from '#core/ids';
 import type { Fact } from '#core/model';
 import type { Registration } from '#core/controller-view';
-import factNames from '#messages/fact-names';
+import factNames from '#texts/fact-names';
 import { SETTLE_MS } from '../create';
 import type { KafkaState } from '../state';
 import { untilMs } from './words';

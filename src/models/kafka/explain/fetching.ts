@@ -1,5 +1,5 @@
-import kafkaFollower from '#messages/kafka-follower';
-import t from '#messages/kafka-why';
+import kafkaFollower from '#texts/kafka-follower';
+import t from '#texts/kafka-why';
 import type { BrokerId, Offset } from '#core/ids';
 import { isPaused } from '../rules/clock';
 import { linkOf } from '../rules/links';
@@ -12,7 +12,7 @@ import {
   type KafkaState,
   type ReplicaState,
 } from '../state';
-import diskWhy from '#messages/disk-why';
+import diskWhy from '#texts/disk-why';
 import { haltNote, offlineNote, slowIoNote, throttleNote } from './disks';
 import { untilMs, untilTimer } from './words';
 import { messagesIn } from '../in-flight';

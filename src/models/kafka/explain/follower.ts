@@ -7,7 +7,7 @@
 // - LR-7 Metadata replaces a proposal (Partition.makeLeader)
 // - BL-1 Leader applies partition metadata (Partition.makeLeader)
 
-import t from '#messages/kafka-follower';
+import t from '#texts/kafka-follower';
 import { failedComparison } from '../../common/comparison-text';
 import { braces, milliseconds } from '#i18n/words';
 import type { Explanation } from '#core/model';

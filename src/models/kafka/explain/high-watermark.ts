@@ -7,9 +7,9 @@
 // - SF-5 Offline replicas (ReplicaManager.getPartitionOrError)
 // - SF-6 Writes stall after a follower’s directory fails (Partition.maybeIncrementLeaderHW)
 
-import t from '#messages/kafka-follower';
-import kafkaWhy from '#messages/kafka-why';
-import words from '#messages/words';
+import t from '#texts/kafka-follower';
+import kafkaWhy from '#texts/kafka-why';
+import words from '#texts/words';
 import { brokersEach } from '../../common/comparison-text';
 import { braces } from '#i18n/words';
 import type { BrokerId, Offset } from '#core/ids';

@@ -2,7 +2,7 @@
 // - ELR-1 Eligible leader replicas (PartitionChangeBuilder.build)
 // - BL-1 Leader applies partition metadata (Partition.makeLeader)
 
-import t from '#messages/kafka-why';
+import t from '#texts/kafka-why';
 import { braces } from '#i18n/words';
 import type { Explanation } from '#core/model';
 import type { Registration } from '#core/controller-view';

@@ -8,10 +8,10 @@ import type { Rows } from '#engine/rows';
 import type { Explanation } from '#core/model';
 import { because } from '#core/why';
 import type { EndedJourney, MessageExplainer, SentMessage } from '#engine/timeline-model';
-import { nameIn } from '#i18n/messages';
+import { nameIn } from '#i18n/texts';
 import { messageNamed, milliseconds, nodeNamed } from '#i18n/words';
-import t from '#messages/kafka-facts';
-import factNames from '#messages/fact-names';
+import t from '#texts/kafka-facts';
+import factNames from '#texts/fact-names';
 import { labelText } from '../narration/message-label';
 
 /** The events at which a kind of message is sent, and the end of the message that they are about. */

@@ -9,7 +9,7 @@
 // - PC-5 Source of client metadata (NetworkClient)
 
 import { holdsMessages } from '#core/link';
-import t from '#messages/kafka-facts';
+import t from '#texts/kafka-facts';
 import { labelText } from '../narration/message-label';
 import { braces, messageNamed, milliseconds, nodeNamed, series } from '#i18n/words';
 import type { Explanation, Fact } from '#core/model';
@@ -25,7 +25,7 @@ import {
 } from '../protocol';
 import { isAboutPartitions } from '../message-view';
 import type { MetadataImage } from '../metadata-image';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import type { PartitionIndex } from '#core/ids';
 import { missingBefore, whyWithheld } from '../clients/network/order';
 import type { KafkaState } from '../state';

@@ -1,11 +1,11 @@
 // Rules in this file, listed by `npm run reference` from rule-reference.ts:
 // - FF-8 Long poll (DelayedFetch.tryComplete)
 
-import t from '#messages/kafka-facts';
+import t from '#texts/kafka-facts';
 import type { BrokerId } from '#core/ids';
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
-import diskWhy from '#messages/disk-why';
+import diskWhy from '#texts/disk-why';
 import { readForFollower } from '../rules/fetch-read';
 import { brokerState, replicasOf, type KafkaState } from '../state';
 import { fact, timeFact } from './facts';

@@ -6,7 +6,7 @@
 import type { Explanation } from '#core/model';
 import { because, compare } from '#core/why';
 import type { Consumer } from '../clients/state';
-import t from '#messages/read-replica-why';
+import t from '#texts/read-replica-why';
 import { brokerState, replicaState, type KafkaState } from '../state';
 import { partitionOf } from '../topics/scope';
 import { zoneOf } from '../zones/topology';

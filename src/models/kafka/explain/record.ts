@@ -2,7 +2,7 @@
 // - FF-9 Consumers read to the high watermark (Partition.fetchOffsetForTimestamp)
 // - TR-4 Truncation point (AbstractFetcherThread.getOffsetTruncationState)
 
-import t from '#messages/kafka-facts';
+import t from '#texts/kafka-facts';
 import { recordValue } from '../../common/comparison-text';
 import type { BrokerId, Offset } from '#core/ids';
 import { recordsBetween, type LogRecord } from '#core/log';

@@ -2,7 +2,7 @@
 // - PR-8 Completing an acks=all request (DelayedProduce.tryComplete)
 // - 0.4 Commands, time and message delivery (BrokerMetadataPublisher.onMetadataUpdate)
 
-import t from '#messages/kafka-facts';
+import t from '#texts/kafka-facts';
 import { nodeNamed } from '#i18n/words';
 import type { CommandNumber } from '#core/ids';
 import type { Explanation } from '#core/model';

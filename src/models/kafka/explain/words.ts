@@ -1,6 +1,6 @@
 import { milliseconds } from '#i18n/words';
 import type { Ms } from '#core/ids';
-import t from '#messages/kafka-why';
+import t from '#texts/kafka-why';
 import type { BrokerState } from '../state';
 
 /** `in 300 ms`, or `now`. */

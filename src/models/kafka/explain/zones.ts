@@ -5,7 +5,7 @@ import type { BrokerId } from '#core/ids';
 import type { Fact } from '#core/model';
 import { because, type Why } from '#core/why';
 import { zoneName } from '#i18n/zone-name';
-import t from '#messages/zone-why';
+import t from '#texts/zone-why';
 import type { KafkaState } from '../state';
 import { isAmong, partitionedLinks } from '../zones/network';
 import { majorityChecks } from '../zones/quorum';

@@ -1,5 +1,5 @@
-import invariantMessages from '#messages/invariants';
-import t from '#messages/kafka-invariants';
+import invariantTexts from '#texts/invariants';
+import t from '#texts/kafka-invariants';
 import type { KafkaInvariant } from '../history';
 import { establishedLeader, brokerOf, type ClusterView } from '#core/view';
 import type { PartitionChanged } from '../controller-events';
@@ -32,7 +32,7 @@ export const quorumSuperset: KafkaInvariant = {
 
 export const oneLeaderPerEpoch: KafkaInvariant = {
   id: 'oneLeaderPerEpoch',
-  statement: () => invariantMessages().oneLeaderPerEpoch,
+  statement: () => invariantTexts().oneLeaderPerEpoch,
   source: 'PartitionRegistration.merge',
   check(_before, event, { view }) {
     if (event.type === 'PartitionChanged') {

@@ -1,4 +1,4 @@
-import t from '#messages/kafka-invariants';
+import t from '#texts/kafka-invariants';
 import { acknowledgedByAll, firstMissing, type Prefix } from '../history/durability';
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Offset } from '#core/ids';

@@ -1,4 +1,4 @@
-import t from '#messages/kafka-invariants';
+import t from '#texts/kafka-invariants';
 import type { SimulationEvent } from '#core/event';
 import type { KafkaInvariant, KafkaSituation } from '../history';
 import { brokerOf, type BrokerView, type ClusterView } from '#core/view';

@@ -1,4 +1,4 @@
-import t from '#messages/kafka-invariants';
+import t from '#texts/kafka-invariants';
 import { logMatching as sharedLogMatching } from '../../common/log-matching';
 import type { KafkaInvariant } from '../history';
 import type { SimulationEvent } from '#core/event';

@@ -11,7 +11,7 @@ import type { KafkaConfig } from '../config-schema';
 import { KAFKA_4_4, olderRules } from '../defaults';
 import type { KafkaSituation } from '../history';
 import { firstMissing } from '../history/durability';
-import violationReasons from '#messages/violation-reasons';
+import violationReasons from '#texts/violation-reasons';
 import { sameSet } from '../state';
 
 const reasons = phrasesOf(violationReasons);

@@ -5,7 +5,7 @@ import { type Meanings, previousInCommand, byChange } from '#engine/meaning';
 import { lastKind, lastAbout } from '#engine/search-back';
 import { capitalized, nodeNamed } from '#i18n/words';
 import { SHARED } from '../../common/meanings';
-import t from '#messages/cluster-sentence';
+import t from '#texts/cluster-sentence';
 import {
   nodeSentence,
   linkSentence,

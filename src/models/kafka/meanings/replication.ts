@@ -5,7 +5,7 @@ import type { Meanings } from '#engine/meaning';
 import type { ModelRows } from '#engine/rows';
 import { lastKind, lastAbout, lastHighWatermark, lastEnd, searchBack } from '#engine/search-back';
 import { SHARED } from '../../common/meanings';
-import t from '#messages/replica-events';
+import t from '#texts/replica-events';
 import { highWatermarkSentence } from '../narration/events';
 import {
   fetchResponseSentence,

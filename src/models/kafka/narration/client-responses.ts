@@ -1,4 +1,4 @@
-import t from '#messages/client-responses';
+import t from '#texts/client-responses';
 import type { ClientAnswered, ElectionAnswered, ProduceSent } from '../events';
 import { offsetsNamed, quoted } from '#i18n/words';
 import type { ClusterView } from '#core/view';

@@ -1,9 +1,9 @@
 import type { ClusterView } from '#core/view';
 import { paragraph, quoted, series } from '#i18n/words';
 import type { ClientEventOf } from '../clients/events';
-import clientCommands from '#messages/client-commands';
+import clientCommands from '#texts/client-commands';
 import { keysText, rateText, settingsText } from '../commands/applications';
-import t from '#messages/client-events';
+import t from '#texts/client-events';
 
 export function configuredSentence(event: ClientEventOf<'ClientConfigured'>): string {
   const { client, role, config, intervalMs, idempotent, target, keys } = event;

@@ -1,4 +1,4 @@
-import t from '#messages/cluster-sentence';
+import t from '#texts/cluster-sentence';
 import type { BrokerRegistrationChanged, RegistrationRefused } from '../controller-events';
 import type {
   BecameFollower,
@@ -13,7 +13,7 @@ import type { HighWatermarkAdvanced } from '#core/event';
 import { boundaryAt } from '#core/log';
 import { brokerOf, linkOf, type ClusterView } from '#core/view';
 import { usesUnconfirmedShrink } from './isr-proposal';
-import diskEvents from '#messages/disk-events';
+import diskEvents from '#texts/disk-events';
 import {
   braces,
   capitalized,

@@ -1,4 +1,4 @@
-import t from '#messages/isr-proposal';
+import t from '#texts/isr-proposal';
 import type {
   AlterPartitionAnswered,
   AlterPartitionFailed,

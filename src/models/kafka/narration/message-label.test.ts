@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { summaryKey, type MessageSummary } from '#core/message-summary';
 import { labelText, shortLabelText } from './message-label';
 

@@ -1,4 +1,4 @@
-import t from '#messages/message-label';
+import t from '#texts/message-label';
 import type { MessageSummary } from '#core/message-summary';
 import { braces, series } from '#i18n/words';
 

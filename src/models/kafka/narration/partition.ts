@@ -1,4 +1,4 @@
-import t from '#messages/partition-sentence';
+import t from '#texts/partition-sentence';
 import type { PartitionChanged } from '../controller-events';
 import type { BrokerId } from '#core/ids';
 import { brokerOf, isUp, type ClusterView } from '#core/view';

@@ -1,5 +1,5 @@
-import t from '#messages/cluster-produce';
-import words from '#messages/words';
+import t from '#texts/cluster-produce';
+import words from '#texts/words';
 import type {
   ProduceAcknowledged,
   ProduceFailed,

@@ -1,7 +1,7 @@
 import type { BrokerId } from '#core/ids';
 import { brokersNamed } from '#i18n/words';
 import type { PartitionChanged } from '../controller-events';
-import t from '#messages/replica-events';
+import t from '#texts/replica-events';
 import type { DeleteRecordsAnswered, ReassignmentAnswered } from '../replica-events';
 import { isReassigning, without } from '../assignment';
 

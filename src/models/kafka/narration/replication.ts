@@ -1,4 +1,4 @@
-import t from '#messages/replication';
+import t from '#texts/replication';
 import type {
   FetchAnswered,
   FetchFailed,

@@ -1,8 +1,8 @@
-import ended from '#messages/run-ended';
+import ended from '#texts/run-ended';
 import { isAwaitedEvent } from '../commands/awaited-events';
 import type { RunEnded } from '../events';
 import { braces, namedPartitions, paragraph, roundedDuration } from '#i18n/words';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import { elapsedSentence } from '../../common/narration/events';
 
 /** The outcome of “run until”: its condition was met, or it reached its time limit. */

@@ -3,12 +3,12 @@ import type { BrokerId } from '#core/ids';
 import type { EventGroup } from '#core/model';
 import { healthOf } from '#core/partition-health';
 import { brokerOf, type ClusterView } from '#core/view';
-import words from '#messages/words';
+import words from '#texts/words';
 import { capitalized, ended, paragraph, namedPartitions } from '#i18n/words';
 import { electionSentence } from '../../common/partition-sentences';
 import type { PartitionChanged } from '../controller-events';
-import diskEvents from '#messages/disk-events';
-import t from '#messages/several-partitions';
+import diskEvents from '#texts/disk-events';
+import t from '#texts/several-partitions';
 
 type Test = (before: ClusterView, after: ClusterView) => boolean;
 

@@ -1,4 +1,4 @@
-import t from '#messages/upcoming';
+import t from '#texts/upcoming';
 import type { BrokerId, Ms, NodeId, Offset } from '#core/ids';
 import { losesMessages } from '#core/link';
 import {

@@ -2,8 +2,8 @@ import type { ClusterView } from '#core/view';
 import { braces, paragraph } from '#i18n/words';
 import { zoneName } from '#i18n/zone-name';
 import type { ConnectionChanged, LinkChanged } from '../events';
-import clusterSentence from '#messages/cluster-sentence';
-import t from '#messages/zone-events';
+import clusterSentence from '#texts/cluster-sentence';
+import t from '#texts/zone-events';
 import type { QuorumChanged, ZoneChanged } from '../zones/events';
 
 export function zoneSentence({ zone, change, brokers, voters, lost }: ZoneChanged): string {

@@ -4,10 +4,10 @@
 import type { CommandType } from '#core/command';
 import type { BrokerId, EndPoint, NodeId } from '#core/ids';
 import { because } from '#core/why';
-import words from '#messages/words';
+import words from '#texts/words';
 import { phrasesOf } from '#i18n/phrases';
 import type { Phrase } from '#core/phrase';
-import kafkaRejections from '#messages/kafka-rejections';
+import kafkaRejections from '#texts/kafka-rejections';
 import type { Message } from '../protocol';
 import type { Sim } from '../sim';
 import { findMessage } from '../in-flight';

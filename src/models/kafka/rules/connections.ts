@@ -6,7 +6,7 @@ import type { EndPoint, NodeId } from '#core/ids';
 import type { LinkView } from '#core/view';
 import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
-import kafkaRejections from '#messages/kafka-rejections';
+import kafkaRejections from '#texts/kafka-rejections';
 import type { Sim } from '../sim';
 import { linkFaultsOf, setLinkFaults } from '../zones/network';
 import { isKnown, notApplicable } from './command-guards';

@@ -2,7 +2,7 @@ import { IMPORTANCE } from '#engine/importance';
 import type { Meanings } from '#engine/meaning';
 import { lastKind } from '#engine/search-back';
 import { byteRate } from '#i18n/words';
-import t from '#messages/replica-events';
+import t from '#texts/replica-events';
 import type { ThrottleEvent } from './events';
 
 export const THROTTLE_MEANINGS: Meanings<ThrottleEvent['type']> = {

@@ -8,7 +8,7 @@ import type { CommandOf } from '#core/command';
 import { because } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
 import { isReassigning, without, type Assignment } from '../assignment';
-import throttleChecks from '#messages/throttle-checks';
+import throttleChecks from '#texts/throttle-checks';
 import { notApplicable } from '../rules/command-guards';
 import { commit, publish } from '../rules/controller';
 import type { Sim } from '../sim';

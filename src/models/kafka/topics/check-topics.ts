@@ -1,7 +1,7 @@
 import type { BrokerId } from '#core/ids';
 import { PARTITIONS_MAX, TOPICS_MAX } from '#core/limits';
 import { InputError } from '#core/model';
-import t from '#messages/kafka-topics';
+import t from '#texts/kafka-topics';
 import { partitionCountOf, type TopicSetup } from './topic-setup';
 
 const FIELD = 'kafka.topics';

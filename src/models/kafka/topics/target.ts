@@ -2,7 +2,7 @@ import type { PartitionIndex } from '#core/ids';
 import type { Command } from '#core/command';
 import { phrasesOf } from '#i18n/phrases';
 import type { Target } from '../../common/target';
-import kafkaRejections from '#messages/kafka-rejections';
+import kafkaRejections from '#texts/kafka-rejections';
 import { notApplicable } from '../rules/command-guards';
 import type { Sim } from '../sim';
 import { partitionForKey } from './key-partition';

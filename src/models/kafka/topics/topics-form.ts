@@ -5,7 +5,7 @@ import type { ConfigField } from '../../common/config-form';
 import type { Target } from '../../common/target';
 import type { KafkaConfig } from '../config-schema';
 import { settingsOf } from '../defaults';
-import t from '#messages/kafka-config';
+import t from '#texts/kafka-config';
 import {
   defaultReplicationFactor,
   partitionCountOf,

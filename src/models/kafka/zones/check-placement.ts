@@ -1,8 +1,8 @@
 import type { BrokerId } from '#core/ids';
 import { InputError } from '#core/model';
-import configChecks from '#messages/config-checks';
+import configChecks from '#texts/config-checks';
 import type { KafkaSettings } from '../config-schema';
-import t from '#messages/zone-checks';
+import t from '#texts/zone-checks';
 
 /** Throws InputError if the zones or voters do not fit the brokers. */
 export function checkPlacement(

@@ -10,7 +10,7 @@ import { phrasesOf } from '#i18n/phrases';
 import { zoneName } from '#i18n/zone-name';
 import type { VoterCommandType, ZONE_COMMANDS, ZoneCommandType } from '../commands/zones';
 import type { CommandsOf } from '../../common/command-definition';
-import zoneChecks from '#messages/zone-checks';
+import zoneChecks from '#texts/zone-checks';
 import { notApplicable } from '../rules/command-guards';
 import { crash, start } from '../rules/process';
 import type { Sim } from '../sim';

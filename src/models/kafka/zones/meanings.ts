@@ -1,7 +1,7 @@
 import { IMPORTANCE } from '#engine/importance';
 import { type Meanings, byChange } from '#engine/meaning';
 import { lastKind } from '#engine/search-back';
-import t from '#messages/zone-events';
+import t from '#texts/zone-events';
 import { zoneSentence, quorumSentence } from '../narration/zones';
 import type { ZoneEvent } from './events';
 

@@ -3,7 +3,7 @@ import type { FieldProblem, FieldValues } from '../../common/command-definition'
 import type { ConfigField } from '../../common/config-form';
 import type { KafkaConfig, KafkaSettings } from '../config-schema';
 import { settingsOf } from '../defaults';
-import t from '#messages/kafka-config';
+import t from '#texts/kafka-config';
 import { roundRobinPlacement, zoneNames } from './placement';
 
 const CONTROLLERS = ['dedicated', 'combined'] as const;

@@ -9,7 +9,7 @@
 import type { CommandOf } from '#core/command';
 import { because, compare, type Comparison, type RuleId } from '#core/why';
 import { phrasesOf } from '#i18n/phrases';
-import zoneChecks from '#messages/zone-checks';
+import zoneChecks from '#texts/zone-checks';
 import { notApplicable } from '../rules/command-guards';
 import { publish } from '../rules/controller';
 import { closeConnections, startController } from '../rules/process';

@@ -5,7 +5,7 @@ import type { Command } from '#core/command';
 import { CONFIG, FETCH, produce, REFRESH, THREE, narrate } from '../testing/narrate';
 import { quoted } from '#i18n/words';
 import { phrasesOf } from '#i18n/phrases';
-import miniKafkaRejections from '#messages/minikafka-rejections';
+import miniKafkaRejections from '#texts/minikafka-rejections';
 
 describe('sentenceOf the opening', () => {
   it('names the leader and says that the replicas are empty', () => {

@@ -1,4 +1,4 @@
-import t from '#messages/sentence';
+import t from '#texts/sentence';
 import type { ClusterOpened, EventOf, LogTruncated } from '#core/event';
 import type { ClusterView } from '#core/view';
 import { removedValues } from '../../common/narration/events';

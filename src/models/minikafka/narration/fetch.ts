@@ -1,5 +1,5 @@
-import t from '#messages/fetch-round';
-import words from '#messages/words';
+import t from '#texts/fetch-round';
+import words from '#texts/words';
 import type { FollowerFetched, SimulationEvent } from '#core/event';
 import type { FetchRejected } from '../events';
 import { brokerOf, type ClusterView } from '#core/view';

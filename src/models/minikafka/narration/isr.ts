@@ -1,5 +1,5 @@
-import t from '#messages/isr-sentence';
-import words from '#messages/words';
+import t from '#texts/isr-sentence';
+import words from '#texts/words';
 import type { SimulationEvent } from '#core/event';
 import type { IsrCause, IsrChanged } from '../events';
 import type { BrokerId } from '#core/ids';

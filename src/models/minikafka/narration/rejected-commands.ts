@@ -1,4 +1,4 @@
-import t from '#messages/sentence';
+import t from '#texts/sentence';
 import type { CommandRejected } from '#core/event';
 import type { ClusterView } from '#core/view';
 import { invalidCommandSentence } from '../../common/narration/events';

@@ -3,7 +3,7 @@
 // - MK-1.5 Manual clock (ManualClock.advance_ms)
 // - MK-7.6 Truncating a log (PartitionLog.truncate_to)
 
-import miniKafkaRejections from '#messages/minikafka-rejections';
+import miniKafkaRejections from '#texts/minikafka-rejections';
 import type { Command, CommandType } from '#core/command';
 import { isBatchBoundary, recordsBetween } from '#core/log';
 import type { CommandContext } from '#core/model';

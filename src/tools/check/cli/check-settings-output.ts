@@ -8,7 +8,7 @@ import {
   type CheckSettings,
   type SettingName,
 } from '../settings';
-import settingsText from '#messages/settings-text';
+import settingsText from '#texts/settings-text';
 import { placeText, type Origin, type SettingsReading } from '../settings-text/read-settings';
 import { SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
 import { oneLine } from '#i18n/user-text';

@@ -4,7 +4,7 @@
   import { roundedDuration } from '#i18n/words';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import type { Row } from './check-search.svelte';
-  import t from '#messages/check-page';
+  import t from '#texts/check-page';
   import { failureDescription, failureName, triesFewerTimings } from './row-texts';
 
   /** What the search covers, and with it what "No loss was found" means. */

@@ -11,12 +11,12 @@
     type CheckSettings,
   } from '../settings';
   import type { Finding } from '../settings-text/findings';
-  import settingsText from '#messages/settings-text';
+  import settingsText from '#texts/settings-text';
   import { resolveSettings, type Choices } from '../settings-text/read-settings';
   import { uncertainNames } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import BoundsNote from './BoundsNote.svelte';
-  import t from '#messages/check-page';
+  import t from '#texts/check-page';
   import Notices from './Notices.svelte';
   import {
     pastedTexts,

@@ -2,7 +2,7 @@
   import type { CheckSettings } from '../settings';
   import { paragraph } from '#i18n/words';
   import type { Row } from './check-search.svelte';
-  import t from '#messages/check-rows';
+  import t from '#texts/check-rows';
   import { fixText, noFixText } from './row-texts';
   import { compareHash } from './run-links';
   import { visit } from './visit';

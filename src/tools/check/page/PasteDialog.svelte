@@ -4,7 +4,7 @@
   import { placeText, resolveSettings } from '../settings-text/read-settings';
   import Dialog from '#app/ui/Dialog.svelte';
   import { keepFocus } from '#app/ui/keep-focus';
-  import t from '#messages/check-settings';
+  import t from '#texts/check-settings';
   import Notices from './Notices.svelte';
   import { choiceTitle, originText } from './setting-choices';
   import { readPasted, readSettingsFile, type SettingsSource } from './settings-files';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Finding } from '../settings-text/findings';
-  import t from '#messages/check-settings';
+  import t from '#texts/check-settings';
   import PasteDialog from './PasteDialog.svelte';
 
   /** The button that opens the dialog. What is dropped or pasted anywhere on this page opens it too. */

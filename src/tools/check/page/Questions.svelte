@@ -5,7 +5,7 @@
   import { decidingNames, SETTLING_COMMANDS, uncertainNames } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
-  import t from '#messages/check-questions';
+  import t from '#texts/check-questions';
   import { choiceTitle } from './setting-choices';
 
   /** Asks about the uncertain settings that can change a verdict, one at a time. */

@@ -3,7 +3,7 @@
   import { number } from '#i18n/format';
   import { verdictOfRow, type Row } from './check-search.svelte';
   import FixLine from './FixLine.svelte';
-  import t from '#messages/check-rows';
+  import t from '#texts/check-rows';
   import {
     dependenceText,
     failureDescription,

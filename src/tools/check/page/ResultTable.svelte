@@ -3,7 +3,7 @@
   import { lacksDisks } from '../uncertainty';
   import { keepFocus } from '#app/ui/keep-focus';
   import type { CheckSearch } from './check-search.svelte';
-  import t from '#messages/check-rows';
+  import t from '#texts/check-rows';
   import ResultRow from './ResultRow.svelte';
 
   interface Props {

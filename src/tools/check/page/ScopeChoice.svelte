@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Choices, SettingsReading } from '../settings-text/read-settings';
-  import t from '#messages/check-questions';
+  import t from '#texts/check-questions';
 
   /** Names the topic and the producer that are checked, where a text has several. */
   interface Props {

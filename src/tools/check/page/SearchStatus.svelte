@@ -5,7 +5,7 @@
   import { reloadButton } from '#app/ui/ChunkOutlet.svelte';
   import { keepFocus } from '#app/ui/keep-focus';
   import { verdictOfRow, type CheckSearch } from './check-search.svelte';
-  import t from '#messages/check-page';
+  import t from '#texts/check-page';
 
   const { search }: { search: CheckSearch } = $props();
   const { rows, status } = $derived(search);

@@ -2,7 +2,7 @@
   import { CHOICES, parseSetting, SETTING_NAMES } from '../link-settings';
   import { effective, type Alternatives, type CheckSettings } from '../settings';
   import type { SettingsReading } from '../settings-text/read-settings';
-  import t from '#messages/check-settings';
+  import t from '#texts/check-settings';
   import { choiceTitle, originText } from './setting-choices';
 
   interface Props {

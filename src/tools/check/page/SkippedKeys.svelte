@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/check-questions';
+  import t from '#texts/check-questions';
 
   const { keys }: { keys: readonly string[] } = $props();
 </script>

@@ -3,7 +3,7 @@ import { makesWritesNeedAll, type CheckSettings } from '../settings';
 import { sidesOf } from '../uncertainty';
 import { number } from '#i18n/format';
 import { listed, paragraph, roundedDuration } from '#i18n/words';
-import t from '#messages/check-rows';
+import t from '#texts/check-rows';
 import { labelsOf } from './setting-choices';
 
 const KEYS = {

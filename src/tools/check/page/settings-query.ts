@@ -8,7 +8,7 @@ import {
 import type { Alternatives, CheckSettings } from '../settings';
 import { inQuotes, series } from '#i18n/words';
 import { formatContentRoute } from '#app/ui/routes/content-route';
-import t from '#messages/check-page';
+import t from '#texts/check-page';
 
 /** Characters of a parameter that a message repeats. */
 const SHOWN_MAX = 30;

@@ -3,7 +3,7 @@ import { effective, type CheckSettings } from '../settings';
 import { brokersNamed, paragraph, quoted, roundedDuration, series } from '#i18n/words';
 import type { Scenario } from '#lessons/scenario';
 import { zoneName } from '#i18n/zone-name';
-import t from '#messages/check-captions';
+import t from '#texts/check-captions';
 import { labelsOf } from './setting-choices';
 import { failureName } from './row-texts';
 

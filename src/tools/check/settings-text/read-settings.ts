@@ -5,7 +5,7 @@
 
 import { effective, type Alternatives, type CheckSettings, type SettingName } from '../settings';
 import type { Finding } from './facts';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { inheritedValue } from './resolve/brokers';
 import { producersOf, topicsOf } from './resolve/candidates';
 import { withChartValue, withPlaceholdersFilled } from './resolve/charts';

@@ -3,7 +3,7 @@ import { scenarioLoaders } from '#content/scenario-loaders';
 import { decodeClassList } from '../homework/class-list';
 import { countsOf, filesOf, notesOf, placeOf } from '../homework/class-report';
 import { csvByStudent, csvByTask } from '../homework/grades';
-import classReport from '#messages/class-report';
+import classReport from '#texts/class-report';
 import { nameOf, type Roster } from '../homework/roster';
 import type { Source } from '../worker/protocol';
 import { FileError } from '#files/file-error';

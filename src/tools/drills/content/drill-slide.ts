@@ -3,8 +3,8 @@ import { variantOf } from '../variant';
 import { paragraph } from '#i18n/words';
 import type { PlaylistSlide } from '#lessons/playlist';
 import { drillById } from './drills';
-import t from '#messages/drill-slide';
-import drillTexts from '#messages/drill-texts';
+import t from '#texts/drill-slide';
+import drillTexts from '#texts/drill-texts';
 
 /** The drills that end a talk. Each has its fault on one broker. */
 type TalkDrill = 'leaders-have-moved' | 'under-replicated-at-night';

@@ -13,7 +13,7 @@ import { sampled } from '#testing/sweep';
 import { unstoredRun } from '#worker/links/write-link';
 import { replay } from '#worker/runs/replay';
 import { drillById, DRILLS, type DrillId } from './drills';
-import drillTexts from '#messages/drill-texts';
+import drillTexts from '#texts/drill-texts';
 
 const NAMES = Array.from({ length: 50 }, (_, index) => String(index));
 

@@ -7,7 +7,7 @@
 import { firstIndex } from '#core/first-index';
 import { decodeText } from '#files/decode';
 import { FileError } from '#files/file-error';
-import t from '#messages/class-report';
+import t from '#texts/class-report';
 
 export type Problem =
   | 'cutShort'

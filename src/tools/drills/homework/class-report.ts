@@ -2,7 +2,7 @@
 import { groups, sum } from 'd3';
 import { oneLine } from '#i18n/user-text';
 import { inQuotes, listed, paragraph, series } from '#i18n/words';
-import t from '#messages/class-report';
+import t from '#texts/class-report';
 import { nameOf, type Place, type Roster, type Student } from './roster';
 
 const NAME_SHOWN = 80;

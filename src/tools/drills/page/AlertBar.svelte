@@ -1,7 +1,7 @@
 <script lang="ts">
   import { clockOf, type MetricName } from '../metrics';
   import type { DrillScreen } from '../report';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
 
   interface Props {
     readonly metric: MetricName;

@@ -6,7 +6,7 @@
   import { BROKERS, zoneOf, type Variant } from '../variant';
   import type { DrillRecord } from './drill-record';
   import Hints from './Hints.svelte';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
 
   interface Props {
     readonly record: DrillRecord;

@@ -3,7 +3,7 @@
   import { METRIC_NAMES, METRICS, type MetricName } from '../metrics';
   import type { DrillScreen } from '../report';
   import { titleOf } from './chart-lines';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import MetricChart from './MetricChart.svelte';
 
   interface Props {

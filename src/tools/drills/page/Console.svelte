@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { DrillScreen } from '../report';
   import Logs from './Logs.svelte';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import Terminal from './Terminal.svelte';
 
   interface Props {

@@ -7,8 +7,8 @@
   import { defaultMetrics } from './default-metrics';
   import type { DrillRecord } from './drill-record';
   import Investigation from './Investigation.svelte';
-  import t from '#messages/drill-reveal';
-  import drills from '#messages/drills';
+  import t from '#texts/drill-reveal';
+  import drills from '#texts/drills';
   import Reveal from './Reveal.svelte';
 
   /** A drill, from the alert to the reveal. Another record needs a new instance. */

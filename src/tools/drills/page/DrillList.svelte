@@ -1,11 +1,11 @@
 <script lang="ts">
   import { DRILLS } from '../content/drills';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { METHOD_QUESTION } from '#core/method-question';
   import { questionPath } from '#input/article-path';
   import { drillHash, randomDrillHash } from './drill-links';
   import { practiceOf } from './drill-record';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import { tabTitle } from '#i18n/user-text';
 
   /** `unknown` is an id in the URL that no drill has. */

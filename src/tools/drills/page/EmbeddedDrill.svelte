@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { drillById } from '../content/drills';
   import type { Diagnosis } from '../drill';
   import Drill from './Drill.svelte';
   import { FIRST_VARIANT } from './drill-links';
   import { DrillRecord } from './drill-record';
   import DrillFrame from './DrillFrame.svelte';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import { urlReason } from '#app/features/embed/error-reasons';
   import { hostOf } from '#app/features/embed/host';
   import { parseEmbedUrl } from '#app/features/embed/url';

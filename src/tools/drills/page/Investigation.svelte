@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { KnownDrill } from './known-drill';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { DRILL_LIMITS } from '../attempt';
   import type { MetricName } from '../metrics';
   import type { DrillScreen } from '../report';
@@ -13,7 +13,7 @@
   import Charts from './Charts.svelte';
   import Console from './Console.svelte';
   import type { DrillRecord } from './drill-record';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import { WAIT } from './ready-commands';
 
   /** A drill before its answer: only what an operator would see. */

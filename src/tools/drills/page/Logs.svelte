@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LoggedLine } from '../report';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import { scrollToEnd } from './scroll-to-end';
 
   const { lines, label }: { lines: readonly LoggedLine[]; label: string } = $props();

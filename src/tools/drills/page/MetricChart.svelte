@@ -6,7 +6,7 @@
   import { paragraph } from '#i18n/words';
   import { linesOf, titleOf, valueText, type ChartLine } from './chart-lines';
   import { highestOf, layoutChart } from './layout/chart';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
 
   interface Props {
     readonly metric: MetricName;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { DRILLS } from '../content/drills';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import Drill from './Drill.svelte';
   import { drillHash, randomDrillHash } from './drill-links';
   import { DrillRecord } from './drill-record';
   import DrillFrame from './DrillFrame.svelte';
   import type { KnownDrill } from './known-drill';
-  import drillReveal from '#messages/drill-reveal';
-  import t from '#messages/drills';
+  import drillReveal from '#texts/drill-reveal';
+  import t from '#texts/drills';
 
   /** A drill that was opened from the list. */
   const { drill, variant }: { drill: KnownDrill; variant: number } = $props();

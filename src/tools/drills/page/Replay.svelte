@@ -10,7 +10,7 @@
   import { getUiContext } from '#app/ui/context';
   import { dependOn } from '#app/ui/depend-on';
   import { pageLanguage } from '#app/ui/language.svelte.ts';
-  import t from '#messages/drill-reveal';
+  import t from '#texts/drill-reveal';
 
   /** Plays a run of its own, so that the run behind the page stays as it is. */
   interface Props {

@@ -8,7 +8,7 @@
   import { getRunContext } from '#app/run/context';
   import { requestLocalized } from '#app/features/learn/entries.svelte.ts';
   import Charts from './Charts.svelte';
-  import t from '#messages/drill-reveal';
+  import t from '#texts/drill-reveal';
   import Replay from './Replay.svelte';
   import Verdict from './Verdict.svelte';
 

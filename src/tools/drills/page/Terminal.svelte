@@ -1,7 +1,7 @@
 <script lang="ts">
   import { DRILL_LIMITS } from '../attempt';
   import type { DrillScreen } from '../report';
-  import t from '#messages/drills';
+  import t from '#texts/drills';
   import { actions, queries } from './ready-commands';
   import { scrollToEnd } from './scroll-to-end';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { KnownDrill } from './known-drill';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import type { Diagnosis } from '../drill';
   import { findingAgainst } from '../method';
   import { clockOf } from '../metrics';
   import type { ActionCost, DrillVerdict } from '../report';
   import { brokersNamed, paragraph } from '#i18n/words';
   import { diagnosisText } from './diagnosis-text';
-  import t from '#messages/drill-reveal';
+  import t from '#texts/drill-reveal';
 
   interface Props {
     readonly drill: KnownDrill;

@@ -2,7 +2,7 @@
 import { isMeter, METRICS, SAMPLE_MS, type MetricName, type Series } from '../metrics';
 import { number } from '#i18n/format';
 import { roundedDuration } from '#i18n/words';
-import t from '#messages/drills';
+import t from '#texts/drills';
 
 const HOUR_MS = 3_600_000;
 

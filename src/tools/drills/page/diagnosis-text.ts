@@ -1,7 +1,7 @@
 import { FAULTS, type Diagnosis } from '../drill';
 import { brokersNamed } from '#i18n/words';
-import drillReveal from '#messages/drill-reveal';
-import t from '#messages/drills';
+import drillReveal from '#texts/drill-reveal';
+import t from '#texts/drills';
 
 /** As in "A disk is slow: broker 2". */
 export function diagnosisText({ fault, brokers }: Diagnosis): string {

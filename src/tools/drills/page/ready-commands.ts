@@ -1,6 +1,6 @@
 /** The command lines that a click types. They are the same in every drill, so that they give nothing away. */
 import { BROKERS, ZONES } from '../variant';
-import t from '#messages/drills';
+import t from '#texts/drills';
 
 export interface ReadyCommand {
   readonly label: string;

@@ -7,7 +7,7 @@ import { SETTLE_MS } from '#models/kafka/create';
 import { kafka } from '#models/kafka/model';
 import { DRILL_LIMITS, TERMINAL_VERSION } from '../attempt';
 import type { Drill, Script } from '../drill';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { FIRST_HOUR_MS, SAMPLE_MS } from '../metrics';
 import type { DrillScreen, Exchange, LoggedLine } from '../report';
 import { partitionsOf, variantOf, type Variant } from '../variant';

@@ -1,6 +1,6 @@
 /** Grades submissions by replaying them. */
 import { drillById } from '../content/drills';
-import drillTexts from '#messages/drill-texts';
+import drillTexts from '#texts/drill-texts';
 import type { Command } from '#core/command';
 import { readClassList } from '../homework/class-list';
 import type { Result, Results } from '../homework/grades';
@@ -18,7 +18,7 @@ import type { Scenario } from '#lessons/scenario';
 import { isUserLessonId } from '#lessons/user-lesson';
 import { commandSentence } from '#models/index';
 import { learnEntryOf } from '#worker/learn/entries';
-import t from '#messages/drill-work';
+import t from '#texts/drill-work';
 import type { Progress } from '#worker/protocol/index';
 import { replayInput } from '#worker/runs/replay';
 import { conclusionOf, progressOf } from '#worker/scenarios/conclusion';

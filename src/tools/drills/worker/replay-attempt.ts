@@ -5,9 +5,9 @@ import type { Diagnosis } from '../drill';
 import type { DrillVerdict } from '../report';
 import { Incident } from '../simulation/incident';
 import { verdictOf } from '../simulation/verdict';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { validate } from '#input/validate';
-import t from '#messages/drill-work';
+import t from '#texts/drill-work';
 import { isPauseDue, pause } from '#worker/tasks/long-task';
 import { wrongInput } from '#worker/validation/rejection';
 

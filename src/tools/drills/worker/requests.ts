@@ -1,5 +1,5 @@
 /** The requests about drills and homework. Their runs are never stored, because the page keeps what was typed. */
-import drillTexts from '#messages/drill-texts';
+import drillTexts from '#texts/drill-texts';
 import { drillById } from '../content/drills';
 import { firstIndex } from '#core/first-index';
 import type { FrameIndex, Ms } from '#core/ids';

@@ -1,6 +1,6 @@
 /** The answers to known messages, for a terminal. */
 import type { LineAnswer } from '../cluster/story/answers';
-import t from '#messages/line-answers';
+import t from '#texts/line-answers';
 import { oneLine } from '#i18n/user-text';
 import { paragraph } from '#i18n/words';
 import { DEFAULT_PAGE_URL } from '#cli/serve';

@@ -1,7 +1,7 @@
 import { answersIn, type LineAnswer } from '../cluster/story/answers';
 import { isFault } from '../cluster/story/episodes';
 import type { Item } from '../cluster/story/item';
-import clusterEpisodes from '#messages/cluster-episodes';
+import clusterEpisodes from '#texts/cluster-episodes';
 import { storyOf } from '../cluster/story/story';
 import type { Brokers } from '../evidence';
 import { lessonHash } from '../explain/lessons';

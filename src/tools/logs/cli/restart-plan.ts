@@ -1,5 +1,5 @@
 import { restartPlan } from '../cluster/restart-plan';
-import t from '#messages/cluster-stops';
+import t from '#texts/cluster-stops';
 import { describePlan, type PlanInWords } from '../cluster/story/plan';
 import { sayOf } from '../explain/tally';
 import { oneLine } from '#i18n/user-text';

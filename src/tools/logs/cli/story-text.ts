@@ -2,8 +2,8 @@
 import type { Zones } from '../cluster/cluster';
 import { brokerTable } from '../cluster/story/broker-table';
 import { sentencesWithExample, spansDays, whenOf } from '../cluster/story/item';
-import t from '#messages/cluster-report';
-import nextSteps from '#messages/next-steps';
+import t from '#texts/cluster-report';
+import nextSteps from '#texts/next-steps';
 import { methodUrl } from '../cluster/story/next-step';
 import type { Step } from '../cluster/story/steps';
 import type { Story } from '../cluster/story/story';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { brokersByZone } from '../cluster/cluster';
 import { someBrokers } from '../cluster/story/factors';
-import t from '#messages/cluster-stops';
+import t from '#texts/cluster-stops';
 import { asOf, describeStop } from '../cluster/story/stop';
 import { whatIf } from '../cluster/what-if';
 import type { Brokers } from '../evidence';

@@ -1,7 +1,7 @@
 import type { BrokerEvent } from '../evidence';
 import type { Explanation } from './explanation';
 import { LESSONS } from './lessons';
-import t from '#messages/log-brokers';
+import t from '#texts/log-brokers';
 
 /** `earlier` is the event with which the broker's outage began, if it is away already. */
 export function explainBrokerEvent(

@@ -9,8 +9,8 @@ import type {
 import type { Bounds } from '../history/bounds';
 import type { Change as Entry, Movement } from '../history/change';
 import type { Proposal } from '../history/proposals';
-import t from '#messages/log-brokers';
-import logChanges from '#messages/log-changes';
+import t from '#texts/log-brokers';
+import logChanges from '#texts/log-changes';
 
 /** A new state, with what was known when it began. */
 export interface Change {

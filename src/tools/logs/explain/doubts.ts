@@ -4,7 +4,7 @@ import { oneLine } from '#i18n/user-text';
 import { brokersNamed, paragraph } from '#i18n/words';
 import type { DamagedLines, Doubt, PartitionEvidence } from '../evidence';
 import type { Finding } from './explanation';
-import t from '#messages/log-doubts';
+import t from '#texts/log-doubts';
 import { sayOf } from './tally';
 
 export function doubtText({

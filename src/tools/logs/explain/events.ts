@@ -34,7 +34,7 @@ import { incarnationsOf, type Incarnation } from './incarnations';
 import { brokersOf, isBelowMinIsr, isNextState, minIsrOf, without } from './partition';
 import { removedBy, replicasAfter, type ReassignmentPeriod } from './reassignment-period';
 import { addedByReassignments, reassignmentsIn } from './reassignments';
-import logBrokers from '#messages/log-brokers';
+import logBrokers from '#texts/log-brokers';
 import { sequenceOf, withLinesOf, type StateEntry } from './sequence';
 import { explainChange, explainFirstState, explainUnorderedLeader } from './state';
 

@@ -5,7 +5,7 @@ import type { Proposal } from '../history/proposals';
 import type { Explanation } from './explanation';
 import { lagOf } from './isr-change';
 import { LESSONS } from './lessons';
-import t from '#messages/log-facts';
+import t from '#texts/log-facts';
 import { without } from './partition';
 
 type Fact<Kind> = Extract<PartitionFact, { kind: Kind }>;

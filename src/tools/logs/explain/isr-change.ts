@@ -7,7 +7,7 @@ import { absences, causeOf, isUnassigned, newReplicas, type Change } from './cha
 import type { Explanation } from './explanation';
 import { groupBy } from '#core/group-by';
 import { LESSONS } from './lessons';
-import t from '#messages/log-changes';
+import t from '#texts/log-changes';
 import { lengthText } from './time';
 
 export function explainIsrChange(change: Change): Explanation {

@@ -10,7 +10,7 @@ import { NO_LEADER, type PartitionState } from '../evidence';
 import { absences, causeOf, isUnassigned, newReplicas, type Change } from './change';
 import type { Explanation } from './explanation';
 import { LESSONS } from './lessons';
-import t from '#messages/log-changes';
+import t from '#texts/log-changes';
 import { measuredLength } from './time';
 
 export function explainLeaderLoss(change: Change): Explanation {

@@ -5,8 +5,8 @@
 import { brokersNamed } from '#i18n/words';
 import type { Cluster } from '../cluster/cluster';
 import { doubtText } from './doubts';
-import t from '#messages/log-doubts';
-import logOverview from '#messages/log-overview';
+import t from '#texts/log-doubts';
+import logOverview from '#texts/log-overview';
 import { sayOf } from './tally';
 
 /** Why the evidence is not complete, not consistent or not the latest. Each reason rules out every yes. */

@@ -6,7 +6,7 @@ import type { Explanation } from './explanation';
 import { explainIsrChange } from './isr-change';
 import { explainElection, explainLeaderLoss, leaderlessDetails } from './leader-change';
 import { LESSONS } from './lessons';
-import t from '#messages/log-changes';
+import t from '#texts/log-changes';
 import { isBelowMinIsr, minIsrOf, isSnapshotLine, missingFromIsr } from './partition';
 
 /** The leader and the ISR in one sentence. */

@@ -1,6 +1,6 @@
 import { number } from '#i18n/format';
 import { oneLine } from '#i18n/user-text';
-import t from '#messages/log-overview';
+import t from '#texts/log-overview';
 import { partitionName, type PartitionId } from './partition';
 
 /** Partitions inside a sentence: `orders-0 and 2 other partitions`. */

@@ -1,6 +1,6 @@
 import { roundedDuration } from '#i18n/words';
 import { isNarrow, type Bounds } from '../history/bounds';
-import t from '#messages/log-summary';
+import t from '#texts/log-summary';
 
 interface Timed {
   readonly time: number | null;

@@ -1,6 +1,6 @@
 import { paragraph } from '#i18n/words';
 import { MESSAGE_KEYWORDS, type MessageName } from './match';
-import t from '#messages/known-messages';
+import t from '#texts/known-messages';
 import { INTERNAL_TOPICS, KNOWN_MESSAGES, SOURCE_VERSION, type KnownMessage } from './table';
 
 export interface MessageAnswer extends Pick<KnownMessage, 'group' | 'example' | 'harmless'> {

@@ -1,4 +1,4 @@
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 import { folderOf } from '#i18n/languages';
 
 /** The page of a known message, such as NOT_ENOUGH_REPLICAS. Null gives their index. */

@@ -2,7 +2,7 @@
   import type { ExplainedEvent } from '../explain/explanation';
   import { paragraph } from '#i18n/words';
   import type { Player } from '#app/run/player.svelte.ts';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import LegendButton from '#app/ui/LegendButton.svelte';
 
   const { event, player }: { event: ExplainedEvent; player: Player } = $props();

@@ -2,7 +2,7 @@
   import type { ExplainedEvent } from '../explain/explanation';
   import { number } from '#i18n/format';
   import LessonLink from './LessonLink.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import SourceLines from './SourceLines.svelte';
 
   /** The causes that fit an event, its lesson, and the lines that it came from. */

@@ -2,7 +2,7 @@
   import type { ExplainedEvent } from '../explain/explanation';
   import { timeParts } from '../explain/time';
   import type { Player } from '#app/run/player.svelte.ts';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import ToneMark from './ToneMark.svelte';
 
   /** The events in order. A long history is listed one page at a time, which follows the playhead. */

@@ -4,7 +4,7 @@
   import { messagePath } from '../known-messages/path';
   import { knownMessageFor } from './known-message';
   import KnownMessageAnswer from './KnownMessageAnswer.svelte';
-  import t from '#messages/message-search';
+  import t from '#texts/message-search';
 
   const { query }: { query: string } = $props();
   const message = $derived(knownMessageFor(query));

@@ -4,8 +4,8 @@
   import type { Incident } from './incident.svelte';
   import LogInput from './LogInput.svelte';
   import { logs } from './logs.svelte';
-  import t from '#messages/incident-page';
-  import logInput from '#messages/log-input';
+  import t from '#texts/incident-page';
+  import logInput from '#texts/log-input';
   import ShareDialog from './ShareDialog.svelte';
   import UsableOutput from './UsableOutput.svelte';
 

@@ -5,8 +5,8 @@
   import { Timeline, Tracks, Transport } from '#app/drawing/index';
   import type { Player } from '#app/run/player.svelte.ts';
   import { tracksOf } from './layout/tracks';
-  import t from '#messages/incident-stage';
-  import timeline from '#messages/timeline';
+  import t from '#texts/incident-stage';
+  import timeline from '#texts/timeline';
 
   interface Props {
     readonly events: readonly ExplainedEvent[];

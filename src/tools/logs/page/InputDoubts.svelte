@@ -3,7 +3,7 @@
   import { requestForOutput, type RestartAdvice } from '../explain/restart';
   import { paragraph } from '#i18n/words';
   import type { Incident } from './incident.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import WithCommands from './WithCommands.svelte';
 
   /** What keeps the input from proving the present state, and how to settle it. `advice` is null without an output. */

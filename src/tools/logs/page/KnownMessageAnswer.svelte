@@ -2,7 +2,7 @@
   import type { MessageAnswer } from '../known-messages/answer';
   import { METHOD_QUESTION } from '#core/method-question';
   import { questionPath } from '#input/article-path';
-  import t from '#messages/message-answer';
+  import t from '#texts/message-answer';
   import { scenarioHash } from '#app/ui/routes/route';
 
   /** What a known message means and what to do about it. Its parent shows the title. */

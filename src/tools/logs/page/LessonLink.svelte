@@ -1,7 +1,7 @@
 <script lang="ts">
   import { lessonHash, type Lesson } from '../explain/lessons';
   import { getRunContext } from '#app/run/context';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
 
   /** With `short`, only the tooltip names the lesson. */
   const { lesson, short = false }: { lesson: Lesson; short?: boolean } = $props();

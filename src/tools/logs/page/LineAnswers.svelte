@@ -1,9 +1,9 @@
 <script lang="ts">
   import { answersIn, isQuestion } from '../cluster/story/answers';
-  import t from '#messages/line-answers';
+  import t from '#texts/line-answers';
   import { paragraph } from '#i18n/words';
   import KnownMessageAnswer from './KnownMessageAnswer.svelte';
-  import clusterPage from '#messages/cluster-page';
+  import clusterPage from '#texts/cluster-page';
   import NextSteps from './cluster/NextSteps.svelte';
   import PartitionLink from './cluster/PartitionLink.svelte';
   import type { Incident } from './incident.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { getFileOpener } from '#app/ui/file-opener';
   import { logs } from './logs.svelte';
-  import t from '#messages/log-input';
+  import t from '#texts/log-input';
 
   /** The paste box and the pickers. `onsubmit` is called when something is handed over to be read. */
   const { offersExample = false, onsubmit }: { offersExample?: boolean; onsubmit?: () => void } =

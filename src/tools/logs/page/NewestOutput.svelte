@@ -3,7 +3,7 @@
   import type { Rival } from '../explain/restart';
   import { number } from '#i18n/format';
   import { logs } from './logs.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
 
   /** Asks which of the outputs that disagree is the newest, and shows the answer. */
   const { rivals }: { rivals: readonly Rival[] } = $props();

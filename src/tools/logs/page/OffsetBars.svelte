@@ -3,7 +3,7 @@
 <script lang="ts">
   import { getStage, Texts } from '#app/drawing/index';
   import type { OffsetBar } from './layout/offsets';
-  import t from '#messages/incident-stage';
+  import t from '#texts/incident-stage';
 
   const { bars }: { bars: readonly OffsetBar[] } = $props();
   const { id } = getStage();

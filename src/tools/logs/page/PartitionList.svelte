@@ -3,7 +3,7 @@
   import { number } from '#i18n/format';
   import type { Incident } from './incident.svelte';
   import { cellsOf } from './layout/partition-rows';
-  import t from '#messages/partition-list';
+  import t from '#texts/partition-list';
   import ToneMark from './ToneMark.svelte';
 
   interface Props {

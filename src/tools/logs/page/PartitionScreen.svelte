@@ -20,7 +20,7 @@
   import IncidentActions from './IncidentActions.svelte';
   import IncidentStage from './IncidentStage.svelte';
   import IncidentTimeline from './IncidentTimeline.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import PartitionSummary from './PartitionSummary.svelte';
   import { PlayableEvents } from './playable-events.svelte';
   import Provenance from './Provenance.svelte';

@@ -7,7 +7,7 @@
   import type { Incident } from './incident.svelte';
   import InputDoubts from './InputDoubts.svelte';
   import LineAnswers from './LineAnswers.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import RestartAdvice from './RestartAdvice.svelte';
 
   const {

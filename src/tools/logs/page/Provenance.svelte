@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Incident } from './incident.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import ReadCounts from './ReadCounts.svelte';
 
   /** Where what is shown comes from. */

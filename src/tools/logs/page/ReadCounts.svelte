@@ -2,7 +2,7 @@
   import type { ClusterEvidence } from '../evidence';
   import { damageText } from '../explain/doubts';
   import { number } from '#i18n/format';
-  import t from '#messages/log-input';
+  import t from '#texts/log-input';
   import UnrecognisedLines from './UnrecognisedLines.svelte';
 
   /** How much of the input was understood, and what was left out. */

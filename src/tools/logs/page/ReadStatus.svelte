@@ -1,8 +1,8 @@
 <script lang="ts">
   import { reloadButton } from '#app/ui/ChunkOutlet.svelte';
-  import common from '#messages/common';
+  import common from '#texts/common';
   import { loadFailed, logs } from './logs.svelte';
-  import t from '#messages/log-input';
+  import t from '#texts/log-input';
   import ReadCounts from './ReadCounts.svelte';
 
   /** The progress of reading, or why the last input led nowhere. */

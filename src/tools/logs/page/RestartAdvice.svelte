@@ -5,7 +5,7 @@
   import type { Incident } from './incident.svelte';
   import InputDoubts from './InputDoubts.svelte';
   import LessonLink from './LessonLink.svelte';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
   import NewestOutput from './NewestOutput.svelte';
   import ToneLine from './ToneLine.svelte';
 

@@ -10,7 +10,7 @@
   import { INCIDENT_FILE } from '../tool';
   import type { Incident } from './incident.svelte';
   import { incidentLink } from './incident-link';
-  import t from '#messages/incident-share';
+  import t from '#texts/incident-share';
 
   interface Props {
     readonly incident: Incident;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ShownLine } from '../evidence';
   import { number } from '#i18n/format';
-  import t from '#messages/incident-page';
+  import t from '#texts/incident-page';
 
   const { lines }: { lines: readonly ShownLine[] } = $props();
 </script>

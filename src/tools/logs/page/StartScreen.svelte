@@ -7,7 +7,7 @@
   import LineAnswers from './LineAnswers.svelte';
   import LogInput from './LogInput.svelte';
   import { logs } from './logs.svelte';
-  import t from '#messages/log-input';
+  import t from '#texts/log-input';
   import ReadCounts from './ReadCounts.svelte';
   import ReadStatus from './ReadStatus.svelte';
   import UsableOutput from './UsableOutput.svelte';

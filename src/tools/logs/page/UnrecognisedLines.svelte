@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { ShownLine } from '../evidence';
   import { number } from '#i18n/format';
-  import incidentPage from '#messages/incident-page';
-  import t from '#messages/log-input';
+  import incidentPage from '#texts/incident-page';
+  import t from '#texts/log-input';
 
   const { lines, total }: { lines: readonly ShownLine[]; total: number } = $props();
   let open = $state(false);

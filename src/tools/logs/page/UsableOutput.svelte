@@ -1,7 +1,7 @@
 <script lang="ts">
-  import logOverview from '#messages/log-overview';
+  import logOverview from '#texts/log-overview';
   import { SINCE } from '#input/kafka-tools';
-  import t from '#messages/log-input';
+  import t from '#texts/log-input';
 
   /** The commands that produce output which the page can read. */
   const { open = false }: { open?: boolean } = $props();

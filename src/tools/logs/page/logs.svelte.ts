@@ -1,12 +1,12 @@
-import common from '#messages/common';
+import common from '#texts/common';
 import { InputError } from '#core/model';
 import type { ClusterEvidence, Evidence, OutputSource } from '../evidence';
 import { isLinkCode } from '#files/link-code';
 import { WorkerFailure } from '#rpc/ports';
 import { Incident } from './incident.svelte';
 import { incidentOfCode } from './incident-link';
-import t from '#messages/log-input';
-import { translated } from '#i18n/messages';
+import t from '#texts/log-input';
+import { translated } from '#i18n/texts';
 import { withoutKnownFiles } from './reading/known-files';
 import { withAdded } from './reading/order';
 import type { ReadInput, ReadProgress } from './reading/protocol';

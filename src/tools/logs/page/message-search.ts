@@ -1,10 +1,10 @@
 import type { ToolSearch } from '#app/run/page-tool';
 import { allAnswers } from '../known-messages/answer';
 import { messagePath } from '../known-messages/path';
-import logsTool from '#messages/logs-tool';
+import logsTool from '#texts/logs-tool';
 import FoundMessage from './FoundMessage.svelte';
 import { knownMessageFor } from './known-message';
-import t from '#messages/message-search';
+import t from '#texts/message-search';
 
 export const messageSearch: ToolSearch = {
   hasAnswer: (query) => knownMessageFor(query) !== null,

@@ -1,6 +1,6 @@
 import { inputsOf } from './folder';
 import { logs } from './logs.svelte';
-import t from '#messages/log-input';
+import t from '#texts/log-input';
 
 /** Adds pasted texts, files and folders to the user's logs, and shows the page. */
 export async function openLogs(items: readonly (File | FileSystemEntry | string)[]): Promise<void> {

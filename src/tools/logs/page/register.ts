@@ -1,8 +1,8 @@
 import type { PageTool } from '#app/run/page-tool';
 import { Chunk } from '#app/ui/chunk.svelte.ts';
 import { messagePath } from '../known-messages/path';
-import t from '#messages/logs-tool';
-import { translated } from '#i18n/messages';
+import t from '#texts/logs-tool';
+import { translated } from '#i18n/texts';
 import { tool } from '../tool';
 import ReproductionNotice from './reproduce/ReproductionNotice.svelte';
 

@@ -7,7 +7,7 @@
   import type { Excerpt } from '#site/excerpt';
   import AnswerLayout from '#site/pages/AnswerLayout.svelte';
   import ArticleExcerpt from '#site/pages/ArticleExcerpt.svelte';
-  import t from '#messages/message-pages';
+  import t from '#texts/message-pages';
   import type { Translations } from '#site/links';
 
   /** One known message with its answer. */

@@ -6,7 +6,7 @@
   import { MESSAGE_GROUPS } from '../known-messages/table';
   import { foreign } from '#i18n/format';
   import AnswerLayout from '#site/pages/AnswerLayout.svelte';
-  import t from '#messages/message-pages';
+  import t from '#texts/message-pages';
   import type { Translations } from '#site/links';
 
   /** Every known message, by where people meet it. */

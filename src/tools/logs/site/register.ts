@@ -7,7 +7,7 @@ import { messagePath } from '../known-messages/path';
 import { tool } from '../tool';
 import Message from './Message.svelte';
 import MessageIndex from './MessageIndex.svelte';
-import t from '#messages/message-pages';
+import t from '#texts/message-pages';
 
 const index = () => ({ path: messagePath(null), title: t().messagesTitle });
 

@@ -1,6 +1,6 @@
 /** Rewrites a caption for a speech program, which would mangle Kafka's names. Subtitles keep the written form. */
 import { languageOfText, LANGUAGES } from '#i18n/languages';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 
 /** What is written, and what is said in English. The rows apply in order, and a language's `words/speech.json` replaces the English. */
 const SPOKEN_FORMS: readonly (readonly [written: RegExp, english: string])[] = [

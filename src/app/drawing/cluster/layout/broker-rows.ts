@@ -16,7 +16,7 @@ import {
 import { widthOf, type Text, type Tone } from '../../stage/layout/labels';
 import { troublesOf } from '../../stage/layout/log-dirs';
 import { isDown, type Broker } from '../../stage/layout/replicas';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 import { describeBroker } from './describe';
 import { diskMarks, type DiskMark } from './disks';
 import type { Grid } from './grid';

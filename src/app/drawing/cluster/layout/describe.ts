@@ -2,15 +2,15 @@
 import { zoneOfBroker } from '#core/zone-view';
 import type { FrameView } from '#core/view';
 import { ended, paragraph, series } from '#i18n/words';
-import processStates from '#messages/process-state';
+import processStates from '#texts/process-state';
 import type { FrameData, PartitionSummary, ReplicaSummary } from '#worker/protocol/index';
 import { zoneName } from '#i18n/zone-name';
 import { describeApplications } from '../../stage/layout/applications';
 import type { Broker } from '../../stage/layout/replicas';
-import descriptions from '#messages/descriptions';
-import logDirs from '#messages/log-dirs';
-import stage from '#messages/stage';
-import t from '#messages/cluster';
+import descriptions from '#texts/descriptions';
+import logDirs from '#texts/log-dirs';
+import stage from '#texts/stage';
+import t from '#texts/cluster';
 import { withAllClients } from './clients';
 
 /** A replica's role, in ever shorter words. The preferred leader is named while it only follows. */

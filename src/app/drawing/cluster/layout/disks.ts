@@ -7,7 +7,7 @@ import { middleOf, type Box } from '../../../ui/layout/geometry';
 import { fitted, widthOf, type Line, type Text, type Tone } from '../../stage/layout/labels';
 import { troubleIn } from '../../stage/layout/log-dirs';
 import type { Broker } from '../../stage/layout/replicas';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 
 export interface DiskMark {
   readonly box: Box;

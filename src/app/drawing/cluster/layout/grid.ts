@@ -23,7 +23,7 @@ import {
 import { LEAST_WITHOUT_CONTROLS } from '../../stage/layout/cards';
 import { widthOf } from '../../stage/layout/labels';
 import { READABLE_SCALE, stageLayout, stageScale, type StageSize } from '../../stage/layout/layout';
-import stage from '#messages/stage';
+import stage from '#texts/stage';
 import { headingStyle, type HeadingStyle } from './headings';
 
 export interface GridSize extends Pick<

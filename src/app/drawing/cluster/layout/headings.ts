@@ -7,7 +7,7 @@ import type { PartitionSummary } from '#worker/protocol/index';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
 import { fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from '../../stage/layout/labels';
 import { shortenValue } from '../../stage/layout/shorten-value';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 
 export interface HeadingStyle {
   /** The type size of whole names; null if they do not fit, and a column has only its number. */

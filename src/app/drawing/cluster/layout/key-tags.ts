@@ -7,7 +7,7 @@
 import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import { listCard, type Card, type CardContent, type PlacedRow } from '../../stage/layout/cards';
 import { fitted, textBox, widthOf, type Line, type Text } from '../../stage/layout/labels';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 
 export interface KeyRoute {
   readonly key: string;

@@ -15,10 +15,10 @@ import { centerOf, widthOf, type Line, type Text, type Tone } from '../../stage/
 import { cellText, type Cell } from '../../stage/layout/lanes';
 import { slowIoWordings, troubleIn, troublesOf } from '../../stage/layout/log-dirs';
 import { isDown, type Broker } from '../../stage/layout/replicas';
-import applications from '#messages/applications';
-import logDirs from '#messages/log-dirs';
-import throttleWords from '#messages/throttle';
-import t from '#messages/cluster';
+import applications from '#texts/applications';
+import logDirs from '#texts/log-dirs';
+import throttleWords from '#texts/throttle';
+import t from '#texts/cluster';
 import { describeReplica, roleWordings } from './describe';
 import { replicaBox, rowOf, type Grid } from './grid';
 

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { GENERATIONS } from '#models/kafka/versions';
 import { roundRobinPlacement } from '#models/kafka/zones/placement';
 import { sampled } from '#testing/sweep';

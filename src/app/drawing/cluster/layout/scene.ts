@@ -8,7 +8,7 @@ import { CONTROL, controlSize, type ControlPlace } from '../../stage/layout/cont
 import type { Emphasis } from '../../stage/layout/emphasis';
 import { widthOf, type Text } from '../../stage/layout/labels';
 import type { LinkMark, Wire } from '../../stage/layout/links';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 import { rowMark, type RowMark } from './broker-rows';
 import { cardsOf, hasConsumer } from './cards';
 import { withAllClients } from './clients';

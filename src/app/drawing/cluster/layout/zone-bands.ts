@@ -4,7 +4,7 @@ import type { FrameView } from '#core/view';
 import { zoneName } from '#i18n/zone-name';
 import { bottomOf, grow, middleOf, type Box } from '../../../ui/layout/geometry';
 import { SMALLEST_TYPE, widthOf, type Line } from '../../stage/layout/labels';
-import stage from '#messages/stage';
+import stage from '#texts/stage';
 import type { Grid } from './grid';
 
 export interface ZoneBand {

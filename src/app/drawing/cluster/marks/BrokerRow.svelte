@@ -6,7 +6,7 @@
   import Texts from '../../stage/marks/Texts.svelte';
   import type { RowMark } from '../layout/broker-rows';
   import { diskPath } from '../layout/disks';
-  import t from '#messages/cluster';
+  import t from '#texts/cluster';
 
   /** `load` is how full its bar is, from 0 to 1. */
   const { row, load }: { row: RowMark; load: number } = $props();

@@ -3,7 +3,7 @@
 <script lang="ts">
   import type { PartitionBar } from '../../stage/layout/partition-bar';
   import Texts from '../../stage/marks/Texts.svelte';
-  import t from '#messages/cluster';
+  import t from '#texts/cluster';
   import PartitionButton from './PartitionButton.svelte';
 
   interface Props {

@@ -1,7 +1,7 @@
 import type { Selection } from '#core/model';
 import { bottomOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapError, wrapText, wrapWords } from '../../../ui/layout/text';
-import t from '#messages/cards';
+import t from '#texts/cards';
 import { CONTROL, type ControlPlace } from './controls';
 import {
   fitted,

@@ -13,7 +13,7 @@ import { nodeNamed } from '#i18n/words';
 import { operandName } from '#models/common/operand-name';
 import { rightOf, type Box, type Point, type Size } from '../../../ui/layout/geometry';
 import { wrapError } from '../../../ui/layout/text';
-import cards from '#messages/cards';
+import cards from '#texts/cards';
 import type { Backdrop } from './backdrop';
 import { isAbout } from './emphasis';
 import {

@@ -13,7 +13,7 @@ import { isRefresh } from '#engine/playback/implied-transition';
 import { quoted, series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
 import type { Box, Point } from '../../../ui/layout/geometry';
-import t from '#messages/conditions';
+import t from '#texts/conditions';
 import type { Keyframe } from './keyframe';
 import { fitted, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
 import type { StageLayout } from './regions';

@@ -1,7 +1,7 @@
 import { INTERNALS, type Internal } from '#core/internals';
 import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
-import t from '#messages/details';
+import t from '#texts/details';
 import type { Line } from './labels';
 import { followersOf, isDown, seconds, type Broker } from './replicas';
 

@@ -3,7 +3,7 @@ import { groups } from 'd3';
 import type { BrokerId, EndPoint } from '#core/ids';
 import type { LinkView, FrameView } from '#core/view';
 import { listed, nodeNamed } from '#i18n/words';
-import t from '#messages/traffic';
+import t from '#texts/traffic';
 import { seconds } from './replicas';
 
 export interface Fault {

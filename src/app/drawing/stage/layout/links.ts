@@ -9,7 +9,7 @@ import type { FrameView } from '#core/view';
 import { nodeNamed, paragraph } from '#i18n/words';
 import type { CardName } from '#worker/protocol/index';
 import { bottomOf, type Point } from '../../../ui/layout/geometry';
-import t from '#messages/traffic';
+import t from '#texts/traffic';
 import type { Backdrop } from './backdrop';
 import { describeFault, faultsOf, hasFault, isBetween, type Fault } from './faults';
 import type { FetchWire } from './fetch-wires';

@@ -1,7 +1,7 @@
 /** The notes about a broker's log directories. A broker with one healthy log directory has none. */
 import { hasHalted, logDirOf, type LogDirView, type SlowIoView } from '#core/log-dir-view';
 import type { FrameView } from '#core/view';
-import t from '#messages/log-dirs';
+import t from '#texts/log-dirs';
 import type { Tone } from './labels';
 import { note, type Note } from './note';
 import { isDown, seconds, type Broker } from './replicas';

@@ -13,7 +13,7 @@ import {
   type Box,
   type Size,
 } from '../../../ui/layout/geometry';
-import t from '#messages/traffic';
+import t from '#texts/traffic';
 import type { Backdrop } from './backdrop';
 import { errorLines, type Placed } from './checks';
 import { isStoryStep } from './emphasis';

@@ -14,8 +14,8 @@ import {
   series,
 } from '#i18n/words';
 import { labelText } from '#models/kafka/narration/message-label';
-import stage from '#messages/stage';
-import t from '#messages/traffic';
+import stage from '#texts/stage';
+import t from '#texts/traffic';
 import { isAbout, type Emphasis } from './emphasis';
 import type { Tone } from './labels';
 

@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3';
 import type { Offset } from '#core/ids';
 import type { FrameView } from '#core/view';
 import { rightOf, type Box } from '../../../ui/layout/geometry';
-import t from '#messages/descriptions';
+import t from '#texts/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './regions';
 import type { Tweened } from './tween';

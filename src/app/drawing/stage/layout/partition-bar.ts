@@ -1,6 +1,6 @@
 /** The bar above an open partition: a button that leads back to the cluster view, and the partition's name. */
 import { middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
-import t from '#messages/cluster';
+import t from '#texts/cluster';
 import { fitted, widthOf, type Line, type Text } from './labels';
 
 export interface PartitionBar {

@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { IS_FULL } from '#testing/sweep';
 import type { FrameData } from '#worker/protocol/index';
 import type { Command } from '#core/command';

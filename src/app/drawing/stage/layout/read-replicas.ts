@@ -4,7 +4,7 @@ import type { BrokerId } from '#core/ids';
 import { brokerOf } from '#core/view';
 import { listed, nodeNamed, series } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
-import t from '#messages/applications';
+import t from '#texts/applications';
 import type { Row } from './cards';
 import { plainRow } from './clients';
 import type { Line } from './labels';

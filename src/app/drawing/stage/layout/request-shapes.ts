@@ -3,7 +3,7 @@ import type { Flight } from '#core/flight';
 import type { FrameView } from '#core/view';
 import { series } from '#i18n/words';
 import { square, type Size } from '../../../ui/layout/geometry';
-import t from '#messages/traffic';
+import t from '#texts/traffic';
 import { batchOf, type Batch } from './batch';
 import type { Emphasis } from './emphasis';
 import { epochText, LINE_HEIGHT, widthOf, wrapped, type Line, type Text } from './labels';

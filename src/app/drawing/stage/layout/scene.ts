@@ -4,7 +4,7 @@ import type { BrokerId } from '#core/ids';
 import type { Internal } from '#core/internals';
 import type { FrameData } from '#worker/protocol/index';
 import { boxAt, grow, square, type Box } from '../../../ui/layout/geometry';
-import t from '#messages/stage';
+import t from '#texts/stage';
 import type { Backdrop } from './backdrop';
 import { comparisonsOf, gatesOf } from './checks';
 import { columnsOf, columnX, type Columns } from './columns';

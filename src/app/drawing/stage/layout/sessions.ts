@@ -4,9 +4,9 @@
  */
 import { greatest } from 'd3';
 import { silencesOf } from '#core/timeouts';
-import annotations from '#messages/annotations';
-import t from '#messages/cards';
-import stage from '#messages/stage';
+import annotations from '#texts/annotations';
+import t from '#texts/cards';
+import stage from '#texts/stage';
 import type { Backdrop } from './backdrop';
 import type { Label } from './labels';
 import { seconds } from './replicas';

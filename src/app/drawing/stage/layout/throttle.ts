@@ -3,7 +3,7 @@ import { isOutpaced, type ThrottleView } from '#core/throttle-view';
 import { brokerOf } from '#core/view';
 import { byteRate, paragraph } from '#i18n/words';
 import type { FrameData } from '#worker/protocol/index';
-import t from '#messages/throttle';
+import t from '#texts/throttle';
 import { note, type Note } from './note';
 
 export function describeThrottle({ measured }: ThrottleView): string {

@@ -2,7 +2,7 @@
 import type { MetricTile } from '#worker/protocol/index';
 import { bottomOf, middleOf, rightOf, type Box } from '../../../ui/layout/geometry';
 import { wrapWords } from '../../../ui/layout/text';
-import t from '#messages/cards';
+import t from '#texts/cards';
 import type { Card } from './cards';
 import { fitted, fontOf, LINE_HEIGHT, widthOf, type Line, type Text } from './labels';
 

@@ -3,7 +3,7 @@
 <script lang="ts">
   import { reusedKeys } from '../../../ui/layout/reused-keys';
   import type { Picture } from '../layout/picture';
-  import t from '#messages/descriptions';
+  import t from '#texts/descriptions';
   import Fetch from './Fetch.svelte';
   import { markHasFocus } from './focus';
   import Request from './Request.svelte';

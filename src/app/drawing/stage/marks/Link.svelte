@@ -8,7 +8,7 @@
   import type { LinkMark, Wire } from '../layout/links';
   import { linePath } from '../layout/paths';
   import { SIGN_RADIUS } from '../layout/sizes';
-  import t from '#messages/traffic';
+  import t from '#texts/traffic';
   import { getStage } from './context';
   import Selectable from './Selectable.svelte';
 

@@ -4,7 +4,7 @@
   import { onDestroy } from 'svelte';
   import { grow } from '../../../ui/layout/geometry';
   import { firstAfterKey, firstAround, type MiniMap } from '../layout/mini-map';
-  import t from '#messages/descriptions';
+  import t from '#texts/descriptions';
   import { getStage } from './context';
   import { verticalPath } from '../layout/paths';
 

@@ -3,7 +3,7 @@ import type { BrokerId, FrameIndex, LeaderEpoch } from '#core/ids';
 import type { Highlight } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { firstThatFits } from './layout';
 import type { FrameScale } from './scale';
 

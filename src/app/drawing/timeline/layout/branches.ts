@@ -1,6 +1,6 @@
 import type { FrameIndex } from '#core/ids';
 import type { RunBranch } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { firstThatFits } from './layout';
 import type { FrameScale } from './scale';
 

@@ -1,7 +1,7 @@
 import type { Highlight } from '#core/subject';
 import type { FrameTimes, TimeRange } from '#engine/frame-times';
 import type { Overview, QuestionInfo, RunInfo } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { bandOf } from './bands';
 import { fastForwardMarks } from './fast-forwards';
 import { bandsHiddenFrom, marksWithoutAnswers, stepsWithoutAnswers } from './hide-answers';

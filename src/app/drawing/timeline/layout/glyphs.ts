@@ -1,5 +1,5 @@
 import { crownPath } from '../../../ui/layout/crown-path';
-import t from '#messages/glyphs';
+import t from '#texts/glyphs';
 import type { Mark } from '#worker/protocol/index';
 import { IMPORTANCE, type Importance } from '#engine/importance';
 

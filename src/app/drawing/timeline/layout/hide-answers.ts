@@ -1,7 +1,7 @@
 /** An open question keeps the axis and the steps, and hides only what would answer it. */
 import type { FrameIndex } from '#core/ids';
 import type { Overview, QuestionInfo, StepInfo } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 
 type Open = readonly Pick<QuestionInfo, 'askedAt' | 'answeredAt' | 'about'>[];
 

@@ -1,6 +1,6 @@
 import type { Gap } from '#worker/protocol/index';
 import { durationText } from '../../../ui/layout/duration';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { firstThatFits } from './layout';
 import type { FrameScale } from './scale';
 

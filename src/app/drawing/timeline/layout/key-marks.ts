@@ -4,7 +4,7 @@ import type { Highlight } from '#core/subject';
 import { byImportance, IMPORTANCE } from '#engine/importance';
 import type { Mark } from '#engine/mark';
 import type { Overview } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { labelWidth } from './layout';
 import { MARK_SPACING, placeMarks, type PlacedMark } from './marks';
 import type { FrameScale } from './scale';

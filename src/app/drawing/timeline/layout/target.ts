@@ -1,7 +1,7 @@
 import { least } from 'd3';
 import type { FrameIndex } from '#core/ids';
 import type { Overview } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import type { Segment } from './bands';
 import type { FastForwardMark } from './fast-forwards';
 import { glyphOf } from './glyphs';

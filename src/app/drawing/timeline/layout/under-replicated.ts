@@ -2,7 +2,7 @@
 import { area, max, scaleLinear } from 'd3';
 import type { FrameIndex } from '#core/ids';
 import type { Overview } from '#worker/protocol/index';
-import t from '#messages/timeline';
+import t from '#texts/timeline';
 import { firstThatFits, FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
 

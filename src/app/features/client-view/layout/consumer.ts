@@ -3,7 +3,7 @@ import type { ErrorCode } from '#core/error-codes';
 import { isReplicaOffline } from '#core/log-dir-view';
 import type { LogEnd } from '#core/metric';
 import type { BrokerView, ClusterView } from '#core/view';
-import t from '#messages/client';
+import t from '#texts/client';
 
 /** A consumer's request: where it reads, and the leader epoch it has from metadata; null: it sends none. */
 export interface ConsumerRequest {

@@ -2,7 +2,7 @@ import type { BrokerId, LeaderEpoch } from '#core/ids';
 import type { LogEnd } from '#core/metric';
 import { brokerOf, type ClusterView } from '#core/view';
 import { splitPartitionName } from '#core/partition-name';
-import t from '#messages/client';
+import t from '#texts/client';
 
 /** A partition's topic, its number there, and how many partitions that topic has. */
 interface PartitionOfTopic {

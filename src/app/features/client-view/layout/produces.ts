@@ -3,7 +3,7 @@ import type { BrokerId, CommandNumber } from '#core/ids';
 import type { TrackedProduce } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import { clientError } from './errors';
-import t from '#messages/client';
+import t from '#texts/client';
 
 /** A produce request as its client sees it, and what the client cannot know. */
 export interface ProduceLine {

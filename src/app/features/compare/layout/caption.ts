@@ -1,7 +1,7 @@
 import type { Difference } from '#engine/comparison/difference';
 import type { ComparisonInfo } from '#worker/protocol/index';
 import { clockText } from '../../../drawing/layout';
-import t from '#messages/compare';
+import t from '#texts/compare';
 import { differenceSentence } from './sentence';
 
 export interface ComparisonCaption {

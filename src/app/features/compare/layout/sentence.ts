@@ -3,7 +3,7 @@ import type { Difference } from '#engine/comparison/difference';
 import type { ConsumerResponse, ProduceOutcome } from '#engine/comparison/facts';
 import { braces, quoted } from '#i18n/words';
 import type { ComparedSide } from '#worker/protocol/index';
-import t from '#messages/differences';
+import t from '#texts/differences';
 
 export const SIDE_LETTERS = ['A', 'B'] as const;
 

@@ -1,6 +1,6 @@
 /** Turns a query in another language into English words, because most of what is searched has only English text. */
 import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
-import { chosen } from '#i18n/messages';
+import { chosen } from '#i18n/texts';
 
 /** A language's `words/search.json`. Each pattern is a regular expression. */
 interface SearchWords {

@@ -16,10 +16,10 @@ import { brokerOf } from '#core/view';
 import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
 import { meaningOf } from './meanings';
-import t from '#messages/metrics';
-import { nameIn } from '#i18n/messages';
+import t from '#texts/metrics';
+import { nameIn } from '#i18n/texts';
 import { modelOf } from '#models/index';
-import metricNames from '#messages/metric-names';
+import metricNames from '#texts/metric-names';
 
 /** A value before and after the frame. Brokers whose numbers are the same in every column share a line. */
 export interface MetricLine {

@@ -1,4 +1,4 @@
-import t from '#messages/metrics';
+import t from '#texts/metrics';
 /** What each MBean counts, by its name without the other properties. */
 const meanings = (): Readonly<Record<string, string>> => ({
   IsrShrinksPerSec: t().isrShrinksHelp,

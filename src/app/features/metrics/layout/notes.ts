@@ -2,7 +2,7 @@ import { brokersNamed } from '#i18n/words';
 import type { BrokerId } from '#core/ids';
 import type { FrameData } from '#worker/protocol/index';
 import type { Moment } from '../../../run/moment';
-import t from '#messages/metrics';
+import t from '#texts/metrics';
 
 /** Why the metrics of this frame do not show what one may look for in them. Empty where they do. */
 export function metricNotes({ frame }: Pick<Moment, 'frame'>): readonly string[] {

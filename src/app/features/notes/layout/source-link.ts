@@ -1,5 +1,5 @@
 import type { Source } from '#worker/protocol/index';
-import t from '#messages/notes';
+import t from '#texts/notes';
 
 /** A source as the page names it; `href` is null where there is nothing to open. */
 export interface SourceLink {

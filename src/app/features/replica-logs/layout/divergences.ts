@@ -1,7 +1,7 @@
 import type { BrokerId } from '#core/ids';
 import { brokersNamed } from '#i18n/words';
 import type { RecordRow, ReplicaLogs } from '#worker/protocol/index';
-import t from '#messages/replica-logs';
+import t from '#texts/replica-logs';
 
 /** Tells every pair of diverging logs in few sentences. Each is about the broker that is in the most pairs at its offset. */
 export function divergenceSentences(pairs: ReplicaLogs['divergences']): readonly string[] {

@@ -16,7 +16,7 @@
   import { rememberFocus } from '../../../ui/keep-focus';
   import { currentConfig } from '../live/current-config';
   import { startSandbox } from '../live/start-sandbox';
-  import t from '#messages/controls';
+  import t from '#texts/controls';
   import ControlButton from './ControlButton.svelte';
   import { controlLinesOf, menuButton, type ControlLine, type Effect } from './control-lines';
   import { controlOf } from './control-of';

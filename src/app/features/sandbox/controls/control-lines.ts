@@ -13,8 +13,8 @@ import { shownTopic, type Cluster, type ShownFrame } from '../live/current-confi
 import { labelFor } from '../live/setting';
 import { ACKS, alterConfig } from '../live/settings';
 import { sendCommand } from '../menu';
-import actionMenu from '#messages/action-menu';
-import t from '#messages/controls';
+import actionMenu from '#texts/action-menu';
+import t from '#texts/controls';
 import { controlOf } from './control-of';
 
 /** What a click does. `restart` starts a new run with other values in its configuration form. */

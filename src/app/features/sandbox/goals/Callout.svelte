@@ -1,6 +1,6 @@
 <script lang="ts">
   import { placePopup } from '../layout/placement';
-  import t from '#messages/goals';
+  import t from '#texts/goals';
 
   /** A ring around a part of the page, with a few words beside it. It follows the part, and hides while there is none. */
   interface Props {

@@ -10,7 +10,7 @@
   import { controlOf } from '../controls/control-of';
   import { callItem, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
-  import t from '#messages/goals';
+  import t from '#texts/goals';
   import Callout from './Callout.svelte';
   import { Demonstration } from './demonstration.svelte';
   import { shownGoals } from './shown-goals';

@@ -3,7 +3,7 @@
   import { dependOn } from '../../../ui/depend-on';
   import { readSaved, writeSaved } from '../../../ui/local-storage';
   import { joinWords } from '../../../ui/saved-work/parse';
-  import t from '#messages/goals';
+  import t from '#texts/goals';
   import Callout from './Callout.svelte';
 
   /** Points once at each of two things that do not look like controls. It does so while the run waits, one tip at each stop. */

@@ -3,7 +3,7 @@ import type { FrameIndex, Ms } from '#core/ids';
 import type { SandboxGoal } from '#core/sandbox-goal';
 import type { RunContext } from '../../../run/context';
 import { nextPaint, wait } from '../../../run/pacing';
-import t from '#messages/goals';
+import t from '#texts/goals';
 
 /** How long a control is pointed at, the playback to a step may take, and the pause at that step lasts. Repairs only prepare the moves. */
 const PACES = {

@@ -4,7 +4,7 @@
   import { ZONE_NAME_MAX } from '#core/limits';
   import { problemText, type Resolved } from '#models/kafka/commands/client-settings';
   import BreakableName from '../../../ui/BreakableName.svelte';
-  import t from '#messages/live-sandbox';
+  import t from '#texts/live-sandbox';
 
   interface Props {
     readonly client: { readonly config: ClientConfig; readonly settings: ClientConfig };

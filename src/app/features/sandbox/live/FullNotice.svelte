@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RunInfo } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
-  import t from '#messages/live-sandbox';
+  import t from '#texts/live-sandbox';
   import { currentConfig } from './current-config';
   import { startSandbox } from './start-sandbox';
 

@@ -6,7 +6,7 @@
   import { openComparison } from '../../../ui/routes/comparison-route';
   import { callItem, submenu, type MenuItem } from '../menu-item';
   import MenuButton from '../MenuButton.svelte';
-  import t from '#messages/live-sandbox';
+  import t from '#texts/live-sandbox';
   import { newClusterSandbox, newSandbox } from '../new-sandbox';
   import { currentConfig, type Cluster, type ShownFrame } from './current-config';
   import { replayChoices } from './replay-choices';

@@ -4,7 +4,7 @@
   import { grouped, paragraph, roundedDuration } from '#i18n/words';
   import type { FrameData } from '#worker/protocol/index';
   import { getRunContext } from '../../../run/context';
-  import t from '#messages/live-sandbox';
+  import t from '#texts/live-sandbox';
 
   /** What the applications have seen up to the playhead. Each harm is a button that opens its debrief. */
   const { frame }: { frame: FrameData } = $props();

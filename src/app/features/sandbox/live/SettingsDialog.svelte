@@ -10,7 +10,7 @@
   import Dialog from '../../../ui/Dialog.svelte';
   import SegmentedSwitch from '../../../ui/SegmentedSwitch.svelte';
   import ConfigPanel from '../../configuration/ConfigPanel.svelte';
-  import t from '#messages/live-sandbox';
+  import t from '#texts/live-sandbox';
   import { withKeys } from '../new-sandbox';
   import ClientSettings from './ClientSettings.svelte';
   import { currentConfig, type ShownFrame } from './current-config';

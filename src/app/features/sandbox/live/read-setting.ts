@@ -5,7 +5,7 @@ import type { ClusterConfig } from '#core/model';
 import type { ClusterView } from '#core/view';
 import { listed } from '#i18n/words';
 import { zoneName } from '#i18n/zone-name';
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 import type { Cluster } from './current-config';
 import { ZONE_NAMES, type Restart, type Setting } from './setting';
 

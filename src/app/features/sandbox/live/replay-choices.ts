@@ -1,4 +1,4 @@
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 import { shownTopic, type ShownFrame } from './current-config';
 import { ACKS } from './settings';
 

@@ -1,6 +1,6 @@
 import type { Command } from '#core/command';
 import type { FieldValues } from '#models/common/command-definition';
-import targets from '#messages/targets';
+import targets from '#texts/targets';
 import type { Cluster, ShownTopic } from './current-config';
 
 /** Makes the change that starts a new cluster with other values in its configuration form. */

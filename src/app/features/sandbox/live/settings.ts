@@ -3,7 +3,7 @@ import type { ClusterView } from '#core/view';
 import { modelOf } from '#models/index';
 import type { FieldValues } from '#models/common/command-definition';
 import { configFormOf } from '#models/config-forms';
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 import { newSandbox } from '../new-sandbox';
 import {
   currentConfig,

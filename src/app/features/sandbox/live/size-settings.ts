@@ -1,7 +1,7 @@
 /** The buttons for the numbers of partitions, brokers and replicas. */
 import type { ClusterView } from '#core/view';
 import { configFormOf } from '#models/config-forms';
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 import {
   currentConfig,
   parseChanges,

@@ -1,5 +1,5 @@
 import type { RunContext } from '../../../run/context';
-import t from '#messages/live-sandbox';
+import t from '#texts/live-sandbox';
 import { sandboxTitle } from '../new-sandbox';
 import type { Cluster } from './current-config';
 

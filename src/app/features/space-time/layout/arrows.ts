@@ -5,7 +5,7 @@ import type { SpaceTime } from '#engine/space-time';
 import { isRejection, isShown } from './message-words';
 import type { Point } from '../../../ui/layout/geometry';
 import { alongOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
-import t from '#messages/space-time';
+import t from '#texts/space-time';
 
 type Journey = SpaceTime['journeys'][number];
 

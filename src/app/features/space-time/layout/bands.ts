@@ -6,7 +6,7 @@ import { secondsText, textWidth } from '../../../ui/layout/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { segmentsOf, type Segment } from './segments';
 import { withShifts, type LabelPlacer, type Label } from './labels';
-import t from '#messages/space-time';
+import t from '#texts/space-time';
 
 /** How a node is, for its line. */
 export interface LineState {

@@ -1,11 +1,11 @@
 import type { BrokerId, EndPoint } from '#core/ids';
 import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import type { Box, Point } from '../../../ui/layout/geometry';
-import processStates from '#messages/process-state';
+import processStates from '#texts/process-state';
 import { textWidth } from '../../../ui/layout/text';
 import { brokerState } from './bands';
 import type { SpaceTimeLayout } from './layout';
-import t from '#messages/space-time';
+import t from '#texts/space-time';
 
 /** The name of a node's line, with how it is at the playhead. */
 export interface HeadMark {

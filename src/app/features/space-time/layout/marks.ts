@@ -4,7 +4,7 @@ import type { Box, Point } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { alongOf, boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
 import { labelBox, type LabelPlacer, type Label } from './labels';
-import t from '#messages/space-time';
+import t from '#texts/space-time';
 
 /** A flag where the leader's high watermark starts or moves. */
 export interface FlagMark {

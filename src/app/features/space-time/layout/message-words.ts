@@ -1,7 +1,7 @@
 import type { MessageView } from '#core/view';
 import { shortLabelText } from '#models/kafka/narration/message-label';
-import messageLabels from '#messages/message-label';
-import t from '#messages/arrow-words';
+import messageLabels from '#texts/message-label';
+import t from '#texts/arrow-words';
 
 type Summarized = Pick<MessageView, 'summary'>;
 

@@ -3,7 +3,7 @@ import type { SpaceTime } from '#engine/space-time';
 import type { Box } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { alongOf, type SpaceTimeLayout } from './layout';
-import t from '#messages/space-time';
+import t from '#texts/space-time';
 
 type Span = SpaceTime['promises'][number];
 

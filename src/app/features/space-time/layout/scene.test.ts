@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadLanguage } from '#i18n/load';
-import { choose, ENGLISH } from '#i18n/messages';
+import { choose, ENGLISH } from '#i18n/texts';
 import { sampled } from '#testing/sweep';
 import { rightOf, bottomOf, type Box } from '../../../ui/layout/geometry';
 import { legsOf } from './arrows';

@@ -2,7 +2,7 @@
 
 <script lang="ts">
   import { linePath } from '../../../drawing/parts';
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import type { Selection } from '#core/model';
   import type { Scene } from '../layout/scene';
   import { epochLook } from '../../../ui/layout/epoch-look';

@@ -1,7 +1,7 @@
 <svelte:options namespace="svg" />
 
 <script lang="ts">
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import type { Selection } from '#core/model';
   import type { ProduceMark } from '../layout/produce-requests';
   import Pick from './Pick.svelte';

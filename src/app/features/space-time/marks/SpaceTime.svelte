@@ -1,6 +1,6 @@
 <script lang="ts">
   import { linePath } from '../../../drawing/parts';
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import type { Selection } from '#core/model';
   import { arrowState, type ArrowMark } from '../layout/arrows';
   import { timeText } from '../layout/axis';

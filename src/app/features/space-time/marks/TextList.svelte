@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/space-time';
+  import t from '#texts/space-time';
   import { isDrawn, sentenceOf } from '../layout/arrows';
   import { timeText } from '../layout/axis';
   import { knownUntil } from '../layout/segments';

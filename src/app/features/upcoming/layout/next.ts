@@ -4,7 +4,7 @@ import { upcomingSentence } from '#models/kafka/narration/timers';
 import { labelText } from '#models/kafka/narration/message-label';
 import { nodeNamed } from '#i18n/words';
 import { brokerOf, type FrameView } from '#core/view';
-import t from '#messages/next-panel';
+import t from '#texts/next-panel';
 
 /** Something that is due; what happens before it may call it off. */
 export interface Upcoming {

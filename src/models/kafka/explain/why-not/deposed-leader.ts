@@ -3,7 +3,7 @@ import type { Registration } from '#core/controller-view';
 import type { BrokerId } from '#core/ids';
 import { firstDifference } from '#core/log';
 import type { WhyNot } from '#core/why-not';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import { minIsrOf } from '../../rules/high-watermark';
 import { brokerState, isAlive, replicaState, type KafkaState } from '../../state';
 import { leadershipObstacle, sendsHeartbeats } from './leadership';

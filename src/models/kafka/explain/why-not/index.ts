@@ -4,7 +4,7 @@ import type { Selection } from '#core/model';
 import type { Aim, WhyNot } from '#core/why-not';
 import { oldestBuffered } from '../../clients/producer/delivery-timeout';
 import { messagesIn } from '../../in-flight';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import { isActive, isInOfflineLogDir } from '../../metadata-image';
 import { brokerState, replicasOf, replicaState, type KafkaState } from '../../state';
 import { findWaiting } from '../../waiting-requests';

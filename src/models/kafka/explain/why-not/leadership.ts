@@ -3,7 +3,7 @@ import type { Registration } from '#core/controller-view';
 import type { BrokerId } from '#core/ids';
 import type { WhyNot } from '#core/why-not';
 import { brokersNamed } from '#i18n/words';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import { brokerState, isAlive, replicaState, type BrokerState, type KafkaState } from '../../state';
 import { logDirObstacle } from './disks';
 import {

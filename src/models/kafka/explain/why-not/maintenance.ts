@@ -2,7 +2,7 @@
 import type { Registration } from '#core/controller-view';
 import type { BrokerId } from '#core/ids';
 import type { WhyNot } from '#core/why-not';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import { brokerState, type KafkaState } from '../../state';
 import { whyNotLeader } from './membership';
 import {

@@ -5,7 +5,7 @@ import { nodeNamed, roundedDuration } from '#i18n/words';
 import { zoneName } from '#i18n/zone-name';
 import { missingBefore } from '../../clients/network/order';
 import { messagesIn } from '../../in-flight';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import type { Message } from '../../protocol';
 import { linkOf } from '../../rules/links';
 import {
@@ -16,7 +16,7 @@ import {
   type KafkaState,
   type ReplicaState,
 } from '../../state';
-import diskWhyNot from '#messages/disk-why-not';
+import diskWhyNot from '#texts/disk-why-not';
 import { lacksQuorum } from '#core/zone-view';
 import { sideOf, zoneOf } from '../../zones/topology';
 import { hasOfflineReplica } from '../../disks/effects';

@@ -5,7 +5,7 @@ import { EMPTY_TALLY } from '#core/tally';
 import type { WhyNot } from '#core/why-not';
 import { blockedConnection } from '../../clients/broker/blocked-connection';
 import { messagesIn } from '../../in-flight';
-import t from '#messages/kafka-why-not';
+import t from '#texts/kafka-why-not';
 import { highWatermarkFinding, minIsrOf } from '../../rules/high-watermark';
 import {
   brokerState,

@@ -11,7 +11,7 @@
 
 import { isAtLeast, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { platformOf } from './cluster';
 import {
   allRead,

@@ -3,7 +3,7 @@
 import { isAtLeast, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
 import { groupBy } from '#core/group-by';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { JAVA_CLIENT, PRODUCTS } from '../products';
 import type { TopicSetting } from './brokers';
 import {

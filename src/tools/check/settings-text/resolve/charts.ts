@@ -3,7 +3,7 @@
 
 import type { CheckSettings, SettingName } from '../../settings';
 import type { Finding, Statement } from '../facts';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { doubted, leastSafe, placeText, possible, safety, unknown, type Value } from './value';
 
 const FILLED = ['replicas', 'minIsr', 'unclean', 'acks', 'idempotence'] as const;

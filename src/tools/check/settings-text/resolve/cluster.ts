@@ -8,7 +8,7 @@
 
 import { isAtLeast, SETTING_MAX, type CheckSettings } from '../../settings';
 import type { Finding } from '../facts';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { PRODUCTS, type Platform } from '../products';
 import {
   allRead,

@@ -1,7 +1,7 @@
 import { isAtLeast, SETTING_MAX, type SettingName } from '../../settings';
 import { OFFSETS_KEY, type Fact, type Finding, type Statement } from '../facts';
 import { groupBy } from '#core/group-by';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 import { allRead, placeText, possible, statementsOn, type Values } from './value';
 import { number } from '#i18n/format';
 import { SETTINGS_LIMITS } from '../limits';

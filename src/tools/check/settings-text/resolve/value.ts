@@ -1,6 +1,6 @@
 import { ACKS, releaseRank, type CheckSettings, type SettingName } from '../../settings';
 import type { Fact, Facts, Finding, Place, Statement } from '../facts';
-import t from '#messages/settings-text';
+import t from '#texts/settings-text';
 
 export type Origin =
   | { readonly kind: 'read'; readonly key: string; readonly place: Place }

@@ -5,10 +5,10 @@
   import { saveFile } from '#app/run/run-files';
   import { inQuotes, paragraph } from '#i18n/words';
   import { drillById } from '../../content/drills';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { csvByStudent, csvByTask, tableOf, type Results } from '../../homework/grades';
   import type { Roster } from '../../homework/roster';
-  import t from '#messages/grade-page';
+  import t from '#texts/grade-page';
   import ResultMarks from './ResultMarks.svelte';
 
   /** A class's grades, with a row for each student. Other results need a new instance. */

@@ -3,12 +3,12 @@
   import { getRunContext } from '#app/run/context';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import { countsOf, filesOf, placeOf, unusedByProblem } from '../../homework/class-report';
-  import classReport from '#messages/class-report';
+  import classReport from '#texts/class-report';
   import type { Source } from '../../worker/protocol';
   import { classGrading } from './class-grading.svelte';
   import GradeTable from './GradeTable.svelte';
-  import t from '#messages/grade-page';
-  import homework from '#messages/homework';
+  import t from '#texts/grade-page';
+  import homework from '#texts/homework';
   import { tabTitle } from '#i18n/user-text';
 
   const { session, clearInputFailure } = getRunContext();

@@ -4,7 +4,7 @@
   import { getRunContext } from '#app/run/context';
   import type { ActiveExercise } from '#app/run/active-exercise.svelte.ts';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
   import { Student } from './student';
 
   /** Stands above a challenge that is homework, and saves each attempt for every homework that has it. */

@@ -2,7 +2,7 @@
   import type * as v from 'valibot';
   import { COURSE } from '#content/course/order';
   import { DRILLS } from '../../content/drills';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { TITLE_LENGTH_MAX } from '#core/limits';
   import { codeOf, type Task } from '../../homework/homework-format';
   import { getRunContext } from '#app/run/context';
@@ -12,7 +12,7 @@
   import { DRAFT_KEY, draftSchema } from './draft';
   import { limitedReachOf } from './link-reach';
   import LinkField from './LinkField.svelte';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
   import TextPage from './TextPage.svelte';
 
   const lessons = learnEntries(getRunContext().session, COURSE);

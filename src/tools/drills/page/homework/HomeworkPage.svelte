@@ -10,7 +10,7 @@
   import { contentTitle } from '#app/ui/routes/content-pages';
   import type { ToolPageProps } from '#app/run/page-tool';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
   import SitePage from '#app/shell/SitePage.svelte';
 
   const { route, router, exercise }: ToolPageProps = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { copyToClipboard } from '#app/ui/clipboard';
   import { getUiContext } from '#app/ui/context';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
 
   /** `hash` is null until a task has been chosen. */
   const { label, hash }: { label: string; hash: string | null } = $props();

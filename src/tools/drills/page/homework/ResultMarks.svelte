@@ -1,7 +1,7 @@
 <script lang="ts">
   import { PARTS, partsOf, type Result } from '../../homework/grades';
-  import t from '#messages/grade-page';
-  import homework from '#messages/homework';
+  import t from '#texts/grade-page';
+  import homework from '#texts/homework';
 
   /** A task's result. A drill shows its diagnosis apart from its repair. */
   const { result }: { result: Result } = $props();

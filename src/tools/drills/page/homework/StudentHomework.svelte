@@ -1,17 +1,17 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { drillById } from '../../content/drills';
-  import drillTexts from '#messages/drill-texts';
+  import drillTexts from '#texts/drill-texts';
   import { DRILL_LIMITS } from '../../attempt';
   import type { Homework } from '../../homework/homework-format';
   import AllWork from '#app/features/all-work/AllWork.svelte';
   import { contentTitle } from '#app/ui/routes/content-pages';
   import Drill from '../Drill.svelte';
   import DrillFrame from '../DrillFrame.svelte';
-  import drills from '#messages/drills';
+  import drills from '#texts/drills';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
   import { assign } from './assignments';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
   import { Student } from './student';
   import TaskList from './TaskList.svelte';
   import TextPage from './TextPage.svelte';

@@ -8,12 +8,12 @@
   import { defaultMetrics } from '../default-metrics';
   import { diagnosisText } from '../diagnosis-text';
   import DrillFrame from '../DrillFrame.svelte';
-  import drillReveal from '#messages/drill-reveal';
+  import drillReveal from '#texts/drill-reveal';
   import Replay from '../Replay.svelte';
   import Reveal from '../Reveal.svelte';
   import { graded } from './graded.svelte';
-  import gradePage from '#messages/grade-page';
-  import t from '#messages/homework';
+  import gradePage from '#texts/grade-page';
+  import t from '#texts/homework';
   import ResultMarks from './ResultMarks.svelte';
   import TextPage from './TextPage.svelte';
   import { isolate } from '#i18n/user-text';

@@ -5,7 +5,7 @@
   import type { GradedWork } from '../../worker/protocol';
   import { graded } from './graded.svelte';
   import LinkField from './LinkField.svelte';
-  import t from '#messages/homework';
+  import t from '#texts/homework';
   import { savedWork } from '#app/ui/saved-work/store.svelte.ts';
 
   /** A student's tasks, judged as the teacher's page will judge them, and the link to hand in. */

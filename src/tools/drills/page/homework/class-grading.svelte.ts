@@ -7,7 +7,7 @@ import type { Results } from '../../homework/grades';
 import { HOMEWORK_LIMITS } from '../../homework/homework-format';
 import type { Roster } from '../../homework/roster';
 import type { Source } from '../../worker/protocol';
-import t from '#messages/grade-page';
+import t from '#texts/grade-page';
 
 const KEY = 'isrscope.grading/1';
 const inputSchema = v.pipe(

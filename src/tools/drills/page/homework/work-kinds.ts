@@ -5,7 +5,7 @@ import { nameSchema } from '../../attempt';
 import { combineDrills, DRILL_FORMAT, drillSchema } from '../drill-record';
 import { ASSIGNMENT_KEY } from './assignments';
 import { DRAFT_KEY, draftSchema } from './draft';
-import t from '#messages/added-homework';
+import t from '#texts/added-homework';
 import { challengeSchema, combineChallenges, HOMEWORK_FORMAT } from './student';
 
 const fits = (schema: v.GenericSchema) => (text: string) => parseSaved(text, schema) !== null;

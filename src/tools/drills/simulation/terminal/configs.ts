@@ -1,7 +1,7 @@
 /** kafka-configs.sh, after Kafka's ConfigCommand. */
 import type { Command } from '#core/command';
 import { series } from '#i18n/words';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { Snapshot } from '../snapshot';
 import { applyThrottle, LISTS, MIN_ISR, RATES, UNCLEAN } from './overrides';

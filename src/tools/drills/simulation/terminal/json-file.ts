@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { fileCalled, TerminalError, type Host } from './program';
 
 /** The content of a tool's JSON file. The error for any other text shows the example. */

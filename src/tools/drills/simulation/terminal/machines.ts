@@ -2,7 +2,7 @@
 import type { Command } from '#core/command';
 import type { BrokerId } from '#core/ids';
 import { series } from '#i18n/words';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { ZONES } from '../../variant';
 import { faultyDirectoriesOf, type BrokerSnapshot, type Snapshot } from '../snapshot';
 import { brokerCalled, TerminalError, type Host, type Program } from './program';

@@ -3,7 +3,7 @@ import type { Command } from '#core/command';
 import type { SimulationEvent } from '#core/event';
 import type { BrokerId, Ms } from '#core/ids';
 import { series } from '#i18n/words';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { PartitionSnapshot, Snapshot } from '../snapshot';
 

@@ -1,7 +1,7 @@
 /** kafka-reassign-partitions.sh, after Kafka's ReassignPartitionsCommand. */
 import * as v from 'valibot';
 import type { BrokerId } from '#core/ids';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { BROKERS } from '../../variant';
 import type { Snapshot } from '../snapshot';
 import { jsonFile } from './json-file';

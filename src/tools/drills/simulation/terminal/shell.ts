@@ -1,6 +1,6 @@
 /** Runs one line: a program, perhaps followed by `| grep PATTERN` or `> FILE`. */
 import { series } from '#i18n/words';
-import t from '#messages/drill-terminal';
+import t from '#texts/drill-terminal';
 import { kafkaConfigs } from './configs';
 import { grep, type Filter } from './grep';
 import { kafkaLeaderElection } from './leader-election';

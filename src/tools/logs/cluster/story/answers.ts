@@ -8,7 +8,7 @@ import type { KnownLines } from '../../store/known-lines';
 import type { Cluster } from '../cluster';
 import type { ClusterHistory } from '../history/episode';
 import type { LayoutPartition } from '../layout';
-import t from '#messages/line-answers';
+import t from '#texts/line-answers';
 import { STEPS, stepsOf, type Step } from './steps';
 
 /** Someone who gives no more such lines than these, and perhaps an output, asks what they mean. */

@@ -5,7 +5,7 @@ import type { Tone } from '../../explain/explanation';
 import { timeParts } from '../../explain/time';
 import type { BrokerRow, BrokerStatus } from '../brokers';
 import type { Zones } from '../cluster';
-import t from '#messages/cluster-report';
+import t from '#texts/cluster-report';
 
 export const STATUS_TONES: Readonly<Record<BrokerStatus, Tone>> = {
   inSync: 'good',

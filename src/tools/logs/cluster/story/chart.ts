@@ -3,7 +3,7 @@ import { area, curveStepAfter, max, scaleLinear, utcTicks } from 'd3';
 import { number } from '#i18n/format';
 import { dateOf, timeParts } from '../../explain/time';
 import { provenAt, type Counts, type Point } from '../history/series';
-import t from '#messages/cluster-report';
+import t from '#texts/cluster-report';
 import type { Story } from './story';
 
 export const MARK_RADIUS = 11;

@@ -7,7 +7,7 @@ import type { Effect } from '../history/effects';
 import { blocksWrites, mayLoseRecords, type Episode } from '../history/episode';
 import { someBrokers } from './factors';
 import type { Draft } from './item';
-import t from '#messages/cluster-episodes';
+import t from '#texts/cluster-episodes';
 import { STEPS } from './steps';
 
 const LESSON_OF: Readonly<Record<Episode['kind'], Lesson>> = {

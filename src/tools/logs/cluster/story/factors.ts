@@ -6,7 +6,7 @@ import type { Cluster, Zones } from '../cluster';
 import type { LayoutPartition } from '../layout';
 import { usersOf } from '../known-topics';
 import type { Draft } from './item';
-import t from '#messages/common-factors';
+import t from '#texts/common-factors';
 import { STEPS } from './steps';
 
 export interface Follower {

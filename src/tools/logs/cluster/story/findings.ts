@@ -3,7 +3,7 @@ import { groupBy } from '#core/group-by';
 import { capitalized, inQuotes } from '#i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
 import { LESSONS } from '../../explain/lessons';
-import logSummary from '#messages/log-summary';
+import logSummary from '#texts/log-summary';
 import { ascending, partitionName, without } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import {
@@ -24,8 +24,8 @@ import {
   type Follower,
 } from './factors';
 import type { Draft } from './item';
-import t from '#messages/cluster-findings';
-import commonFactors from '#messages/common-factors';
+import t from '#texts/cluster-findings';
+import commonFactors from '#texts/common-factors';
 import { startWarnings } from './plan';
 import { STEPS } from './steps';
 

@@ -13,8 +13,8 @@ import type { ClusterHistory } from '../history/episode';
 import type { Harm } from '../history/harms';
 import { writeErrorsIn, type WriteError } from '../history/write-errors';
 import { countsOf } from '../what-if';
-import clusterFindings from '#messages/cluster-findings';
-import t from '#messages/cluster-headline';
+import clusterFindings from '#texts/cluster-findings';
+import t from '#texts/cluster-headline';
 
 export interface Headline {
   /** Harm that goes on, or else the worst of the past, or else the present state. It always names a possible loss of records. */

@@ -5,7 +5,7 @@ import type { Lesson } from '../../explain/lessons';
 import { partitionName, type PartitionId } from '../../explain/partition';
 import { timeParts } from '../../explain/time';
 import { CLOCK_SKEW_MS } from '../../history/bounds';
-import t from '#messages/cluster-report';
+import t from '#texts/cluster-report';
 import type { Typical } from '../history/episode';
 import type { Step, Suggestion } from './steps';
 

@@ -2,7 +2,7 @@ import { ascending } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { holdersOf, type LayoutPartition } from '../layout';
 import { someBrokers } from './factors';
-import t from '#messages/cluster-stops';
+import t from '#texts/cluster-stops';
 
 /** Describe output does not show whether the members of an ELR crashed, and so will leave it when they return. */
 export function lastKnownLeaderWarning(offline: readonly LayoutPartition[]): string[] {

@@ -6,7 +6,7 @@ import type { Brokers } from '../../evidence';
 import { adviceOn } from '../../explain/restart';
 import type { Cluster } from '../cluster';
 import type { Draft } from './item';
-import t from '#messages/cluster-findings';
+import t from '#texts/cluster-findings';
 import { STEPS, stepsOf, type Step, type Suggestion } from './steps';
 
 export interface NextStep {

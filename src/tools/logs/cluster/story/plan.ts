@@ -2,7 +2,7 @@
 import { groupBy } from '#core/group-by';
 import { brokersNamed, capitalized, paragraph } from '#i18n/words';
 import { NO_LEADER, type Brokers } from '../../evidence';
-import logOverview from '#messages/log-overview';
+import logOverview from '#texts/log-overview';
 import { ascending, partitionName } from '../../explain/partition';
 import { partitionsNamed, sayOf } from '../../explain/tally';
 import { brokersByZone, type Cluster, type Zones } from '../cluster';
@@ -11,7 +11,7 @@ import type { RestartPlan } from '../restart-plan';
 import { awaitsLastKnownLeader, outdatedIn } from '../start-risks';
 import { someBrokers } from './factors';
 import { copyAdvice, lastKnownLeaderWarning } from './last-known-leader';
-import t from '#messages/cluster-stops';
+import t from '#texts/cluster-stops';
 import { STEPS, stepsOf, type Step } from './steps';
 import { asOf, scopeOf } from './stop';
 

@@ -24,7 +24,7 @@ import { NO_LEADER, type Brokers } from '../../evidence';
 import { partitionName, without } from '../../explain/partition';
 import type { Cluster } from '../cluster';
 import { holdersOf, type LayoutPartition } from '../layout';
-import t from '#messages/next-steps';
+import t from '#texts/next-steps';
 
 /** A KRaft controller rejects a request that would write more records (`MAX_RECORDS_PER_USER_OP`). */
 export const ELECTIONS_MAX = 10_000;

@@ -7,7 +7,7 @@ import type { Cluster } from '../cluster';
 import type { LayoutPartition } from '../layout';
 import { answerOf, type Answer, type WhatIf } from '../what-if';
 import { consequences } from './factors';
-import t from '#messages/cluster-stops';
+import t from '#texts/cluster-stops';
 
 /** The effects of a stop, the worst first. */
 const EFFECTS = ['offline', 'belowMinIsr', 'underReplicated', 'newLeader'] as const;

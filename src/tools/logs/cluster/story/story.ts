@@ -1,8 +1,8 @@
 /** The story of a cluster in the chosen language: the present state, the harm in total, and the events in order. */
 import { number } from '#i18n/format';
 import { brokersNamed } from '#i18n/words';
-import logDoubts from '#messages/log-doubts';
-import logOverview from '#messages/log-overview';
+import logDoubts from '#texts/log-doubts';
+import logOverview from '#texts/log-overview';
 import { without } from '../../explain/partition';
 import { sayOf } from '../../explain/tally';
 import { timeParts } from '../../explain/time';
@@ -29,7 +29,7 @@ import {
 } from './findings';
 import { headlineOf, type Headline } from './headline';
 import type { Draft, Item } from './item';
-import t from '#messages/cluster-headline';
+import t from '#texts/cluster-headline';
 import { nextStepOf, type NextStep } from './next-step';
 import { stepsOf } from './steps';
 

@@ -1,6 +1,6 @@
 import { provenAt, type Point } from '../history/series';
 import { peakText } from './chart';
-import t from '#messages/cluster-report';
+import t from '#texts/cluster-report';
 
 const COLUMNS = 48;
 /** From none to the peak. */

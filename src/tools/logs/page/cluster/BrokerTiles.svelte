@@ -4,7 +4,7 @@
   import { ANSWER_TONES } from '../../explain/restart';
   import type { Incident } from '../incident.svelte';
   import ToneMark from '../ToneMark.svelte';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
 
   /** A button for each broker and each zone. A broker's says what stopping it alone would do. */
   const { incident }: { incident: Incident } = $props();

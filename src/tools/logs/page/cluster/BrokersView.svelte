@@ -1,13 +1,13 @@
 <script lang="ts">
   import { STATUS_TONES, statusText } from '../../cluster/story/broker-table';
   import { pointName } from '../../cluster/story/findings';
-  import t from '#messages/cluster-report';
+  import t from '#texts/cluster-report';
   import type { Story } from '../../cluster/story/story';
   import { number } from '#i18n/format';
   import { ended, paragraph } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import ToneMark from '../ToneMark.svelte';
-  import clusterPage from '#messages/cluster-page';
+  import clusterPage from '#texts/cluster-page';
   import PartitionLinks from './PartitionLinks.svelte';
   import ZoneForm from './ZoneForm.svelte';
 

@@ -9,14 +9,14 @@
   import type { Incident } from '../incident.svelte';
   import IncidentActions from '../IncidentActions.svelte';
   import { matching } from '../layout/partition-rows';
-  import incidentPage from '#messages/incident-page';
+  import incidentPage from '#texts/incident-page';
   import NewestOutput from '../NewestOutput.svelte';
   import PartitionList from '../PartitionList.svelte';
   import Provenance from '../Provenance.svelte';
   import ReadStatus from '../ReadStatus.svelte';
   import BrokersView from './BrokersView.svelte';
   import type { ClusterTab } from './choices.svelte';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
   import PlanView from './PlanView.svelte';
   import StoryView from './StoryView.svelte';
   import WhatIfCard from './WhatIfCard.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import t from '#messages/cluster-report';
+  import t from '#texts/cluster-report';
   import { methodUrl, type NextStep } from '../../cluster/story/next-step';
   import NextSteps from './NextSteps.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import nextSteps from '#messages/next-steps';
+  import nextSteps from '#texts/next-steps';
   import type { Step } from '../../cluster/story/steps';
   import { getRunContext } from '#app/run/context';
   import { copyToClipboard } from '#app/ui/clipboard';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
 
   /** Commands to copy. The page never runs one. */
   const { steps }: { steps: readonly Step[] } = $props();

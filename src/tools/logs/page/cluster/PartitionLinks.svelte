@@ -2,7 +2,7 @@
   import type { PartitionId } from '../../explain/partition';
   import { number } from '#i18n/format';
   import type { Incident } from '../incident.svelte';
-  import t from '#messages/partition-list';
+  import t from '#texts/partition-list';
   import PartitionLink from './PartitionLink.svelte';
 
   /** Names partitions, a page at a time. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { restartPlan } from '../../cluster/restart-plan';
-  import t from '#messages/cluster-stops';
+  import t from '#texts/cluster-stops';
   import { describePlan } from '../../cluster/story/plan';
   import { LESSONS } from '../../explain/lessons';
   import type { RestartAdvice } from '../../explain/restart';
@@ -9,7 +9,7 @@
   import InputDoubts from '../InputDoubts.svelte';
   import LessonLink from '../LessonLink.svelte';
   import ToneLine from '../ToneLine.svelte';
-  import clusterPage from '#messages/cluster-page';
+  import clusterPage from '#texts/cluster-page';
   import NextSteps from './NextSteps.svelte';
 
   const { incident, advice }: { incident: Incident; advice: RestartAdvice | null } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { chartOf, MARK_RADIUS, peakText } from '../../cluster/story/chart';
-  import t from '#messages/cluster-report';
+  import t from '#texts/cluster-report';
   import type { Story } from '../../cluster/story/story';
-  import clusterPage from '#messages/cluster-page';
+  import clusterPage from '#texts/cluster-page';
 
   const { story }: { story: Story } = $props();
 

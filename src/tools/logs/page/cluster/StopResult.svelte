@@ -1,14 +1,14 @@
 <script lang="ts">
   import { brokersByZone } from '../../cluster/cluster';
   import { someBrokers } from '../../cluster/story/factors';
-  import t from '#messages/cluster-stops';
+  import t from '#texts/cluster-stops';
   import { describeStop } from '../../cluster/story/stop';
   import { whatIf } from '../../cluster/what-if';
   import { ANSWER_TONES } from '../../explain/restart';
   import { paragraph } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import ToneLine from '../ToneLine.svelte';
-  import clusterPage from '#messages/cluster-page';
+  import clusterPage from '#texts/cluster-page';
   import PartitionLinks from './PartitionLinks.svelte';
 
   /** What stopping the chosen brokers would do. Each count opens the partitions behind it. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import t from '#messages/cluster-report';
+  import t from '#texts/cluster-report';
   import type { StoryEvent } from '../../cluster/story/story';
   import { spansDays } from '../../cluster/story/item';
   import type { Incident } from '../incident.svelte';

@@ -5,10 +5,10 @@
   import { paragraph } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import LessonLink from '../LessonLink.svelte';
-  import incidentPage from '#messages/incident-page';
+  import incidentPage from '#texts/incident-page';
   import SourceLines from '../SourceLines.svelte';
   import ToneMark from '../ToneMark.svelte';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
   import NextSteps from './NextSteps.svelte';
   import PartitionLink from './PartitionLink.svelte';
 

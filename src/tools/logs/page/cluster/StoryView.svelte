@@ -1,13 +1,13 @@
 <script lang="ts">
   import { isQuestion } from '../../cluster/story/answers';
-  import clusterReport from '#messages/cluster-report';
+  import clusterReport from '#texts/cluster-report';
   import type { Story } from '../../cluster/story/story';
   import { paragraph } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import LineAnswers from '../LineAnswers.svelte';
   import ToneMark from '../ToneMark.svelte';
   import NextStepCard from './NextStepCard.svelte';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
   import SeriesChart from './SeriesChart.svelte';
   import StoryEvents from './StoryEvents.svelte';
   import StoryItem from './StoryItem.svelte';

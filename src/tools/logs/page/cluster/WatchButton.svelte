@@ -1,14 +1,14 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import { someBrokers } from '../../cluster/story/factors';
-  import clusterStops from '#messages/cluster-stops';
+  import clusterStops from '#texts/cluster-stops';
   import { partitionName } from '../../explain/partition';
   import { sampleRun, type Sample } from '../../reproduce/sample';
   import { brokersNamed, inQuotes, paragraph, series } from '#i18n/words';
   import { getRunContext } from '#app/run/context';
   import type { Incident } from '../incident.svelte';
   import { openAsRun } from '../reproduce/open-as-run';
-  import t from '#messages/cluster-sample';
+  import t from '#texts/cluster-sample';
 
   /** Opens a run in which the chosen brokers stop, with a few of the real partitions. */
   const { incident }: { incident: Incident } = $props();

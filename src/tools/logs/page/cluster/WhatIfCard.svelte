@@ -5,7 +5,7 @@
   import type { Incident } from '../incident.svelte';
   import InputDoubts from '../InputDoubts.svelte';
   import BrokerTiles from './BrokerTiles.svelte';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
   import StopResult from './StopResult.svelte';
   import WatchButton from './WatchButton.svelte';
 

@@ -2,7 +2,7 @@
   import { brokersNamed } from '#i18n/words';
   import type { Incident } from '../incident.svelte';
   import { brokersTyped } from './broker-ids';
-  import t from '#messages/cluster-page';
+  import t from '#texts/cluster-page';
 
   /** Puts brokers in a zone, for input that names none. */
   const { incident }: { incident: Incident } = $props();

@@ -4,9 +4,9 @@ import type { ExplainedEvent } from '../../explain/explanation';
 import { clamp, type Box } from '#app/ui/layout/geometry';
 import { laneOf, type StageLayout } from '#app/drawing/layout';
 import { labelSize, widthOf, type Text, type Watermark } from '#app/drawing/parts';
-import t from '#messages/incident-stage';
-import descriptions from '#messages/descriptions';
-import stage from '#messages/stage';
+import t from '#texts/incident-stage';
+import descriptions from '#texts/descriptions';
+import stage from '#texts/stage';
 
 export interface OffsetBar {
   readonly broker: number;

@@ -2,7 +2,7 @@ import { NO_LEADER, type Brokers } from '../../evidence';
 import type { PartitionOverview } from '../../explain/overview';
 import { partitionName, type PartitionId } from '../../explain/partition';
 import { series } from '#i18n/words';
-import t from '#messages/partition-list';
+import t from '#texts/partition-list';
 
 /** The positions of the partitions whose name contains every word of the query. */
 export function matching(ids: readonly PartitionId[], query: string): readonly number[] {

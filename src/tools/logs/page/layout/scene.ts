@@ -26,10 +26,10 @@ import {
   type Lane,
   type Picture,
 } from '#app/drawing/parts';
-import t from '#messages/incident-stage';
-import annotations from '#messages/annotations';
-import cards from '#messages/cards';
-import stage from '#messages/stage';
+import t from '#texts/incident-stage';
+import annotations from '#texts/annotations';
+import cards from '#texts/cards';
+import stage from '#texts/stage';
 import { offsetMarks, type OffsetMarks } from './offsets';
 
 export interface Scene extends OffsetMarks {

@@ -19,9 +19,9 @@ import {
   type Marker,
   type Drawn,
 } from '#app/drawing/parts';
-import eventLabels from '#messages/event-labels';
-import t from '#messages/incident-stage';
-import timeline from '#messages/timeline';
+import eventLabels from '#texts/event-labels';
+import t from '#texts/incident-stage';
+import timeline from '#texts/timeline';
 
 /** The events that get a label first. */
 const KEY_EVENTS: readonly EventKind[] = [

@@ -4,7 +4,7 @@
   import type { Obstacle, ReproducedRun } from '../../reproduce/reproduction';
   import { getRunContext } from '#app/run/context';
   import { loadFailure } from '#app/ui/ChunkOutlet.svelte';
-  import t from '#messages/reproduce';
+  import t from '#texts/reproduce';
   import { openAsRun } from './open-as-run';
   import { search } from './search';
   import { caveatsOf, departsFrom, obstacleText } from './wording';

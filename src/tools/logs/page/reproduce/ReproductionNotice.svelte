@@ -1,6 +1,6 @@
 <script lang="ts">
   import { getRunContext } from '#app/run/context';
-  import t from '#messages/reproduction-notice';
+  import t from '#texts/reproduction-notice';
   import { reproducedRuns } from '#app/run/reproduced-runs.svelte.ts';
 
   /** Says how a run that was made from the user's logs relates to them. Shows nothing for any other run. */

@@ -3,7 +3,7 @@ import { NO_LEADER } from '../../evidence';
 import type { Goal, Target } from '../../reproduce/goal';
 import type { Obstacle, ReproducedRun } from '../../reproduce/reproduction';
 import { braces, series } from '#i18n/words';
-import t from '#messages/reproduce';
+import t from '#texts/reproduce';
 
 export function obstacleText(obstacle: Obstacle, { states }: Goal): string {
   if (obstacle.kind === 'tooManyBrokers') return t().tooManyBrokers(obstacle.brokers, BROKERS_MAX);

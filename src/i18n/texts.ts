@@ -1,4 +1,4 @@
-/** Looks up messages in the chosen language. `scripts/texts` compiles each area of `src/locales` into a call of `messages`. */
+/** Looks up texts in the chosen language. `scripts/texts` compiles each area of `src/locales` into a call of `textsOf`. */
 import type { Language } from './languages';
 import type { ScenarioTexts } from './lesson-texts';
 import { isolate } from './user-text';
@@ -6,10 +6,10 @@ import { isolate } from './user-text';
 /** The value of a parameter. */
 export type Value = string | number;
 
-/** The messages of an area as their callers see them: a text, or a function of the message's parameters. */
+/** The texts of an area as their callers see them. A text with parameters is a function. */
 export type Area = Readonly<Record<string, string | ((...values: never[]) => string)>>;
 
-/** The messages of an area as the build has compiled them. */
+/** The texts of an area as the build has compiled them. */
 export type CompiledArea = Readonly<Record<string, string | ((values: string[]) => string)>>;
 
 /** A language, with the translations that have been loaded so far. English needs none. */
@@ -53,17 +53,17 @@ export async function translated<Module>(chunk: Promise<Module>): Promise<Module
   return module;
 }
 
-/** Gives the messages of an area in the chosen language, and in English where that language lacks one. */
-export interface Messages<Texts extends Area> {
+/** Gives the texts of an area in the chosen language, and in English where that language lacks one. */
+export interface AreaTexts<Texts extends Area> {
   (): Texts;
   readonly area: string;
 }
 
-export function messages<Texts extends Area>(
+export function textsOf<Texts extends Area>(
   catalogue: string,
   area: string,
   english: CompiledArea,
-): Messages<Texts> {
+): AreaTexts<Texts> {
   inUse.catalogues.add(catalogue);
   let translation: CompiledArea | undefined;
   let texts: Area | undefined;
@@ -83,9 +83,9 @@ export function messages<Texts extends Area>(
 function callable(area: CompiledArea): Area {
   const asText = (value: unknown) => (typeof value === 'string' ? isolate(value) : String(value));
   return Object.fromEntries(
-    Object.entries(area).map(([name, message]) => [
+    Object.entries(area).map(([name, text]) => [
       name,
-      typeof message === 'string' ? message : (...values: unknown[]) => message(values.map(asText)),
+      typeof text === 'string' ? text : (...values: unknown[]) => text(values.map(asText)),
     ]),
   );
 }
