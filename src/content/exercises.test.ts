@@ -42,10 +42,11 @@ function solvedAt(id: string, config: ClusterConfig, commands: readonly Command[
 describe('exercises', () => {
   it('are the chapter’s three, start from a scenario and have texts', () => {
     expect(exercises.map(({ number }) => number)).toEqual(['1', '2', '3']);
+    const texts: Record<string, string> = exerciseTexts();
     for (const { id, scenarioId } of exercises) {
       expect(scenarios.map(({ id }) => id)).toContain(scenarioId);
       for (const part of ['title', 'task', 'hint', 'answer']) {
-        const text = defined<string>(Reflect.get(exerciseTexts(), `${id}.${part}`));
+        const text = defined(texts[`${id}.${part}`]);
         expect(text.trim()).not.toBe('');
         expect(text.length, text).toBeLessThanOrEqual(400);
         expect(text).not.toMatch(/!|\s\s|["']/);

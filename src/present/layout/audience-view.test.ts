@@ -75,8 +75,9 @@ test('a zoom of a stage that scrolls shows the lane in the part that is seen', (
 });
 
 test('long captions use a smaller font, and long presentations show part of the progress bar', () => {
-  expect(sizeOfText('word '.repeat(12), { height: 68 })).toBe(31);
-  expect(sizeOfText('word '.repeat(60), { height: 68 })).toBe(20);
+  const question = 'The leader still waits. What will its high watermark be?';
+  expect(sizeOfText(question, { height: 68 })).toBe(31);
+  expect(sizeOfText(question.repeat(5), { height: 68 })).toBe(20);
   expect(progressBarSpace(['start', 'fence'])).toBe(9);
   expect(progressBarWindow({ total: 20, current: 0, room: 9 })).toEqual({ from: 0, to: 9 });
   expect(progressBarWindow({ total: 20, current: 19, room: 9 })).toEqual({ from: 11, to: 20 });
