@@ -31,7 +31,7 @@
     message.setAttribute('role', 'alert');
     message.lang = texts().tag;
     message.style.margin = '2em';
-    message.textContent = texts()[name] + ' ';
+    message.textContent = texts()[name];
     // The home page in the HTML stays, because its links lead to articles, which need no application.
     var home = document.getElementById('still-home');
     var shown = home && home.offsetHeight > 0 ? home : app;
@@ -44,7 +44,9 @@
     button.onclick = function () {
       window.location.reload();
     };
-    show('notLoaded').appendChild(button);
+    var message = show('notLoaded');
+    message.textContent += ' ';
+    message.appendChild(button);
   }
 
   function onError(event) {

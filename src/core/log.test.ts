@@ -57,8 +57,8 @@ describe('truncateTo', () => {
   });
 
   it('refuses an offset inside a batch or beyond the end', () => {
-    expect(() => truncateTo(LOG, 1)).toThrow('cannot be cut at 1');
-    expect(() => truncateTo(LOG, 6)).toThrow('cannot be cut at 6');
+    expect(() => truncateTo(LOG, 1)).toThrow('cannot be truncated at 1');
+    expect(() => truncateTo(LOG, 6)).toThrow('cannot be truncated at 6');
   });
 
   it('leaves the original alone', () => {

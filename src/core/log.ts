@@ -94,7 +94,7 @@ export function boundaryAt(log: Log, offset: Offset): Offset {
 export function truncateTo(log: Log, offset: Offset): Log {
   if (offset === log.endOffset) return log;
   if (offset > log.endOffset || !isBatchBoundary(log, offset)) {
-    throw new Error(`a log that ends at ${log.endOffset} cannot be cut at ${offset}`);
+    throw new Error(`a log that ends at ${log.endOffset} cannot be truncated at ${offset}`);
   }
   return { batches: take(log.batches, batchIndexAbove(log, offset)), endOffset: offset };
 }

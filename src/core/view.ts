@@ -26,7 +26,7 @@ export interface ClusterView<L = Log> {
   readonly modelId: string;
   readonly capabilities: Capabilities;
   readonly nowMs: Ms;
-  /** False while the whole cluster restarts, between its closing and its opening. */
+  /** False until the cluster first starts, and while MiniKafka restarts the whole cluster. */
   readonly open: boolean;
   readonly settings: Settings;
   /** The brokers in ascending order of id, so that their lanes on the stage never change places. */

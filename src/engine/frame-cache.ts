@@ -234,7 +234,7 @@ export class FrameCache<State> {
     return frames.map((frame) => ({ ...frame, onlyPartition }));
   }
 
-  /** Marks a block as the most recently used, and evicts the least recently used one. */
+  /** Marks a block as the most recently used, and evicts the least recently used one if the cache is full. */
   private keep<Value>(kept: Map<number, Value>, block: number, value: Value): void {
     kept.delete(block);
     kept.set(block, value);

@@ -10,7 +10,7 @@ export function timeAt(times: FrameTimes, position: number): Ms {
   return interpolate(times, { from: 'frame', to: 'ms' }, position);
 }
 
-/** The last position at a time, clamped to the run. */
+/** The position at `ms` on this time axis, clamped to the run. If several positions share that time, it is the last. */
 export function positionAt(times: FrameTimes, ms: Ms): number {
   return interpolate(times, { from: 'ms', to: 'frame' }, ms);
 }

@@ -1,3 +1,4 @@
+import { charactersOf } from '#i18n/characters';
 import type { Scenario } from './scenario';
 
 /** About 180 words a minute, for technical text that is read beside a picture. */
@@ -14,7 +15,7 @@ export function minutesOf({ start, steps, conclusion }: Scenario): number {
   const captions = [start, ...steps.flatMap(({ beat }) => beat ?? [])].map(({ text }) => text);
   const questions = steps.flatMap(({ question }) => question?.ask ?? []);
   const seconds =
-    [...captions, ...questions].join('').length / CHARACTERS_PER_SECOND +
+    charactersOf([...captions, ...questions].join('')) / CHARACTERS_PER_SECOND +
     captions.length * STEP_SECONDS +
     questions.length * QUESTION_SECONDS +
     (conclusion?.challenge === undefined ? 0 : CONCLUSION_SECONDS);

@@ -102,7 +102,7 @@ export class Discovery {
     }));
   }
 
-  /** Hides everything that has been discovered again, for an audience that has not seen it. */
+  /** Forgets which of a Try it's slider values were visited or revealed, so that a new audience starts with an empty chart. */
   forget(): void {
     this.visited.clear();
     this.revealed.clear();

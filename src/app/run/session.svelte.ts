@@ -313,7 +313,7 @@ export class Session {
     return this.shown.frameStore.preload(this.overview?.playing?.times.length ?? 0);
   }
 
-  /** The group of frames that stepping passes together with this one; undefined if there is none, or the frame is not loaded. */
+  /** The frames that are shown as one with this frame, in a run with several partitions; undefined if there is none, or the frame is not loaded. */
   groupOf(index: number): FrameData['group'] {
     return this.shown.frameStore.frames.get(index)?.group;
   }

@@ -141,7 +141,7 @@ export function networkTransition(
     else list.arrive({ ...known, state: 'lost', progress: 0.5 });
   });
   advanceTo(after.view.nowMs);
-  // A response that is held at once first appears at its sender, and then moves to where it is held.
+  // If a response is held as soon as it is sent, it appears at its sender before it moves to where it is held.
   if (resting.some(({ key, state }) => state === 'held' && list.flights.get(key)?.progress === 0))
     showResponses();
   return list.finish(resting);

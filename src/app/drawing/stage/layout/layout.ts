@@ -157,7 +157,7 @@ function contentsIn(size: Partial<StageSize> & Pick<StageSize, 'brokers'>): Cont
   };
 }
 
-/** The height for comparisons under the rows of the stacked layout. A lesson without a controller, epochs or metrics needs none. */
+/** The height for a rule's compared values under the rows of the stacked layout. A lesson without a controller, epochs or metrics needs none. */
 function comparisonHeight({
   hasClients,
   hasController,
@@ -310,8 +310,8 @@ export function stageLayout(size: StageSize): StageLayout {
 }
 
 /**
- * Divides a row, with the best size of a broker's controls that leaves the log wide enough. The stacked layout has no such
- * controls.
+ * Divides a row, with the first arrangement of a broker's buttons that leaves the log wide enough. The stacked layout
+ * reserves no space for those buttons.
  */
 function placesWithControls(
   cluster: Box,
