@@ -19,7 +19,7 @@ async function unreadableLabels(page: Page): Promise<string[]> {
       Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 2;
     return labels
       .filter(({ element, box }) => {
-        const room = (element.closest('.segment') ?? timeline).getBoundingClientRect();
+        const room = (element.closest('.period') ?? timeline).getBoundingClientRect();
         return (
           box.left < room.left ||
           box.right > room.right ||

@@ -1,7 +1,7 @@
 import type { RunContext } from '#app/run/context';
 import { JUST_STARTED, STILL_MS } from '#app/run/pacing';
 import { SLIDER_MAX, stepSlider } from '#app/run/step-slider';
-import { segmentsOf, type Span } from './segments';
+import { legsOf, type Span } from './legs';
 import { stopsOf } from './stops';
 import type { MovementState } from './window-messages';
 
@@ -141,7 +141,7 @@ export class Movement {
     const steps = run?.steps.map(({ frame }) => frame) ?? [];
     const isPaced =
       !run?.whatIf && !run?.tryIt && !catalogue?.unlisted.some(({ id }) => id === run?.scenarioId);
-    const segments = segmentsOf({ ...state, start }, steps, {
+    const legs = legsOf({ ...state, start }, steps, {
       leastMs: state.asks && steps.includes(state.to) ? BEFORE_QUESTION_MS : 0,
       mostMs: isPaced ? Infinity : UNPACED_MS,
     });
@@ -150,6 +150,6 @@ export class Movement {
     const still = { frame: start, pace: 'normal', leastMs: STILL_MS, mostMs: STILL_MS } as const;
     this.state = state;
     if (start > 0) opening.end();
-    player.playSegments(start, isReplay ? [still, ...segments] : segments);
+    player.playLegs(start, isReplay ? [still, ...legs] : legs);
   }
 }

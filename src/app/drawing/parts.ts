@@ -20,7 +20,7 @@ export { linePath, polygonPath } from './stage/layout/paths';
 export { EMPTY_PICTURE, type Picture } from './stage/layout/picture';
 export type { Wording } from './stage/layout/wording';
 export type { Watermark } from './stage/layout/watermarks';
-export { PADDING, thinned, type Segment } from './timeline/layout/bands';
+export { PADDING, thinned, type Period } from './timeline/layout/bands';
 export { idleMarks } from './timeline/layout/idle-time';
 export { firstThatFits, layoutOf } from './timeline/layout/layout';
 export { frameScale, type FrameScale } from './timeline/layout/scale';

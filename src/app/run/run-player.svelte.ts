@@ -14,12 +14,12 @@ const REPLAY_FRAMES = 200;
 const REPLAY_STILLS = { usual: 40, reducedMotion: 6 };
 
 /** One part of a playback, which ends at `frame` and has its own pace. Its times are at normal speed. */
-export interface Segment {
+export interface Leg {
   readonly frame: number;
   readonly pace: 'normal' | 'fast-forward' | 'rewind';
-  /** The segment's least duration. If its movement is shorter, the last picture stays for the rest of this time. */
+  /** The leg's least duration. If its movement is shorter, the last picture stays for the rest of this time. */
   readonly leastMs: number;
-  /** The segment's greatest duration. A longer movement is sped up to fit. */
+  /** The leg's greatest duration. A longer movement is sped up to fit. */
   readonly mostMs: number;
 }
 
@@ -42,8 +42,8 @@ export class RunPlayer extends Player {
   isLive = $state(false);
   /** Whether the last move paused live play, so that Play resumes it. */
   hasPausedLive = $state(false);
-  /** The pace of the segment that is playing. */
-  pace = $state<Segment['pace']>('normal');
+  /** The pace of the leg that is playing. */
+  pace = $state<Leg['pace']>('normal');
   /** Whether live play is allowed. False in an embed, which only shows a run. */
   allowsLive = true;
   /** Whether Play at the end runs the clock: in a user's run that this tab writes, and that is not full. */
@@ -129,16 +129,16 @@ export class RunPlayer extends Player {
     );
   }
 
-  /** Plays segments in a row from a position. With reduced motion, it shows the end of each. */
-  playSegments(start: number, segments: readonly Segment[]): void {
+  /** Plays legs in a row from a position. With reduced motion, it shows the end of each. */
+  playLegs(start: number, legs: readonly Leg[]): void {
     const isReduced = this.options.reducedMotion();
-    const end = segments.at(-1)?.frame ?? start;
-    const isInstant = isReduced && segments.every(({ leastMs }) => leastMs === 0);
+    const end = legs.at(-1)?.frame ?? start;
+    const isInstant = isReduced && legs.every(({ leastMs }) => leastMs === 0);
     this.seek(isInstant ? end : start);
     if (isInstant) return;
     const { request, session } = this;
     this.playTowards(end, async () => {
-      for (const { frame, pace, leastMs, mostMs } of segments) {
+      for (const { frame, pace, leastMs, mostMs } of legs) {
         if (this.isCancelled(request)) return;
         const startedAt = performance.now();
         this.pace = pace;

@@ -103,7 +103,7 @@ export interface Line {
   readonly spokenMs?: Ms;
 }
 
-/** A segment of the video in which one thing happens. */
+/** A part of the video in which one thing happens. */
 export interface Shot extends Pick<Span, 'detail' | 'slowdownMax'> {
   /** The duration in ms of video. */
   readonly ms: Ms;

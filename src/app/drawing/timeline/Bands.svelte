@@ -1,6 +1,6 @@
 <script lang="ts">
   import { epochLook } from '../../ui/layout/epoch-look';
-  import type { Segment } from './layout/bands';
+  import type { Period } from './layout/bands';
   import type { IdleMark } from './layout/idle-time';
   import { firstThatFits, type Layout } from './layout/layout';
   import type { FrameScale } from './layout/scale';
@@ -9,7 +9,7 @@
   /** One band per broker, the marks of skipped idle time above them, and a placeholder for the hidden frames. */
   interface Props {
     readonly names: readonly string[];
-    readonly bands: readonly (readonly Segment[])[];
+    readonly bands: readonly (readonly Period[])[];
     readonly idle: readonly IdleMark[];
     readonly layout: Layout;
     readonly scale: FrameScale;
@@ -25,28 +25,28 @@
 {#each layout.bands as row, index (index)}
   <div class="row" style:top="{row.top}px" style:height="{row.bottom - row.top}px">
     <span class="name" style:width="{layout.left - 12}px">{names[index]}</span>
-    {#each bands[index] ?? [] as segment, at (at)}
+    {#each bands[index] ?? [] as period, at (at)}
       {@const look =
-        segment.state === 'leader' && segment.leaderEpoch !== null
-          ? epochLook(segment.leaderEpoch, coloursEpochs)
+        period.state === 'leader' && period.leaderEpoch !== null
+          ? epochLook(period.leaderEpoch, coloursEpochs)
           : null}
       <div
-        class="segment {segment.state}"
-        class:continued={look === null && bands[index]?.[at + 1]?.state === segment.state}
-        class:in-isr={segment.role === 'leader' || segment.role === 'in-sync'}
+        class="period {period.state}"
+        class:continued={look === null && bands[index]?.[at + 1]?.state === period.state}
+        class:in-isr={period.role === 'leader' || period.role === 'in-sync'}
         role="img"
-        aria-label={segment.description}
-        style:left="{segment.x}px"
-        style:width="{Math.max(2, segment.width - 1)}px"
+        aria-label={period.description}
+        style:left="{period.x}px"
+        style:width="{Math.max(2, period.width - 1)}px"
         style:--fill={look?.fill}
         style:color={look?.onFill}
       >
-        {#if segment.label !== null}<span class="label">{segment.label}</span>{/if}
+        {#if period.label !== null}<span class="label">{period.label}</span>{/if}
       </div>
     {/each}
     {#if until < scale.frames}
       <div
-        class="segment unknown"
+        class="period unknown"
         style:left="{scale.start(until)}px"
         style:width="{hiddenWidth}px"
       ></div>
@@ -74,7 +74,7 @@
 <style>
   .row,
   .name,
-  .segment,
+  .period,
   .idle,
   .hidden {
     position: absolute;
@@ -86,7 +86,7 @@
   .name {
     justify-content: end;
   }
-  .segment {
+  .period {
     height: 100%;
     border: 1px solid var(--ink3);
     border-radius: var(--radius-s);
@@ -139,7 +139,7 @@
     border-right: 0;
     border-radius: var(--radius-s) 0 0 var(--radius-s);
   }
-  .continued + .segment {
+  .continued + .period {
     border-left-style: dotted;
     border-top-left-radius: 0;
     border-bottom-left-radius: 0;

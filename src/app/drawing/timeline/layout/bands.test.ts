@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Highlight } from '#core/subject';
 import type { Overview } from '#worker/protocol/index';
 import { openScenario } from '#worker/testing/opened';
-import { bandOf, type Segment } from './bands';
+import { bandOf, type Period } from './bands';
 import { hideFuture } from './hide-future';
 import { frameScale } from './scale';
 import { chapterOverview } from './testing/chapter';
@@ -12,11 +12,11 @@ function band(
   broker: number,
   width = 2200,
   until = overview.frames,
-): readonly Segment[] {
+): readonly Period[] {
   const scale = frameScale({ left: 0, width, frames: overview.frames });
   return bandOf(hideFuture(overview, until), broker, scale, { until: until });
 }
-const labels = (segments: readonly Segment[]): unknown[] => segments.map(({ label }) => label);
+const labels = (periods: readonly Period[]): unknown[] => periods.map(({ label }) => label);
 const paused: Overview = {
   ...chapterOverview,
   pauses: [{ broker: 2, from: 2, to: 5, ms: 10_000 }],
@@ -43,7 +43,7 @@ describe('bandOf', () => {
     expect(band(paused, 2)[2]?.description).toContain('paused for 10 s');
   });
 
-  it('does not repeat a label in the next segment', () => {
+  it('does not repeat a label in the next period', () => {
     expect(labels(band(paused, 2, 880)).slice(1, 3)).toEqual(['paused', null]);
   });
 
@@ -62,10 +62,10 @@ describe('bandOf', () => {
     }));
     const crashes = [{ broker: 2, from: 20_060, to: 20_090 }];
     const long = { ...chapterOverview, frames: 100_000, leaderBands: [], isrBands, crashes };
-    const segments = band(long, 2, 1100);
-    expect(segments.length).toBeLessThan(100);
-    expect(segments.filter(({ state }) => state === 'crashed')).toMatchObject([{ from: 20_060 }]);
-    expect(segments.at(-1)).toMatchObject({ from: 49_950, to: 100_000, label: 'out of sync' });
+    const periods = band(long, 2, 1100);
+    expect(periods.length).toBeLessThan(100);
+    expect(periods.filter(({ state }) => state === 'crashed')).toMatchObject([{ from: 20_060 }]);
+    expect(periods.at(-1)).toMatchObject({ from: 49_950, to: 100_000, label: 'out of sync' });
   });
 
   it('tells a clean shutdown from a crash', async () => {

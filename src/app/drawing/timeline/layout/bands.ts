@@ -12,7 +12,7 @@ type Outage = 'crashed' | 'stopped' | 'paused';
 type RunState = Role | Outage | 'deposed';
 
 /** A range of frames in which a broker's state does not change. `to` is exclusive. */
-export interface Segment {
+export interface Period {
   readonly from: FrameIndex;
   readonly to: FrameIndex;
   /** Only a real cluster's logs give `fenced` and `unknown`. */
@@ -23,15 +23,15 @@ export interface Segment {
   readonly leaderEpoch: LeaderEpoch | null;
   readonly x: number;
   readonly width: number;
-  /** Null if not even the shortest wording fits, or if it would repeat the previous segment's label. */
+  /** Null if not even the shortest wording fits, or if it would repeat the previous period's label. */
   readonly label: string | null;
   /** The full wording, for the tooltip and for screen readers. */
   readonly description: string;
 }
 
-/** The px of a segment that its label cannot use. */
+/** The px of a period that its label cannot use. */
 export const PADDING = 12;
-/** A band with more segments than this is thinned, so that few of them are narrower than `DENSE_WIDTH` px. */
+/** A band with more periods than this is thinned, so that few of them are narrower than `DENSE_WIDTH` px. */
 const DENSE_SEGMENTS = 100;
 const DENSE_WIDTH = 8;
 
@@ -43,7 +43,7 @@ export function bandOf(
   broker: BrokerId,
   scale: FrameScale,
   { until, withheld = [] }: { until: number; withheld?: readonly Highlight[] },
-): readonly Segment[] {
+): readonly Period[] {
   const edges = new Set([0]);
   const lookup = <Range extends Overview['isrBands'][number]>(all: readonly Range[]) => {
     const ranges = all.filter((range) => range.broker === broker);
@@ -75,7 +75,7 @@ export function bandOf(
   };
 
   const sorted = [...edges].filter((frame) => frame < until).sort((one, other) => one - other);
-  // A zoomed axis begins within a segment.
+  // A zoomed axis begins within a period.
   const first = sorted.findLast((frame) => scale.start(frame) <= scale.left && !scale.shows(frame));
   const all = sorted.filter((frame) => frame === first || scale.shows(frame));
   const isFollowing = (frame: FrameIndex): boolean =>
@@ -116,8 +116,8 @@ function isHalt({ marks }: Pick<Overview, 'marks'>, at: FrameIndex): boolean {
 }
 
 /**
- * A follower that keeps leaving and rejoining the ISR has more segments than there are pixels. This merges the narrow
- * ones that are `optional` into the segment before. Outages, leadership and wide segments keep their exact start.
+ * A follower that keeps leaving and rejoining the ISR has more periods than there are pixels. This merges the narrow
+ * ones that are `optional` into the period before. Outages, leadership and wide periods keep their exact start.
  */
 export function thinned(
   starts: readonly FrameIndex[],

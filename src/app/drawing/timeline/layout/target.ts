@@ -2,7 +2,7 @@ import { least } from 'd3';
 import type { FrameIndex } from '#core/ids';
 import type { Overview } from '#worker/protocol/index';
 import t from '#texts/timeline';
-import type { Segment } from './bands';
+import type { Period } from './bands';
 import type { FastForwardMark } from './fast-forwards';
 import { glyphOf } from './glyphs';
 import type { IdleMark } from './idle-time';
@@ -29,7 +29,7 @@ export interface Drawn {
   readonly scale: FrameScale;
   /** The first frame whose bands are hidden. */
   readonly until: number;
-  readonly bands: readonly (readonly Segment[])[];
+  readonly bands: readonly (readonly Period[])[];
   readonly idle: readonly IdleMark[];
   readonly fastForwards?: readonly FastForwardMark[];
   readonly marks?: readonly PlacedMark[];

@@ -141,9 +141,7 @@ export class Demonstration {
       pauseMs > 0 && frame < end && automatic?.isCommanded === false ? frame : [],
     );
     for (const frame of [...stops, Math.max(index, end)]) {
-      player.playSegments(session.wanted, [
-        { frame, pace: 'normal', leastMs: 0, mostMs: maxPlayMs },
-      ]);
+      player.playLegs(session.wanted, [{ frame, pace: 'normal', leastMs: 0, mostMs: maxPlayMs }]);
       while (player.playing && player.target === frame) await nextPaint();
       const hasArrived = generation === session.generation && session.wanted === frame;
       if (!hasArrived || !(await this.pause(frame < end ? pauseMs : 0, latest))) return false;

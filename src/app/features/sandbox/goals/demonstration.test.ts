@@ -26,7 +26,7 @@ async function interruptedBy(interrupt: (run: RunContext, shown: Demonstration) 
     await interrupt(run, demonstration);
     return await done;
   });
-  const played = vi.spyOn(player, 'playSegments');
+  const played = vi.spyOn(player, 'playLegs');
   await demonstration.start('election');
   await session.settled();
   expect(advanced).toHaveBeenCalledOnce();

@@ -4,7 +4,7 @@ import type { Box, Point } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
 import { secondsText, textWidth } from '../../../ui/layout/text';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
-import { segmentsOf, type Segment } from './segments';
+import { periodsOf, type Period } from './periods';
 import { withShifts, type LabelPlacer, type Label } from './labels';
 import t from '#texts/space-time';
 
@@ -77,18 +77,18 @@ export function lineMarks(
     ...(data.hasController ? ['controller' as const] : []),
   ];
   for (const node of nodes) {
-    const segments = segmentsOf(data, layout, (row) => stateOf(data, row, node), until);
-    for (const segment of segments) {
-      const { look } = segment.value;
+    const periods = periodsOf(data, layout, (row) => stateOf(data, row, node), until);
+    for (const period of periods) {
+      const { look } = period.value;
       if (look === 'paused' || look === 'down') {
-        gaps.push(gapOf(node, segment, layout));
-        const word = gapWord(node, segment, { data, layout, placer });
+        gaps.push(gapOf(node, period, layout));
+        const word = gapWord(node, period, { data, layout, placer });
         if (word !== null) words.push(word);
-      } else bands.push(bandOf(node, segment, { layout, placer }));
+      } else bands.push(bandOf(node, period, { layout, placer }));
     }
     const isNamed = (from: number): boolean =>
       bands.some((band) => band.key === `${node} ${from}` && band.name !== null);
-    words.push(...epochWords(node, segments, { layout, placer, isNamed }));
+    words.push(...epochWords(node, periods, { layout, placer, isNamed }));
   }
   return { bands, gaps, words };
 }
@@ -102,7 +102,7 @@ function stateOf(data: SpaceTime, row: SpaceTimeRow, node: BrokerId | 'controlle
 
 function bandOf(
   node: BrokerId | 'controller',
-  { value, from, to, begins, ends }: Segment<LineState>,
+  { value, from, to, begins, ends }: Period<LineState>,
   { layout, placer }: World,
 ): Band {
   const k = layout.scale;
@@ -146,7 +146,7 @@ function bandName(
 
 function gapOf(
   node: BrokerId | 'controller',
-  { value, from, to, begins, ends }: Segment<LineState>,
+  { value, from, to, begins, ends }: Period<LineState>,
   layout: SpaceTimeLayout,
 ): Gap {
   const k = layout.scale;
@@ -169,7 +169,7 @@ interface World {
 /** “paused 3.954 s”, where both ends are on the page; else without a length. */
 function gapWord(
   node: BrokerId | 'controller',
-  { value, from, to, begins, ends, row }: Segment<LineState>,
+  { value, from, to, begins, ends, row }: Period<LineState>,
   { data, layout, placer }: World & { readonly data: SpaceTime },
 ): Label | null {
   const { scale: k, turned } = layout;
@@ -197,13 +197,13 @@ function gapWord(
 /** The epoch where a band of another begins: inside a thick one, above a thin one. */
 function epochWords(
   node: BrokerId | 'controller',
-  segments: readonly Segment<LineState>[],
+  periods: readonly Period<LineState>[],
   { layout, placer, isNamed }: World & { readonly isNamed: (from: number) => boolean },
 ): readonly Label[] {
   const { scale: k, turned } = layout;
   const across = lineOf(layout, node)?.across ?? 0;
   let last: string | null = null;
-  return segments.flatMap(({ value: { look, epoch }, from, to }) => {
+  return periods.flatMap(({ value: { look, epoch }, from, to }) => {
     if (epoch === null || epoch < 0 || look === 'paused') return [];
     const key = `${epoch} ${look}`;
     if (key === last) return [];

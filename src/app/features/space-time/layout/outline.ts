@@ -3,7 +3,7 @@ import type { SpaceTime } from '#engine/space-time';
 import { clamp, type Box } from '../../../ui/layout/geometry';
 import { linePath } from '../../../drawing/parts';
 import { boxOf, lineOf, pointOf, type SpaceTimeLayout } from './layout';
-import { segmentsOf, type Segment } from './segments';
+import { periodsOf, type Period } from './periods';
 import { withShifts, type LabelPlacer, type Stroke, type Label } from './labels';
 
 /** The committed ISR along time: members lie inside of it, others outside. */
@@ -36,21 +36,21 @@ export function outlineMark(
   placer: LabelPlacer,
   until: number,
 ): OutlineMark {
-  const segments = segmentsOf(data, layout, ({ isr }) => isr, until);
+  const periods = periodsOf(data, layout, ({ isr }) => isr, until);
   const strips = stripsOf(data.brokers, layout);
-  const strokes = edges(segments, strips, { layout, isFirst: data.before === null });
+  const strokes = edges(periods, strips, { layout, isFirst: data.before === null });
   placer.avoid(strokes);
   return {
-    areas: segments.flatMap(({ value, from, to }) =>
+    areas: periods.flatMap(({ value, from, to }) =>
       groups(value, strips).map((group) => boxOf(layout, { from, to }, group)),
     ),
     path: strokes.map(linePath).join(''),
-    sets: segments.map((segment) => ({
-      key: `${segment.from}`,
-      isr: segment.value,
-      begins: segment.begins,
-      ends: segment.ends,
-      word: setWord(segment, { strips, layout, placer }),
+    sets: periods.map((period) => ({
+      key: `${period.from}`,
+      isr: period.value,
+      begins: period.begins,
+      ends: period.ends,
+      word: setWord(period, { strips, layout, placer }),
     })),
   };
 }
@@ -82,7 +82,7 @@ function groups(
 }
 
 function edges(
-  segments: readonly Segment<readonly BrokerId[]>[],
+  periods: readonly Period<readonly BrokerId[]>[],
   strips: readonly Strip[],
   { layout, isFirst }: { layout: SpaceTimeLayout; isFirst: boolean },
 ): readonly Stroke[] {
@@ -90,14 +90,14 @@ function edges(
     pointOf(layout, ...one),
     pointOf(layout, ...other),
   ];
-  const along = segments.flatMap(({ value, from, to }) =>
+  const along = periods.flatMap(({ value, from, to }) =>
     groups(value, strips).flatMap((group) => [
       line([from, group.from], [to, group.from]),
       line([from, group.to], [to, group.to]),
     ]),
   );
-  const across = segments.flatMap(({ value, from }, index) => {
-    const before = segments[index - 1]?.value ?? (isFirst ? [] : value);
+  const across = periods.flatMap(({ value, from }, index) => {
+    const before = periods[index - 1]?.value ?? (isFirst ? [] : value);
     return strips
       .filter(({ broker }) => value.includes(broker) !== before.includes(broker))
       .map((strip) => line([from, strip.from], [from, strip.to]));
@@ -107,7 +107,7 @@ function edges(
 
 /** “ISR {1,2,3}” at the start of a stretch, in the first area, and where that is taken in the last. */
 function setWord(
-  { value, from, to }: Segment<readonly BrokerId[]>,
+  { value, from, to }: Period<readonly BrokerId[]>,
   world: { strips: readonly Strip[]; layout: SpaceTimeLayout; placer: LabelPlacer },
 ): Label | null {
   const { layout, placer } = world;

@@ -19,7 +19,7 @@ import {
 import { outlineMark, type OutlineMark } from './outline';
 import { produceMarks, type ProduceMark } from './produce-requests';
 import { grow } from '../../../ui/layout/geometry';
-import { knownUntil } from './segments';
+import { knownUntil } from './periods';
 import { LabelPlacer, type Stroke, type Label } from './labels';
 
 /** Everything on a page that does not depend on the playhead. */

@@ -2,7 +2,7 @@
   import t from '#texts/space-time';
   import { isDrawn, sentenceOf } from '../layout/arrows';
   import { timeText } from '../layout/axis';
-  import { knownUntil } from '../layout/segments';
+  import { knownUntil } from '../layout/periods';
   import type { SpaceTime } from '#worker/protocol/index';
 
   interface Props {

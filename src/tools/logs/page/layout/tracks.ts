@@ -14,7 +14,7 @@ import {
   firstThatFits,
   layoutOf,
   frameScale,
-  type Segment,
+  type Period,
   type FrameScale,
   type Marker,
   type Drawn,
@@ -80,7 +80,7 @@ export function tracksOf(
   };
 }
 
-type Standing = Pick<Segment, 'state' | 'role' | 'leaderEpoch'> & {
+type Standing = Pick<Period, 'state' | 'role' | 'leaderEpoch'> & {
   readonly wordings: readonly [string, ...string[]];
 };
 
@@ -88,7 +88,7 @@ function bandOf(
   events: readonly ExplainedEvent[],
   broker: number,
   scale: FrameScale,
-): readonly Segment[] {
+): readonly Period[] {
   const standings = events.map(({ situation }) => standingOf(situation, broker));
   const changes = standings.flatMap(({ wordings }, frame) =>
     wordings[0] === standings[frame - 1]?.wordings[0] ? [] : frame,

@@ -3,7 +3,7 @@ import type { SpaceTime, SpaceTimeRow } from '#engine/space-time';
 import { alongOf, type SpaceTimeLayout } from './layout';
 
 /** A stretch of time in which something stays as it is. */
-export interface Segment<Value> {
+export interface Period<Value> {
   readonly value: Value;
   /** First row of it; that of the frame before the page where it began there. */
   readonly row: SpaceTimeRow;
@@ -16,17 +16,17 @@ export interface Segment<Value> {
 }
 
 /**
- * Splits the page into segments with equal keys. A frame's state lasts from its tick to the next, and earlier state
- * starts at the edge. The last segment ends at `until`: the edge, or the playhead if the future is hidden.
+ * Splits the page into periods with equal keys. A frame's state lasts from its tick to the next, and earlier state
+ * starts at the edge. The last period ends at `until`: the edge, or the playhead if the future is hidden.
  */
-export function segmentsOf<Value>(
+export function periodsOf<Value>(
   data: SpaceTime,
   layout: SpaceTimeLayout,
   valueOf: (row: SpaceTimeRow) => Value,
   until: number = layout.end,
-): readonly Segment<Value>[] {
+): readonly Period<Value>[] {
   const rows = data.before === null ? data.rows : [data.before, ...data.rows];
-  const found: Segment<Value>[] = [];
+  const found: Period<Value>[] = [];
   let key: string | null = null;
   for (const row of rows) {
     const value = valueOf(row);

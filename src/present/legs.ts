@@ -1,5 +1,5 @@
 import { JUST_STARTED } from '#app/run/pacing';
-import type { Segment } from '#app/run/run-player.svelte.ts';
+import type { Leg } from '#app/run/run-player.svelte.ts';
 
 /** Long enough to read the headline of an omitted step. Many of them share `FAST_FORWARD_MS`. */
 const OMITTED_STEP_MS = 2_200;
@@ -18,12 +18,12 @@ export interface Span {
  * How a span is played from the position `start`: in fast-forward through each of the run's `steps` that it omits, and
  * then as `last` says. A span that leads backwards rewinds to where its last step begins.
  */
-export function segmentsOf(
+export function legsOf(
   { from, to, start }: Span & { readonly start: number },
   steps: readonly number[],
-  last: Pick<Segment, 'leastMs' | 'mostMs'>,
-): readonly Segment[] {
-  const played: Segment = { frame: to, pace: 'normal', ...last };
+  last: Pick<Leg, 'leastMs' | 'mostMs'>,
+): readonly Leg[] {
+  const played: Leg = { frame: to, pace: 'normal', ...last };
   if (start > to) {
     // Frame 0 itself would show the lesson's opening.
     const frame = Math.min(to, from + JUST_STARTED);
@@ -32,10 +32,10 @@ export function segmentsOf(
   const pace = 'fast-forward';
   const omitted = steps.filter((frame) => frame > Math.max(from, start) && frame < to);
   const leastMs = Math.min(OMITTED_STEP_MS, FAST_FORWARD_MS / omitted.length);
-  const catchUp: Segment = { frame: from, pace, leastMs: 0, mostMs: CATCH_UP_MS };
+  const catchUp: Leg = { frame: from, pace, leastMs: 0, mostMs: CATCH_UP_MS };
   return [
     ...(start < from ? [catchUp] : []),
-    ...omitted.map((frame): Segment => ({ frame, pace, leastMs, mostMs: leastMs * 0.8 })),
+    ...omitted.map((frame): Leg => ({ frame, pace, leastMs, mostMs: leastMs * 0.8 })),
     played,
   ];
 }
