@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { LANGUAGES } from '#i18n/languages';
 import { escapeHtml } from '#i18n/user-text';
-import { readMessages } from '#scripts/texts/catalogues';
+import { literalsIn, readMessages } from '#scripts/texts/catalogues';
 import { compileTexts } from '#scripts/texts/compile';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -32,10 +32,7 @@ function startupTexts() {
   const textsOf = (code: string, tag: string) =>
     readMessages(ROOT, code, tag, 'page.json')
       .filter(({ area }) => area === 'startup')
-      .map(({ name, tokens }) => [
-        name,
-        tokens.map((token) => ('value' in token ? token.value : '')).join(''),
-      ]);
+      .map(({ name, tokens }) => [name, literalsIn(tokens)]);
   return Object.fromEntries(
     Object.entries(LANGUAGES).map(([code, { tag }]) => [
       code,

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { build } from 'vite';
+import { contentPlugins } from '../typescript.mjs';
 
 /** Builds the worker that times the models. */
 export async function buildModelWorker(root, outDir) {
@@ -7,6 +8,7 @@ export async function buildModelWorker(root, outDir) {
     root,
     configFile: false,
     logLevel: 'error',
+    plugins: [contentPlugins()],
     build: {
       outDir,
       emptyOutDir: true,

@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { LANGUAGE_CODES, LANGUAGES } from '#i18n/languages';
 import { choose, ENGLISH, type Chosen, type Value } from '#i18n/texts';
 import { nonStandardWording } from '#i18n/testing/dialect';
-import { LOCALES, messagesIn, readMessages, type Message } from './catalogues.ts';
+import { literalsIn, LOCALES, messagesIn, readMessages, type Message } from './catalogues.ts';
 import { gapsOf } from './gaps.ts';
 import { areaModule, translationModule } from './modules.ts';
 
@@ -83,7 +83,7 @@ describe('a compiled message', () => {
       'Other',
       'Empty',
     ]);
-    expect([t().cause('ISR'), t().cause('它')]).toEqual(['因为 ISR。', '因为它。']);
+    expect([t().cause('ISR'), t().cause('它␣')]).toEqual(['因为 ISR。', '因为它␣。']);
   });
 
   test('has the types that its text needs', () => {
@@ -107,6 +107,7 @@ test.each([
   ],
   ['{ "a": "x" }', /page.json:1: Write a message as/],
   ['{ "demo": { "a(count)": "{cuenta}" } }', /\{cuenta\} is not among the parameters/],
+  [`{ "demo": { "a(n, m)": "l'{n} et l'{m}" } }`, /An apostrophe before a brace turns \{n\}/],
   ['{ "demo": { "a(n)": "{n" } }', /not a valid ICU message/],
   ['{ "demo": { "a(n)": "{n, plural, one {x}}" } }', /needs the case “other”/],
   ['{ "demo": { "a(n)": "{n, plural, few {x} other {y}}" } }', /few/],
@@ -119,18 +120,6 @@ test.each([
 const STAYS =
   /^[^\p{L}]*(?:(?:leader|follower|broker|controller|contr\.|ctl|epoch|partition|null|ISR|HW|LEO|ELR|MBean|min|unclean|Broker|Controller|Leader|Producer|id|Fetch|latest|Kafka|Home|End|Page|Up|Down|Esc|GIF|t|ms|kafka-topics|describe|s|x|B|z|p|o|1)[^\p{L}]*)*$/u;
 
-/** The words of a message, with those of every case and a 1 for each value. */
-const wordsOf = (tokens: Message['tokens']): string =>
-  tokens
-    .map((token) =>
-      'cases' in token
-        ? token.cases.map((each) => wordsOf(each.tokens)).join(' ')
-        : 'value' in token
-          ? token.value
-          : '1',
-    )
-    .join('');
-
 describe.each(LANGUAGE_CODES.filter((code) => code !== 'en'))('the language %s', (code) => {
   const { missing, documents, unchanged, obsolete } = gapsOf('.', code);
   const places = (messages: readonly Message[]) =>
@@ -142,7 +131,7 @@ describe.each(LANGUAGE_CODES.filter((code) => code !== 'en'))('the language %s',
 
   if (LANGUAGES[code].isComplete) {
     test('is complete, and says nothing in English but words that stay', () => {
-      const untranslated = unchanged.filter(({ tokens }) => !STAYS.test(wordsOf(tokens)));
+      const untranslated = unchanged.filter(({ tokens }) => !STAYS.test(literalsIn(tokens)));
       expect([...places(missing), ...documents, ...places(untranslated)]).toEqual([]);
     });
   }
@@ -154,7 +143,7 @@ describe('the English catalogues', () => {
 
   test('use standard terms', () => {
     const findings = english.flatMap(({ place, tokens }) =>
-      nonStandardWording(wordsOf(tokens)).map((finding) => `${place} ${finding}`),
+      nonStandardWording(literalsIn(tokens)).map((finding) => `${place} ${finding}`),
     );
     expect(findings).toEqual([]);
   });

@@ -107,6 +107,12 @@ function tokensOf(
   } catch (error) {
     throw new CatalogueError(place, `This is not a valid ICU message. ${(error as Error).message}`);
   }
+  const quoted = parameters.find((name) => new RegExp(`\\{${name}[,}]`).test(literalsIn(tokens)));
+  if (quoted !== undefined)
+    throw new CatalogueError(
+      place,
+      `An apostrophe before a brace turns {${quoted}} into plain text. Write the apostrophe as ’.`,
+    );
   for (const token of placeholdersIn(tokens)) {
     if (!parameters.includes(token.arg))
       throw new CatalogueError(
@@ -131,4 +137,13 @@ export function placeholdersIn(
     const nested = 'cases' in token ? token.cases.flatMap((each) => each.tokens) : [];
     return [token, ...placeholdersIn(nested)];
   });
+}
+
+/** The fixed words of a message, with those of every case, and a 1 in place of each value. */
+export function literalsIn(tokens: readonly Token[]): string {
+  const literalOf = (token: Token): string => {
+    if ('cases' in token) return token.cases.map((each) => literalsIn(each.tokens)).join(' ');
+    return 'value' in token ? token.value : '1';
+  };
+  return tokens.map(literalOf).join('');
 }

@@ -66,9 +66,9 @@ function compiled(messages: readonly Message[], tag: string) {
   }
   const [imports = '', object = ''] = code.split('\nexport default ');
   const functions = Array.from(object.matchAll(/^ {2}m\d+: (.*?),?$/gms), ([, body = '']) => body);
-  const hasSpaces = ({ text }: Message) => text.includes(OPTIONAL_SPACE);
+  const hasSpaces = ({ text }: Message) => text.includes('␣');
   const entries = messages.map((message, at) => {
-    const body = functions[at] ?? '';
+    const body = functions[at]?.replaceAll('␣', message.parameters ? OPTIONAL_SPACE : '') ?? '';
     const called = hasSpaces(message) ? `(values) => spaced((${body})(values))` : body;
     return `${quoted(message.name)}: ${message.parameters ? called : body.replace('() => ', '')},`;
   });

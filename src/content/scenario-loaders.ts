@@ -1,6 +1,6 @@
 import { scenarioIdOf } from '#input/scenario-aliases';
 import type { Scenario } from '#lessons/scenario';
-import { inUse, translated } from '#i18n/texts';
+import { translateScenario } from '#i18n/texts';
 import { COURSE } from './course/order';
 import { byScenario } from './document-name';
 import { SCENARIO_ORDER } from './scenarios/order';
@@ -26,8 +26,8 @@ export const scenarioLoaders: ReadonlyMap<string, () => Promise<Scenario>> = new
       const load = documents.get(place.id);
       if (load === undefined)
         throw new Error(`${place.id} is in an order.ts, but has no document.`);
-      inUse.scenarios.add(place.id);
-      return { ...(await translated(load())), ...place };
+      const [scenario] = await Promise.all([load(), translateScenario(place.id)]);
+      return { ...scenario, ...place };
     },
   ]),
 );

@@ -29,19 +29,17 @@ export async function loadLanguage(
     const texts = await loadScenario?.(id);
     if (texts !== undefined) scenarios[id] = texts;
   };
-  const [catalogueOnce, scenarioOnce] = [once(loadCatalogue), once(addScenario)];
-  const loadMissing = async (): Promise<void> => {
-    const countInUse = () => inUse.catalogues.size + inUse.scenarios.size;
-    const count = countInUse();
+  const loaders = { catalogues: once(loadCatalogue), scenarios: once(addScenario) };
+  const countInUse = () => inUse.catalogues.size + inUse.scenarios.size;
+  // More code may arrive during the wait.
+  for (let count = -1; count < countInUse();) {
+    count = countInUse();
     await Promise.all([
-      ...Array.from(inUse.catalogues, catalogueOnce),
-      ...Array.from(inUse.scenarios, scenarioOnce),
+      ...Array.from(inUse.catalogues, loaders.catalogues),
+      ...Array.from(inUse.scenarios, loaders.scenarios),
     ]);
-    // More code may have arrived meanwhile.
-    if (countInUse() > count) await loadMissing();
-  };
-  await loadMissing();
-  return { language, areas, scenarios, loadMissing };
+  }
+  return { language, areas, scenarios, loaders };
 }
 
 /** Loads each name only once, unless that fails. */

@@ -1,11 +1,9 @@
-/**
- * In a text, ␣ stands for a space where a Han character meets a letter or a digit, and for nothing elsewhere.
- */
-export const OPTIONAL_SPACE = '\u2423';
+/** What the build puts in place of each U+2423 in a catalogue. It is a noncharacter, so no value is mistaken for it. */
+export const OPTIONAL_SPACE = '\ufdd0';
 
-/** Resolves each `OPTIONAL_SPACE` in a formatted text. */
+/** Makes each `OPTIONAL_SPACE` a space where a Han character meets a letter or a digit, and removes the others. */
 export function spaced(text: string): string {
   return text
-    .replace(/(?<=\p{Script=Han})\u2423+(?=\w)|(?<=\w)\u2423+(?=\p{Script=Han})/gu, ' ')
+    .replace(/(?<=\p{Script=Han})\ufdd0+(?=\w)|(?<=\w)\ufdd0+(?=\p{Script=Han})/gu, ' ')
     .replaceAll(OPTIONAL_SPACE, '');
 }

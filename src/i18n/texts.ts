@@ -18,8 +18,8 @@ export interface Chosen {
   readonly areas: Readonly<Record<string, CompiledArea>>;
   /** By scenario id. The page has none, because it gets a lesson's texts from the worker. */
   readonly scenarios: Readonly<Record<string, ScenarioTexts>>;
-  /** Loads the translations of whatever has come into use since. */
-  readonly loadMissing?: () => Promise<void>;
+  /** Each adds one translation to the tables above, by the catalogue's name or the scenario's id. */
+  readonly loaders?: Readonly<Record<keyof typeof inUse, (name: string) => Promise<void>>>;
 }
 
 export const ENGLISH: Chosen = { language: 'en', areas: {}, scenarios: {} };
@@ -49,8 +49,15 @@ export function watchReadsOfChosen(listener: () => unknown): void {
 /** Waits for a dynamic import, and then for the translations of its texts. If those are out of reach, its texts are English. */
 export async function translated<Module>(chunk: Promise<Module>): Promise<Module> {
   const module = await chunk;
-  await current.loadMissing?.().catch(() => undefined);
+  const { loaders } = current;
+  if (loaders) await Promise.allSettled(Array.from(inUse.catalogues, loaders.catalogues));
   return module;
+}
+
+/** Loads a scenario's translation now, and after each change of language. If it is out of reach, the scenario is in English. */
+export async function translateScenario(id: string): Promise<void> {
+  inUse.scenarios.add(id);
+  await current.loaders?.scenarios(id).catch(() => undefined);
 }
 
 /** Gives the texts of an area in the chosen language, and in English where that language lacks one. */
