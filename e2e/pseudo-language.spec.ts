@@ -62,6 +62,15 @@ test('a language is its folder and one line @rest', async ({ page }) => {
     expect(report).toContain('Missing: src/locales/qps/essay.md');
     expect(report).not.toContain(LESSON);
 
+    const stray = join(root, 'src/locales/qps/lessons/stray.md');
+    writeFileSync(stray, '');
+    await expect(
+      node('scripts/typescript.mjs', 'scripts/texts/report.ts', 'qps'),
+    ).rejects.toMatchObject({
+      stdout: expect.stringContaining('stray.md: No lesson in src/content has this name'),
+    });
+    rmSync(stray);
+
     await node('node_modules/vite/bin/vite.js', 'build', '--outDir', 'site');
     const server = await serveFolder(join(root, 'site'), 0);
     try {
@@ -89,6 +98,9 @@ test('a language is its folder and one line @rest', async ({ page }) => {
       await expect(page).toHaveURL(new RegExp(`/qps/learn/${LESSON}/$`));
       await expect(page.getByRole('heading', { level: 1 })).toContainText('⟦Failover⟧');
       await expect(page.getByRole('link', { name: /^(English|中文)$/ })).toHaveCount(2);
+      await page.goto(`${server.url}qps/learn/log-truncation/`);
+      await expect(page.getByRole('heading', { level: 1 })).toHaveAttribute('lang', 'en');
+      await expect(page.getByText('⟦This lesson has not been translated')).toBeVisible();
 
       const script = await node(
         'scripts/cli.mjs',

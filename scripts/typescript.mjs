@@ -44,4 +44,10 @@ export async function importTypeScript(entry) {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await importTypeScript(process.argv[2]);
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  await importTypeScript(process.argv[2]).catch((error) => {
+    if (error.name !== 'CatalogueError') throw error;
+    console.error(error.message);
+    process.exitCode = 1;
+  });
+}

@@ -1,10 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 import type * as Compiler from '#content/compiler/compile';
+import { englishPathOf } from '#scripts/texts/lesson-path';
 
 const DOCUMENT =
   /^(.*[\\/]src[\\/](?:content[\\/](?!essay)|locales[\\/].+[\\/]lessons[\\/]).*\.md)(?:\?(.*))?$/;
@@ -33,21 +34,6 @@ async function loadCompiler(): Promise<typeof Compiler> {
   } finally {
     rmSync(outDir, { recursive: true, force: true });
   }
-}
-
-/** A translation has the name of its English document. */
-function englishPathOf(path: string): string {
-  const [, source] = /^(.*[\\/]src)[\\/]locales[\\/]/.exec(path) ?? [];
-  if (source === undefined) return path;
-  const content = join(source, 'content');
-  const english = readdirSync(content, { recursive: true, encoding: 'utf8' }).find(
-    (file) => basename(file) === basename(path),
-  );
-  if (english === undefined)
-    throw new Error(
-      `${path}: No lesson in src/content has this name. Name a translation as its English file is named.`,
-    );
-  return join(content, english);
 }
 
 /** Turns the documents of the built-in lessons into data. A mistake in one fails the build, with its line. */

@@ -105,6 +105,8 @@ test.each([
     '{ "demo": {\n"a": "x",\n"a(n)": "y" } }',
     /page.json:3: The area “demo” already has a message “a”/,
   ],
+  ['{ "demo": { "a": "Atr\ufffds" } }', /Save this file as UTF-8/],
+  ['{ "demo": { "a": "{x}",\n"b": "{y}" } }', /page.json:1: \{x\}.*\n.*page.json:2: \{y\}/],
   ['{ "a": "x" }', /page.json:1: Write a message as/],
   ['{ "demo": { "a(count)": "{cuenta}" } }', /\{cuenta\} is not among the parameters/],
   [`{ "demo": { "a(n, m)": "l'{n} et l'{m}" } }`, /An apostrophe before a brace turns \{n\}/],
@@ -114,6 +116,14 @@ test.each([
   ['{ "demo": {\n"a": "x",\n"b(n)": "{n, money}" } }', /page.json:3: .*money/],
 ])('the mistake in %j is reported with its line', (json, problem) => {
   expect(() => areaModule(messagesIn(json, 'xx/page.json', 'en'))).toThrow(problem);
+});
+
+test.each([
+  ['pt-BR', 'pt-BR', /in lower case/],
+  ['pt-br', 'pt_BR', /is no language tag/],
+  ['qaa', 'qaa', /Create the folder src\/locales\/qaa/],
+])('the line of the language %s with the tag %s is rejected', (code, tag, problem) => {
+  expect(() => readMessages('.', code, tag)).toThrow(problem);
 });
 
 /** Words that texts on Kafka leave in English, names of ours, and what has no words at all. */

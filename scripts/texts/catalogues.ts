@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, type Token } from '@messageformat/parser';
-import { printParseErrorCode, visit } from 'jsonc-parser';
+import { printParseErrorCode, visit, type JSONPath } from 'jsonc-parser';
 
 export const LOCALES = 'src/locales';
 
@@ -21,12 +21,37 @@ export interface Message {
   readonly place: string;
 }
 
-/** A mistake in a catalogue. Its message is for a translator, and needs no stack. */
+/** Mistakes in catalogues, one on each line with its place. They are for a translator, and need no stack. */
 export class CatalogueError extends Error {
-  constructor(place: string, problem: string) {
-    super(`${place}: ${problem}`);
+  constructor(...lines: readonly string[]) {
+    super(lines.join('\n'));
+    this.name = 'CatalogueError';
     this.stack = this.message;
   }
+}
+
+/** Like `flatMap`, but it goes on after a CatalogueError, and then throws all of them as one. */
+function collecting<Item, Result>(
+  items: readonly Item[],
+  read: (item: Item) => readonly Result[],
+): readonly Result[] {
+  const mistakes: string[] = [];
+  const results = items.flatMap((item) => {
+    try {
+      return read(item);
+    } catch (error) {
+      if (!(error instanceof CatalogueError)) throw error;
+      mistakes.push(error.message);
+      return [];
+    }
+  });
+  if (mistakes.length > 0) throw new CatalogueError(...mistakes);
+  return results;
+}
+
+/** The warning about a translation whose English does not exist. */
+export function obsoleteWarning({ place, catalogue, area, key }: Message): string {
+  return `${place}: en/${catalogue}.json has no “${key}” in the area “${area}”. Keep the English key, or move or delete the text.`;
 }
 
 /** What a message has in common with its translations. */
@@ -34,7 +59,7 @@ export function idOf({ catalogue, area, key }: Message): string {
   return `${catalogue}.json › ${area} › ${key}`;
 }
 
-/** Every message of a language. An empty text counts as none, because translators' tools write those. Throws CatalogueError. */
+/** Every message of a language. Throws CatalogueError. */
 export function readMessages(
   root: string,
   code: string,
@@ -42,90 +67,87 @@ export function readMessages(
   ending = '.json',
 ): readonly Message[] {
   const folder = join(root, LOCALES, code);
-  if (!existsSync(folder))
-    throw new CatalogueError('src/i18n/languages.ts', `Create the folder ${LOCALES}/${code}.`);
-  return readdirSync(folder)
-    .filter((file) => file.endsWith(ending))
-    .toSorted()
-    .flatMap((file) =>
-      messagesIn(readFileSync(join(folder, file), 'utf8'), `${LOCALES}/${code}/${file}`, tag),
-    );
+  const inList = (problem: string) => new CatalogueError(`src/i18n/languages.ts: ${problem}`);
+  if (!/^[a-z]{2,3}(-[a-z\d]+)*$/.test(code))
+    throw inList(`Write the code “${code}” in lower case, as in es or 'pt-br'.`);
+  if (!/^[a-z]{2,3}(-[a-z\d]{2,8})*$/i.test(tag))
+    throw inList(`“${tag}” is no language tag. Write it as in es or pt-BR.`);
+  if (!existsSync(folder)) throw inList(`Create the folder ${LOCALES}/${code}.`);
+  const files = readdirSync(folder).filter((file) => file.endsWith(ending));
+  return collecting(files.toSorted(), (file) => {
+    const path = `${LOCALES}/${code}/${file}`;
+    if (!existsSync(join(root, LOCALES, 'en', file)))
+      throw new CatalogueError(
+        `${path}: Give this file the name of its catalogue in ${LOCALES}/en.`,
+      );
+    return messagesIn(readFileSync(join(folder, file), 'utf8'), path, tag);
+  });
 }
 
-/** The messages in the text of one catalogue. Throws CatalogueError. */
+/** The messages in one catalogue. An empty text counts as none, because translators' tools write those. Throws CatalogueError. */
 export function messagesIn(json: string, path: string, tag: string): readonly Message[] {
   const catalogue = path.replace(/.*\/|\.json$/g, '');
   const cardinal = new Intl.PluralRules(tag).resolvedOptions().pluralCategories;
-  const messages = new Map<string, Message>();
-  const at = (line: number) => `${path}:${line + 1}`;
-  visit(json.replace(/^\ufeff/, ''), {
-    onError(error, _offset, _length, line) {
-      const problem = printParseErrorCode(error)
-        .replace(/(?<=.)[A-Z]/g, ' $&')
-        .toLowerCase();
-      throw new CatalogueError(at(line), `This is not valid JSON: ${problem}.`);
-    },
-    onLiteralValue(text: unknown, _offset, _length, line, _column, pathOf) {
-      const place = at(line);
-      const [area, key, ...deeper] = pathOf();
-      if (
-        typeof text !== 'string' ||
-        typeof area !== 'string' ||
-        typeof key !== 'string' ||
-        deeper.length > 0
-      )
-        throw new CatalogueError(place, 'Write a message as { "AREA": { "KEY": "text" } }.');
-      if (text === '') return;
-      const [, name = key, list] = /^([^\s(]+)\((.*)\)$/.exec(key) ?? [];
-      const parameters = list === undefined ? null : (list.match(/\w+/g) ?? []);
-      if (messages.has(`${area} ${name}`))
-        throw new CatalogueError(place, `The area “${area}” already has a message “${name}”.`);
-      const tokens = tokensOf(text, place, { parameters: parameters ?? [], cardinal });
-      messages.set(`${area} ${name}`, {
-        catalogue,
-        area,
-        key,
-        name,
-        parameters,
-        text,
-        tokens,
-        place,
-      });
-    },
+  const names = new Set<string>();
+  return collecting(valuesIn(json, path), ({ place, text, keys: [area, key, ...deeper] }) => {
+    const mistake = (problem: string) => new CatalogueError(`${place}: ${problem}`);
+    if (
+      typeof text !== 'string' ||
+      typeof area !== 'string' ||
+      typeof key !== 'string' ||
+      deeper.length > 0
+    )
+      throw mistake('Write a message as { "AREA": { "KEY": "text" } }.');
+    if (text === '') return [];
+    const [, name = key, list] = /^([^\s(]+)\((.*)\)$/.exec(key) ?? [];
+    const parameters = list === undefined ? null : (list.match(/\w+/g) ?? []);
+    if (names.has(`${area} ${name}`))
+      throw mistake(`The area “${area}” already has a message “${name}”.`);
+    names.add(`${area} ${name}`);
+    let tokens: readonly Token[];
+    try {
+      tokens = parse(text, { cardinal });
+    } catch (error) {
+      const forms = text.includes('plural')
+        ? ` This language’s plural forms are ${cardinal.join(', ')}.`
+        : '';
+      throw mistake(`This is not a valid ICU message.${forms} ${(error as Error).message}`);
+    }
+    const problem = problemWith(tokens, parameters ?? []);
+    if (problem !== null) throw mistake(problem);
+    return [{ catalogue, area, key, name, parameters, text, tokens, place }];
   });
-  return [...messages.values()];
 }
 
-function tokensOf(
-  text: string,
-  place: string,
-  { parameters, cardinal }: { parameters: readonly string[]; cardinal: Intl.LDMLPluralRule[] },
-): readonly Token[] {
-  let tokens: readonly Token[];
-  try {
-    tokens = parse(text, { cardinal });
-  } catch (error) {
-    throw new CatalogueError(place, `This is not a valid ICU message. ${(error as Error).message}`);
-  }
+/** Each value in a JSON text, with its line and the keys that lead to it. Throws CatalogueError. */
+function valuesIn(json: string, path: string) {
+  if (/[\ufffd\0]/.test(json)) throw new CatalogueError(`${path}: Save this file as UTF-8.`);
+  const values: { place: string; text: unknown; keys: JSONPath }[] = [];
+  visit(json.replace(/^\ufeff/, ''), {
+    onError(error, _offset, _length, line) {
+      const code = printParseErrorCode(error);
+      const problem = code.replace(/(?<=.)[A-Z]/g, ' $&').toLowerCase();
+      const advice = code === 'CommaExpected' ? ' Check the end of the line before.' : '';
+      throw new CatalogueError(`${path}:${line + 1}: This is not valid JSON: ${problem}.${advice}`);
+    },
+    onLiteralValue(text: unknown, _offset, _length, line, _column, keysOf) {
+      values.push({ place: `${path}:${line + 1}`, text, keys: keysOf() });
+    },
+  });
+  return values;
+}
+
+function problemWith(tokens: readonly Token[], parameters: readonly string[]): string | null {
   const quoted = parameters.find((name) => new RegExp(`\\{${name}[,}]`).test(literalsIn(tokens)));
   if (quoted !== undefined)
-    throw new CatalogueError(
-      place,
-      `An apostrophe before a brace turns {${quoted}} into plain text. Write the apostrophe as ’.`,
-    );
+    return `An apostrophe before a brace turns {${quoted}} into plain text. Write the apostrophe as ’.`;
   for (const token of placeholdersIn(tokens)) {
     if (!parameters.includes(token.arg))
-      throw new CatalogueError(
-        place,
-        `{${token.arg}} is not among the parameters in the key’s brackets. Keep their English names, and write a brace itself as '{'.`,
-      );
+      return `{${token.arg}} is not among the parameters in the key’s brackets. Keep their English names, and write a brace itself as '{'.`;
     if ('cases' in token && !token.cases.some(({ key }) => key === 'other'))
-      throw new CatalogueError(
-        place,
-        `The ${token.type} of {${token.arg}} needs the case “other”.`,
-      );
+      return `The ${token.type} of {${token.arg}} needs the case “other”.`;
   }
-  return tokens;
+  return null;
 }
 
 /** The tokens that use a parameter, nested ones too, in the order of the text. */

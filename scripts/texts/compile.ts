@@ -11,7 +11,14 @@ import {
 import { dirname, join } from 'node:path';
 import { LANGUAGES } from '#i18n/languages';
 import { fingerprint } from '#scripts/package/fingerprint.mjs';
-import { CatalogueError, idOf, LOCALES, readMessages, type Message } from './catalogues.ts';
+import {
+  CatalogueError,
+  idOf,
+  LOCALES,
+  obsoleteWarning,
+  readMessages,
+  type Message,
+} from './catalogues.ts';
 import { areaModule, translationModule } from './modules.ts';
 
 const INPUTS = [LOCALES, 'src/i18n/languages.ts', 'scripts/texts', 'package-lock.json'];
@@ -24,9 +31,12 @@ export function compileTexts(root: string): void {
   if (textOf(join(folder, STAMP)) === stamp) return;
   const files = new Map([...modulesOf(root), [STAMP, stamp]]);
   for (const [path, code] of files) write(join(folder, path), code);
+  const kept = new Set(
+    [...files.keys()].flatMap((path) => [path, dirname(path), dirname(dirname(path))]),
+  );
   for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
-    if (path.endsWith('.ts') && !files.has(path.replaceAll('\\', '/')))
-      rmSync(join(folder, path), { force: true });
+    if (!kept.has(path.replaceAll('\\', '/')) && !/\.\d+$/.test(path))
+      rmSync(join(folder, path), { recursive: true, force: true });
 }
 
 function* modulesOf(root: string): Generator<[path: string, code: string]> {
@@ -37,14 +47,16 @@ function* modulesOf(root: string): Generator<[path: string, code: string]> {
   >;
   for (const [area, messages] of grouped(english, 'area')) {
     const stray = messages.find(({ catalogue }) => catalogue !== messages[0]?.catalogue);
-    if (stray) throw new CatalogueError(stray.place, `Another catalogue has the area “${area}”.`);
+    if (stray)
+      throw new CatalogueError(`${stray.place}: Another catalogue has the area “${area}”.`);
     yield [`texts/${area}.ts`, areaModule(messages, notes[area])];
   }
   const ids = new Set(english.map(idOf));
   for (const [code, { tag }] of Object.entries(LANGUAGES)) {
     if (code === 'en') continue;
-    // `npm run texts` reports a translation whose English is gone.
-    const current = readMessages(root, code, tag).filter((message) => ids.has(idOf(message)));
+    const all = readMessages(root, code, tag);
+    const current = all.filter((message) => ids.has(idOf(message)));
+    for (const message of all) if (!ids.has(idOf(message))) console.warn(obsoleteWarning(message));
     for (const [catalogue, messages] of grouped(current, 'catalogue'))
       yield [`translations/${code}/${catalogue}.ts`, translationModule(messages, tag)];
   }

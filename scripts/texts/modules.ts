@@ -62,7 +62,7 @@ function compiled(messages: readonly Message[], tag: string) {
     code = compile(messages);
   } catch (error) {
     const wrong = messages.find((message) => throws(() => compile([message])));
-    throw new CatalogueError(wrong?.place ?? LOCALES, (error as Error).message);
+    throw new CatalogueError(`${wrong?.place ?? LOCALES}: ${(error as Error).message}`);
   }
   const [imports = '', object = ''] = code.split('\nexport default ');
   const functions = Array.from(object.matchAll(/^ {2}m\d+: (.*?),?$/gms), ([, body = '']) => body);

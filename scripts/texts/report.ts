@@ -1,7 +1,11 @@
 /** `npm run texts [-- LANGUAGE [CATALOGUE]]` says what the translations lack. Running any script compiles them first. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { compile } from '#content/compiler/compile';
 import { LANGUAGE_CODES, type Language } from '#i18n/languages';
-import { LOCALES, type Message } from './catalogues.ts';
+import { LOCALES, obsoleteWarning, type Message } from './catalogues.ts';
 import { gapsOf, type Gaps } from './gaps.ts';
+import { englishPathOf } from './lesson-path.ts';
 
 const TRANSLATED = LANGUAGE_CODES.filter((code) => code !== 'en');
 
@@ -27,12 +31,24 @@ function overview(language: Language, gaps: Gaps): readonly string[] {
     ),
     '',
     ...gaps.documents.map((path) => `Missing: ${LOCALES}/${language}/${path}`),
-    ...gaps.obsolete.map(
-      ({ place, area, key, catalogue }) =>
-        `${place}: en/${catalogue}.json has no “${key}” in the area “${area}”. Correct the key, or move or delete the text.`,
-    ),
     `To list the missing texts of a catalogue, run: npm run -s texts -- ${language} page.json`,
   ];
+}
+
+function mistakesInLessons(language: Language): readonly string[] {
+  const folder = resolve(LOCALES, language, 'lessons');
+  const names = existsSync(folder)
+    ? readdirSync(folder).filter((name) => !name.startsWith('.'))
+    : [];
+  return names.flatMap((name) => {
+    const path = resolve(folder, name);
+    try {
+      compile(path, 'lesson', (file) => readFileSync(file, 'utf8'), englishPathOf(path));
+      return [];
+    } catch (error) {
+      return (error as Error).message;
+    }
+  });
 }
 
 /** In a catalogue's own format, so that they can be pasted into one. */
@@ -50,7 +66,10 @@ function report(code: string | undefined, file: string | undefined): readonly st
       `There is no translation “${code}”. Use one of ${TRANSLATED.join(', ')}, or add a line to src/i18n/languages.ts.`,
     );
   const gaps = gapsOf('.', language);
-  if (file === undefined) return overview(language, gaps);
+  const mistakes = [...gaps.obsolete.map(obsoleteWarning), ...mistakesInLessons(language)];
+  if (mistakes.length > 0) process.exitCode = 1;
+  if (file === undefined)
+    return [...overview(language, gaps), ...mistakes.map((each) => `\n${each}`)];
   const isInFile = ({ catalogue }: Message) => catalogue === file.replace(/\.json$/, '');
   if (!gaps.english.some(isInFile))
     return refuse(`There is no catalogue “${file}” in ${LOCALES}/en.`);

@@ -35,6 +35,7 @@
   }
   const { root, translations, entry, entries, content, findTerms, tools }: Props = $props();
   const { run, steps, tryIt } = $derived(content);
+  const lang = $derived(foreign(entry.language));
   const lessonId = $derived(COURSE.find((id) => id === entry.id));
   const group = $derived(entries.filter((each) => each.group === entry.group));
   const next = $derived(group[group.indexOf(entry) + 1]);
@@ -86,10 +87,11 @@
       ? `${entry.chapter} · ${run.modelTitle}`
       : t().lessonOf(entry.number, group.length)}
   </p>
-  <h1>{entry.title}</h1>
+  <h1 {lang}>{entry.title}</h1>
+  {#if lang !== undefined}<p class="aside">{t().notTranslated}</p>{/if}
   <p><a class="button primary" href={root + playerAt(entry, 0)}>{t().openInPlayer}</a></p>
   <Outline {sections} />
-  {#if problem === ''}<p>{withUnitsJoined(entry.summary)}</p>{/if}
+  {#if problem === ''}<p {lang}>{withUnitsJoined(entry.summary)}</p>{/if}
   {#if entry.group === 'minikafka'}<p class="aside">{learn().minikafkaDescription}</p>{/if}
 
   {#each steps as step, index (step.label)}
@@ -102,11 +104,15 @@
       problem={index === 0 ? problem : ''}
     >
       {#if commentary.length === 0}<h2
+          {lang}
           class={index === 0 || step.moment === null ? 'visually-hidden' : undefined}
         >
           {step.name}
         </h2>{/if}
-      <p class={commentary.length > 0 ? 'caption' : step.moment === null ? 'after' : undefined}>
+      <p
+        {lang}
+        class={commentary.length > 0 ? 'caption' : step.moment === null ? 'after' : undefined}
+      >
         {#each paragraphs[index] ?? [] as part, at (at)}
           {#if typeof part === 'string'}{part}{:else}<a class="term" href="#/glossary/{part.id}">
               {part.text}
@@ -120,24 +126,24 @@
     <section id={TRY_SECTION}>
       <h2>{t().tryTitle(tryIt.info.question)}</h2>
       <StillTry {tryIt} href={root + playerAt(entry, TRY_LABEL)} />
-      <p class="after rule">{withUnitsJoined(tryIt.explanation)}</p>
+      <p class="after rule" {lang}>{withUnitsJoined(tryIt.explanation)}</p>
     </section>
   {/if}
 
   {#if rationale !== undefined}
     <section id="rationale">
-      <h2>{rationale.title}</h2>
-      <p>{withUnitsJoined(rationale.text)}</p>
+      <h2 {lang}>{rationale.title}</h2>
+      <p {lang}>{withUnitsJoined(rationale.text)}</p>
     </section>
   {/if}
   {#if run.conclusion !== null}
     <section id="takeaway">
       <h2>{t().takeaway}</h2>
-      <p class="takeaway">{withUnitsJoined(run.conclusion.takeaway)}</p>
+      <p class="takeaway" {lang}>{withUnitsJoined(run.conclusion.takeaway)}</p>
     </section>
   {/if}
   {#if lessonId !== undefined}
-    {#if transition !== undefined}<p class="after">{transition}</p>{/if}
+    {#if transition !== undefined}<p class="after" {lang}>{transition}</p>{/if}
     {#if next === undefined}
       {#each tools.filter(({ endsCourse }) => endsCourse) as { routes, texts } (routes)}
         <p><a href="#/{routes[0].page}">{texts().invitation}</a></p>

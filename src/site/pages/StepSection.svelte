@@ -3,6 +3,7 @@
   import { StepCode } from '#app/drawing/index';
   import GuessVerdict from '#app/features/lesson/GuessVerdict.svelte';
   import type { RunInfo } from '#worker/protocol/index';
+  import { foreign } from '#i18n/format';
   import type { ArticleStep } from '../reader';
   import ArticleQuestion from './ArticleQuestion.svelte';
   import StepFigure from './StepFigure.svelte';
@@ -28,7 +29,7 @@
 
 <section {id} data-unanswered={asks ? '' : undefined}>
   {#if asks || problem !== ''}
-    {#if problem !== ''}<p class="problem">{problem}</p>{/if}
+    {#if problem !== ''}<p class="problem" lang={foreign(run.language)}>{problem}</p>{/if}
     {#each step.questions as question (question.commandNumber)}<ArticleQuestion {question} />{/each}
     <StepFigure {run} {step} {href} />
     <div class="verdicts" role="status">

@@ -21,13 +21,32 @@ const files = import.meta.glob<SearchWords>('../../../../locales/*/words/search.
   import: 'default',
 });
 
+/** People often leave out accents when they search. */
+function withoutAccents(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, '')
+    .normalize('NFC');
+}
+
 const DICTIONARIES = LANGUAGE_CODES.map((language) => {
   const words = files[`../../../../locales/${language}/words/search.json`] ?? {};
   const hasOwnScript = LANGUAGES[language].script !== undefined;
   const pattern = (source: string) =>
-    new RegExp(hasOwnScript ? source : String.raw`(?<!\p{L})(?:${source})(?!\p{L})`, 'giu');
+    new RegExp(
+      withoutAccents(hasOwnScript ? source : String.raw`(?<!\p{L})(?:${source})(?!\p{L})`),
+      'giu',
+    );
+  const english = new Map(
+    Object.entries(words.terms ?? {}).map(([term, word]) => [
+      withoutAccents(term).toLowerCase(),
+      word,
+    ]),
+  );
   // Longest first, so that a term wins over its parts.
-  const terms = Object.keys(words.terms ?? {}).toSorted((one, other) => other.length - one.length);
+  const terms = [...english.keys()]
+    .toSorted((one, other) => other.length - one.length)
+    .map((term) => term.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
   const replacements: (readonly [RegExp, (found: string) => string])[] = [
     ...Object.entries(words.phrases ?? {}).map(
       ([source, english]) => [pattern(source), () => english] as const,
@@ -36,7 +55,7 @@ const DICTIONARIES = LANGUAGE_CODES.map((language) => {
   if (terms.length > 0)
     replacements.push([
       pattern(terms.join('|')),
-      (term) => words.terms?.[term.toLowerCase()] ?? term,
+      (term) => english.get(term.toLowerCase()) ?? term,
     ]);
   if (words.stopWords) replacements.push([pattern(words.stopWords), () => '']);
   return { language, hasOwnScript, words, pattern, replacements };
@@ -48,12 +67,13 @@ function dictionaries() {
   return DICTIONARIES.filter((each) => each.hasOwnScript || each.language === language);
 }
 
+/** The text without accents, and with Kafka's English word for each term of another language. */
 export function withEnglishTerms(text: string): string {
   return dictionaries()
     .flatMap(({ replacements }) => replacements)
     .reduce(
       (result, [pattern, english]) => result.replace(pattern, (found) => ` ${english(found)} `),
-      text,
+      withoutAccents(text),
     );
 }
 
@@ -61,6 +81,6 @@ export function withEnglishTerms(text: string): string {
 export function namesLook(query: string, look: string | null): boolean {
   return dictionaries().some(({ words, pattern }) => {
     const source = look === null ? words.appearance : words.looks?.[look];
-    return source !== undefined && pattern(source).test(query);
+    return source !== undefined && pattern(source).test(withoutAccents(query));
   });
 }

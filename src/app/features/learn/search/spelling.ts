@@ -13,7 +13,9 @@ export class Speller {
 
   /** Where several spellings fit, the one from the earliest text wins. */
   constructor(texts: readonly string[]) {
-    for (const name of new Set(texts.flatMap((text) => text.match(/[a-z][\w.-]*/gi) ?? []))) {
+    for (const name of new Set(
+      texts.flatMap((text) => text.match(/\p{Script=Latin}[\p{Script=Latin}\w.-]*/gu) ?? []),
+    )) {
       const words = wordsOf(name);
       if (!this.spellings.has(words.join(''))) this.spellings.set(words.join(''), words);
       for (const word of words) this.tokens.add(tokensOfWords([word])[0] ?? stemOf(word));

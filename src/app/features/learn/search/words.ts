@@ -6,7 +6,7 @@ const WORD =
 
 /** A text's words in lower case. `UnderMinIsr`, `under-min-isr` and `UNDER_MIN_ISR` give the same. */
 export function wordsOf(text: string): readonly string[] {
-  const spaced = withEnglishTerms(text.normalize('NFKC'))
+  const spaced = withEnglishTerms(text)
     .replace(/(?<=[a-z])(?=[A-Z][a-z])/g, ' ')
     .toLowerCase()
     // These are Kafka's own spellings of acks=all and of a partition without a leader.

@@ -28,6 +28,9 @@ const RETRIABLE: Readonly<Partial<Record<AttemptError, string>>> = {
   OUT_OF_ORDER_SEQUENCE_NUMBER: 'OutOfOrderSequenceException',
 };
 
+/** The other errors that a producer can get, each with its exception. The producer's own acks value is always valid. */
+const FATAL: typeof RETRIABLE = { INVALID_PRODUCER_EPOCH: 'InvalidProducerEpochException' };
+
 /** The errors after which the producer asks for metadata. */
 const STALE_METADATA: readonly AttemptError[] = [
   'NOT_LEADER_OR_FOLLOWER',
@@ -97,8 +100,8 @@ function handleFailedAttempt(sim: Sim, name: string, attempt: FailedAttempt): vo
     const retried = { client: name, record, value, broker, brokerError: error, backoffMs: waitMs };
     sim.emit({ type: 'RecordRetried', ...retried }, why);
   } else {
-    // The producer's own acks value is always valid, which leaves one error that is not retriable.
-    const thrown = exception ?? 'InvalidProducerEpochException';
+    const thrown = exception ?? FATAL[error];
+    if (thrown === undefined) throw new Error(`${error} is in neither RETRIABLE nor FATAL`);
     failRecord(sim, name, batch.index, { reason: 'error', exception: thrown, why, broker });
   }
   // PC-16: the gap is permanent if no earlier batch can still fill it.

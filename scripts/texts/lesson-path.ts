@@ -1,0 +1,17 @@
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+/** The English document of a translated lesson, which has the same name. Any other path is returned as it is. */
+export function englishPathOf(path: string): string {
+  const [, source] = /^(.*[\\/]src)[\\/]locales[\\/]/.exec(path) ?? [];
+  if (source === undefined) return path;
+  const content = join(source, 'content');
+  const english = readdirSync(content, { recursive: true, encoding: 'utf8' }).find(
+    (file) => basename(file) === basename(path),
+  );
+  if (english === undefined)
+    throw new Error(
+      `${path}: No lesson in src/content has this name. Name a translation as its English file is named.`,
+    );
+  return join(content, english);
+}
