@@ -3,8 +3,9 @@ import type { Command } from '#core/command';
 import { kafkaDefaults } from '#models/kafka/defaults';
 import { writeRunFile } from '#worker/runs/run-file';
 import { unstoredRun } from '#worker/links/write-link';
-import { lessonVersionOf, runVersionOf } from './format-version';
+import { runVersionOf } from './format-version';
 import { writeLesson } from './lesson-format';
+import { lessonVersionOf } from './lesson-version';
 import { readAs } from './read-file';
 import { CARRYING_FORMATS, writePlaylist } from './write-playlist';
 

@@ -1,10 +1,7 @@
 import type { Command } from '#core/command';
 import type { ClusterConfig } from '#core/config';
-import { usesClusterFields } from '#lessons/cluster-fields';
-import { usesEndingFields } from '#lessons/ending';
-import type { Scenario } from '#lessons/scenario';
 
-type Version = 1 | 2 | 3 | 4 | 5;
+export type Version = 1 | 2 | 3 | 4 | 5;
 
 /** The fields of commands and of clients that version 2 added. */
 const NEWER_FIELDS = ['topic', 'partition', 'key', 'keys', 'throttle'];
@@ -46,28 +43,11 @@ export function runVersionOf(config: ClusterConfig, commands: readonly Command[]
   return isNewer ? 2 : 1;
 }
 
-export function lessonVersionOf(lesson: Scenario): Version {
-  const { config, steps, afterEnd = [], tryIt } = lesson;
-  const commands = steps.map(({ command }) => command);
-  const allCommands = [...commands, ...afterEnd, ...(tryIt?.commands ?? [])];
-  if (hasFeedback(lesson) || allCommands.some(hasNewerCondition)) return 5;
-  if ([config, tryIt?.config].some(namesConnectionOrder)) return 4;
-  if (tryIt !== undefined || usesEndingFields(lesson)) return 3;
-  const version = runVersionOf(config, commands);
-  return version === 1 && usesClusterFields(lesson) ? 2 : version;
-}
-
-function hasFeedback({ steps, unplaced = [] }: Scenario): boolean {
-  return [...steps, ...unplaced]
-    .flatMap(({ question }) => question?.choices ?? [])
-    .some(({ feedback }) => feedback !== undefined);
-}
-
-function hasNewerCondition(command: Command): boolean {
+export function hasNewerCondition(command: Command): boolean {
   return command.type === 'runUntil' && !OLDER_CONDITIONS.includes(command.until.kind);
 }
 
-function namesConnectionOrder(config: ClusterConfig | undefined): boolean {
+export function namesConnectionOrder(config: ClusterConfig | undefined): boolean {
   return config !== undefined && 'kafka' in config && 'orderedConnections' in (config.kafka ?? {});
 }
 

@@ -41,10 +41,3 @@ export function withChallenge(lesson: Scenario, challenge: Challenge | null): Sc
   const conclusion = challenge === null ? without(old, 'challenge') : { ...old, challenge };
   return withTakeaway({ ...lesson, conclusion }, old.takeaway);
 }
-
-/** Whether a lesson ends in a way that lesson files have only since version 3. */
-export function usesEndingFields({ afterEnd, conclusion }: Scenario): boolean {
-  if (afterEnd !== undefined) return true;
-  if (conclusion === undefined) return false;
-  return conclusion.challenge === undefined || conclusion.challenge.solution !== undefined;
-}

@@ -4,7 +4,7 @@ import lessonSix from '#content/course/leader-failover.md';
 import { without } from '#lessons/edit';
 import type { Command } from '#core/command';
 import { defined } from '#core/testing/defined';
-import { lessonVersionOf } from '#files/format-version';
+import { lessonVersionOf } from '#files/lesson-version';
 import { probeCommand } from '#lessons/probe';
 import type { Challenge, Milestone, Probe, ProbeValue, Scenario } from '#lessons/scenario';
 import { settingsOf } from '#models/kafka/defaults';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import template from '#content/testing/template.md';
-import { usesClusterFields } from './cluster-fields';
-import type { Expectation } from './scenario';
+import type { Expectation } from '#lessons/scenario';
+import { lessonVersionOf } from './lesson-version';
 
 const checking = (expected: Expectation) => ({
   ...template,
@@ -9,7 +9,7 @@ const checking = (expected: Expectation) => ({
 });
 
 test('a check of the ISR fits the first version of lesson files', () => {
-  expect(usesClusterFields(checking({ isr: [1] }))).toBe(false);
+  expect(lessonVersionOf(checking({ isr: [1] }))).toBe(1);
 });
 
 test.each<Expectation>([
@@ -17,5 +17,5 @@ test.each<Expectation>([
   { throttled: false },
   { readReplicas: { consumer: null } },
 ])('a check of %o needs the second version', (expected) => {
-  expect(usesClusterFields(checking(expected))).toBe(true);
+  expect(lessonVersionOf(checking(expected))).toBe(2);
 });
