@@ -22,6 +22,12 @@ export function clamp(value: number, { min, max }: Limits): number {
   return Math.max(min, Math.min(max, value));
 }
 
+/** Linear interpolation: `from` at a `progress` of 0, and `to` at 1. The result is not clamped. */
+export function between({ from, to }: { from: number; to: number }, progress: number): number {
+  // This form returns both ends exactly, and equal ends skip the arithmetic so that rounding cannot move a resting mark.
+  return from === to ? from : from * (1 - progress) + to * progress;
+}
+
 /** Progress of a part of the move that lasts from `from` to `to` of the whole, eased at both ends, in [0, 1]. */
 export function phase(progress: number, range: { from: number; to: number }): number {
   const t = clamp((progress - range.from) / (range.to - range.from), { min: 0, max: 1 });

@@ -2,8 +2,15 @@
  * Messages in the cluster view, which look as they do on the stage. One about partitions travels once for each partition that
  * it says something about, straight from replica to replica.
  */
-import { interpolateObject } from 'd3';
-import { bottomOf, boxAt, clamp, middleOf, rightOf, type Point } from '../../../ui/layout/geometry';
+import {
+  between,
+  bottomOf,
+  boxAt,
+  clamp,
+  middleOf,
+  rightOf,
+  type Point,
+} from '../../../ui/layout/geometry';
 import { errorIn, isFetch, type Flight } from '#core/flight';
 import type { EndPoint } from '#core/ids';
 import type { MessageView } from '#core/view';
@@ -95,10 +102,10 @@ export function clusterRequests(
     const { key, message, state, progress, partition } = flight;
     const from = pointOf(message.from, flight);
     const isDelivered = state === 'delivered';
-    const point = interpolateObject(
-      from,
-      pointOf(message.to, flight),
-    )(isDelivered || state === 'failed' ? 1 : 0.15 + 0.75 * progress);
+    const to = pointOf(message.to, flight);
+    const share = isDelivered || state === 'failed' ? 1 : 0.15 + 0.75 * progress;
+    const along = (axis: keyof Point) => between({ from: from[axis], to: to[axis] }, share);
+    const point = { x: along('x'), y: along('y') };
     const forms = requestShapesOf(flight, { view, emphasis, size, widest: WIDEST_CARD }).map(
       (shape) => ({
         shape,

@@ -1,6 +1,5 @@
 /** What slides from one frame to the next: an ISR closes or opens, a crown travels along its lane, and the load follows it. */
-import { boxAt, grow, type Box } from '../../../ui/layout/geometry';
-import { between } from '../../stage/layout/between';
+import { between, boxAt, grow, type Box } from '../../../ui/layout/geometry';
 import { cornersAround, roundedPath } from '../../stage/layout/enclosure';
 import { centerOf } from '../../stage/layout/labels';
 import { pathOf, pointAlong, type Path } from '../../stage/layout/paths';

@@ -12,8 +12,7 @@
  */
 import { pathRound } from 'd3';
 import type { BrokerId } from '#core/ids';
-import { bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
-import { between } from './between';
+import { between, bottomOf, rightOf, type Box, type Point } from '../../../ui/layout/geometry';
 import type { StageLayout } from './regions';
 
 /** The geometry from which the ISR's outline is computed. */

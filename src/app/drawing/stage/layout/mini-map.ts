@@ -1,7 +1,6 @@
-import { scaleLinear } from 'd3';
 import type { Offset } from '#core/ids';
 import type { FrameView } from '#core/view';
-import { rightOf, type Box } from '../../../ui/layout/geometry';
+import { clamp, rightOf, type Box } from '../../../ui/layout/geometry';
 import t from '#texts/descriptions';
 import type { Columns } from './columns';
 import type { StageLayout } from './regions';
@@ -36,7 +35,8 @@ export function miniMapOf(view: FrameView, columns: Columns, layout: StageLayout
   const bar = stacked
     ? { x: beyondWire, y: rulerY - 13, width: rightOf(cluster) - beyondWire, height: 4 }
     : { x: left, y: rulerY - 2, width: Math.min(WIDEST, rightOf(cluster) - left), height: 4 };
-  const x = scaleLinear([0, Math.max(1, total)], [bar.x, rightOf(bar)]).clamp(true);
+  const x = (offset: Offset): number =>
+    bar.x + bar.width * clamp(offset / Math.max(1, total), { min: 0, max: 1 });
   const width = Math.max(SMALLEST_THUMB, x(end) - x(first));
   return {
     key: 'mini-map',
@@ -66,5 +66,5 @@ export function firstAfterKey({ first, latest, page }: MiniMap, key: string): Of
 export function firstAround({ bar, thumb, latest }: MiniMap, x: number): Offset {
   const travel = Math.max(1, bar.width - thumb.width);
   const start = bar.x + thumb.width / 2;
-  return Math.round(scaleLinear([start, start + travel], [0, latest])(x));
+  return Math.round(((x - start) / travel) * latest);
 }

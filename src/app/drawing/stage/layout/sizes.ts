@@ -1,5 +1,5 @@
 /** The sizes of the stage's places, in the stage's own units, in which the smallest font size is 14. */
-import { scaleLinear } from 'd3';
+import { between, clamp } from '../../../ui/layout/geometry';
 
 /** The width of each place from left to right on a narrow stage, such as a projector's. The log gets the remaining width. */
 const NARROW = {
@@ -50,11 +50,17 @@ export const STACKED: Widths = {
   controllerWires: 28,
 };
 
-const widths = scaleLinear([900, 1366], [NARROW, ROOMY]).clamp(true);
+/** The widths of the stages that have the narrow and the roomy places. */
+const STAGE_WIDTH = { min: 900, max: 1366 };
 
-/** The widths of the wide layout's places on a stage of the given width. The result is copied, because d3 reuses its object. */
+/** The widths of the wide layout's places on a stage of the given width. */
 export function widthsAt(width: number): Widths {
-  return { ...widths(width) };
+  const { min, max } = STAGE_WIDTH;
+  const share = (clamp(width, STAGE_WIDTH) - min) / (max - min);
+  const widths = { ...NARROW };
+  for (const place of Object.keys(widths) as (keyof Widths)[])
+    widths[place] = between({ from: NARROW[place], to: ROOMY[place] }, share);
+  return widths;
 }
 
 /** The least width of each layout. On a narrower stage the whole picture is scaled down. */

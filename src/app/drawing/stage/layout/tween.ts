@@ -14,8 +14,7 @@
  * The result is built once for each phase. Each value that differs is a getter that reads the current time, so a paint updates only
  * the attributes that use such a getter.
  */
-import { clamp, phase, type Box, type Point } from '../../../ui/layout/geometry';
-import { between } from './between';
+import { between, clamp, phase, type Box, type Point } from '../../../ui/layout/geometry';
 import { pointAlong, type Path } from './paths';
 
 /** The optional fields with which any mark controls its animation. */

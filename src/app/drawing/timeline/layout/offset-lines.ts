@@ -1,6 +1,7 @@
-import { bisector, line, max, scaleLinear } from 'd3';
+import { bisector, line, max } from 'd3';
 import type { FrameIndex, Offset } from '#core/ids';
 import type { Overview } from '#worker/protocol/index';
+import { between } from '../../../ui/layout/geometry';
 import { textWidth } from '../../../ui/layout/text';
 import { FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
@@ -43,14 +44,15 @@ export function offsetLines(
   until: number,
 ): OffsetLineMarks {
   const most = Math.max(1, max(overview.logEndOffset, ({ value }) => value) ?? 0);
-  const lower = scaleLinear([0, most], [bottom - 1.5, top + 5]);
+  const lower = (value: Offset): number =>
+    between({ from: bottom - 1.5, to: top + 5 }, value / most);
   const upper = (value: Offset): number => lower(value) - 3.5;
   const end = scale.start(until);
   const { logEndOffset, highWatermark } = overview;
   const yOf = (levels: readonly Level[], y: (value: Offset) => number, x: number): number =>
     y(valueAt(levels, scale.frameAt(x)) ?? 0);
   // Space between the lines over a text; the lower line is as thick as it looks.
-  const between = (from: number, to: number): { top: number; bottom: number } => ({
+  const gapOver = (from: number, to: number): { top: number; bottom: number } => ({
     top: Math.max(yOf(logEndOffset, upper, from), yOf(logEndOffset, upper, to)) + 2,
     bottom: Math.min(yOf(highWatermark, lower, from), yOf(highWatermark, lower, to)) - 3,
   });
@@ -61,7 +63,7 @@ export function offsetLines(
   ): number | null => {
     const { outside, isAbove } = edge;
     if (isAbove ? outside - DIGITS >= top - 1 : outside <= bottom + 1) return outside;
-    const gap = between(from, to);
+    const gap = gapOver(from, to);
     if (gap.bottom - gap.top < DIGITS) return null;
     return isAbove ? gap.top + DIGITS : gap.bottom;
   };

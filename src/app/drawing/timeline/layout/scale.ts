@@ -1,4 +1,3 @@
-import { scaleLinear } from 'd3';
 import type { FrameIndex } from '#core/ids';
 import { clamp } from '../../../ui/layout/geometry';
 
@@ -28,10 +27,10 @@ export function frameScale(size: { left: number; width: number; frames: number }
   const frames = Math.max(1, size.frames);
   const width = Math.max(1, size.width);
   const column = width / frames;
-  // Defined by one column, not by the whole width, so that edges at whole px stay exact.
-  const start = scaleLinear([0, 1], [left, left + column]);
+  const start = (frame: number): number => left + frame * column;
+  const columnsTo = (x: number): number => (x - left) / column;
   const whole = { min: 0, max: frames - 1 };
-  const frameAt = (x: number): FrameIndex => clamp(Math.floor(start.invert(x)), whole);
+  const frameAt = (x: number): FrameIndex => clamp(Math.floor(columnsTo(x)), whole);
   return {
     left,
     right: left + width,
@@ -39,7 +38,7 @@ export function frameScale(size: { left: number; width: number; frames: number }
     start,
     center: (frame) => start(frame + 0.5),
     frameAt,
-    positionAt: column < DRAGGABLE_WIDTH ? frameAt : (x) => clamp(start.invert(x) - 0.5, whole),
+    positionAt: column < DRAGGABLE_WIDTH ? frameAt : (x) => clamp(columnsTo(x) - 0.5, whole),
     shows: () => true,
   };
 }

@@ -1,7 +1,8 @@
 /** The number of under-replicated partitions over time, as a stepped area. */
-import { area, max, scaleLinear } from 'd3';
+import { area, max } from 'd3';
 import type { FrameIndex } from '#core/ids';
 import type { Overview } from '#worker/protocol/index';
+import { between } from '../../../ui/layout/geometry';
 import t from '#texts/timeline';
 import { firstThatFits, FONT_SIZE } from './layout';
 import type { FrameScale } from './scale';
@@ -32,7 +33,8 @@ export function underReplicatedMarks(
     ends: [frame, levels[index + 1]?.frame ?? until].map((at) => scale.start(at)),
   }));
   const most = max(intervals, ({ count }) => count) ?? 0;
-  const y = scaleLinear([0, Math.max(2, most)], [bottom, top + 2]);
+  const y = (count: number): number =>
+    between({ from: bottom, to: top + 2 }, count / Math.max(2, most));
   const corners = intervals.flatMap(({ count, ends }) => ends.map((x) => ({ x, count })));
   const outline = area<(typeof corners)[number]>()
     .defined(({ count }) => count > 0)
