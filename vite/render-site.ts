@@ -8,11 +8,12 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig, type Rolldown } from 'vite';
 import type { SitePart } from '#site/page';
 import { documents } from './documents.ts';
+import { homeStyles, type HomeSources } from './home-styles.ts';
 import { lessons } from './lessons.ts';
 import { previewPainter } from './previews.ts';
 import { V8_FLAGS } from './v8-flags.ts';
 
-/** The result of one job. The first part comes before any job, and has the files that every page loads. */
+/** The result of one job. The first part comes before any job, and has the files that every article loads. */
 export interface RenderedPart extends Omit<SitePart, 'previews'> {
   readonly stylesheet: string;
   readonly pageScript: string;
@@ -45,8 +46,11 @@ export async function renderSite(
         css = String(file.source).replaceAll('url(/assets/', 'url(./');
       else assets.set(file.fileName, file.source);
     }
-    const [script, paint] = await Promise.all([bundlePageScript(root), previewPainter(css)]);
-    const names = { stylesheet: hashedName(css, 'css'), pageScript: hashedName(script, 'js') };
+    const [script, paint] = await Promise.all([bundleScript(root, 'page'), previewPainter(css)]);
+    const names = {
+      stylesheet: hashedName('site.css', css),
+      pageScript: hashedName('site.js', script),
+    };
     assets.set(names.stylesheet, css).set(names.pageScript, script);
     onpart({ ...names, pages: [], charts: {}, files: assets, progress: 0 });
     const program = join(folder, 'site.worker.mjs');
@@ -116,18 +120,36 @@ function bundleRenderer(root: string, outDir: string) {
 }
 
 /** A classic script, because a module would run only after the first paint. */
-async function bundlePageScript(root: string): Promise<string> {
+async function bundleScript(root: string, name: 'home' | 'page'): Promise<string> {
   const [chunk] = await bundle(root, {
     build: {
       write: false,
       rolldownOptions: { checks: { bundlerTimings: false } },
       target: 'es2020',
-      lib: { entry: 'src/site/page-script.ts', formats: ['iife'], name: 'page' },
+      lib: { entry: `src/site/${name}-script.ts`, formats: ['iife'], name },
     },
   });
   return chunk?.type === 'chunk' ? chunk.code : '';
 }
 
-function hashedName(content: string, extension: string): string {
-  return `assets/site-${createHash('sha256').update(content).digest('hex').slice(0, 8)}.${extension}`;
+/** The files that `index.html` loads for its home page, by their paths. They are not the articles', which are much larger. */
+export async function homeFiles(root: string, sources: HomeSources) {
+  const css = homeStyles(sources);
+  const script = await bundleScript(root, 'home');
+  const names = {
+    stylesheet: hashedName('home.css', css),
+    pageScript: hashedName('home.js', script),
+  };
+  return {
+    ...names,
+    files: new Map([
+      [names.stylesheet, css],
+      [names.pageScript, script],
+    ]),
+  };
+}
+
+function hashedName(name: string, content: string): string {
+  const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
+  return `assets/${name.replace('.', `-${hash}.`)}`;
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { contentTypeOf } from '#cli/static-server';
 import { documentOf, headOf, sitemapOf, siteUrlOf, type Deployment } from '#site/document';
 import { RENDERED_FOLDERS } from './site-paths.ts';
@@ -71,12 +71,22 @@ export function site(securityPolicy: string, onprogress: (share: number) => void
     },
     transformIndexHtml: {
       order: 'post',
-      async handler(html) {
+      async handler(html, { bundle = {} }) {
         application = applicationIn(html);
-        const { home, ...rest } = await rendering;
+        const { home, files, stylesheet } = await rendering;
+        const styles = application.styles.map(
+          (path) => (bundle[path] as Rolldown.OutputAsset).source,
+        );
+        const { homeFiles } = await import('./render-site.ts');
+        const own = await homeFiles(root, {
+          body: home.body,
+          site: String(files.get(stylesheet)),
+          application: styles.join(''),
+        });
+        for (const [path, content] of own.files) files.set(path, content);
         // Before the application's styles, which so keep their order among themselves.
         return html
-          .replace(/<title>.*<\/title>/, () => headOf(home, { ...rest, url, securityPolicy }))
+          .replace(/<title>.*<\/title>/, () => headOf(home, { ...own, url, securityPolicy }))
           .replace('<div id="app">', (app) => home.body + app);
       },
     },

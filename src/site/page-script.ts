@@ -1,4 +1,4 @@
-/** The one script that every page loads before it is painted. It is small, and loads the simulator only for a figure. */
+/** The one script that every article loads before it is painted. It is small, and loads the simulator only for a figure. */
 import {
   failWantedFigures,
   figuresIn,
@@ -14,19 +14,11 @@ import { takeGuesses } from './guesses';
 import { whenWithin } from './when-within';
 
 /** What the build says of this page (document.ts). */
-const { root = './', player, script, styles = '' } = document.currentScript?.dataset ?? {};
+const { root = './', player, script = '', styles = '' } = document.currentScript?.dataset ?? {};
 const html = document.documentElement;
 
 html.dataset['script'] = '';
-if (script === undefined) prepareHome();
-else prepareArticle(script);
-
-function prepareHome(): void {
-  const isHome =
-    /^(#\/?)?$/.test(location.hash) && !/[?&](embed|presenter|film)\b/.test(location.search);
-  if (isHome) html.dataset['theme'] = savedTheme();
-  else html.dataset['player'] = '';
-}
+prepareArticle(script);
 
 function prepareArticle(application: string): void {
   html.dataset['theme'] = savedTheme();

@@ -14,7 +14,7 @@ async function textOfRules(isWanted: (rule: CSSRule) => boolean): Promise<string
       .filter(isWanted)
       .map((rule) => ruleText(rule, sheet.href ?? document.baseURI)),
   );
-  // The prerendered home page's stylesheet repeats the fonts and other rules. Of equal rules, only the last has an effect.
+  // A prerendered page's stylesheet repeats some of the application's rules. Of equal rules, only the last has an effect.
   const lastToFirst = new Set((await Promise.all(rules)).reverse());
   return [...lastToFirst].reverse().join('\n');
 }
