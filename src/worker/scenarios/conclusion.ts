@@ -10,7 +10,7 @@ import { solvedFrames } from './exercises';
 import { sharedCommands } from './lesson';
 import { labelOf } from './milestone-label';
 import { acceptsEarlyWrite, releasedGoalOf } from './released-goals';
-import t from '#texts/challenge-verdict';
+import t from '#texts/milestone-labels';
 import type { ConclusionInfo } from '../protocol';
 
 const NO_CHALLENGE = {

@@ -2,7 +2,6 @@ import type { SimulationEvent } from '#core/event';
 import { capitalized, listed, series } from '#i18n/words';
 import { partitionNamedBy } from '#lessons/partitions';
 import { PARTITION_COUNTS, type Expectation, type Milestone } from '#lessons/scenario';
-import challengeVerdict from '#texts/challenge-verdict';
 import t from '#texts/milestone-labels';
 
 /** A milestone's line in a challenge's checklist, for a lesson that has no text of its own for that line. */
@@ -73,7 +72,7 @@ function clauseOfState(expect: Expectation): string {
     highWatermark === undefined ? [] : t().highWatermark(highWatermark),
     Object.entries(logEndOffset).map(([broker, offset]) => t().logEndOffset(broker, offset)),
     PARTITION_COUNTS.flatMap((count) =>
-      counts?.[count] === undefined ? [] : t().count(challengeVerdict()[count], counts[count]),
+      counts?.[count] === undefined ? [] : t().count(t()[count], counts[count]),
     ),
   ].flat();
   const groups = [
@@ -94,5 +93,5 @@ function qualified(clause: string, unworded: object): string {
 }
 
 function inPartition(name: string | undefined, clause: string): string {
-  return name === undefined ? clause : challengeVerdict().inPartition(name, clause);
+  return name === undefined ? clause : t().inPartition(name, clause);
 }

@@ -23,6 +23,7 @@ import {
   type PartitionCount,
 } from '#lessons/scenario';
 import t from '#texts/challenge-verdict';
+import labels from '#texts/milestone-labels';
 import type { Obstacle } from '../protocol';
 import { whyNotPlaced } from './why-not-placed';
 
@@ -70,7 +71,7 @@ function whyNotInState(expect: Expectation, track: TrackHandle): Obstacle {
     const [got, wanted] = [partitionCountOf(frame, count), counts[count]];
     if (wanted === undefined || got === wanted) continue;
     const known = got > wanted ? whyCounted(count, track) : null;
-    return known ?? withoutAdvice(t().otherCount(t()[count], got, wanted));
+    return known ?? withoutAdvice(t().otherCount(labels()[count], got, wanted));
   }
   for (const [broker, wanted] of Object.entries(leaderCounts)) {
     const got = leaderCountOf(frame, Number(broker));
@@ -138,7 +139,8 @@ function whyNotAim(aim: Aim | null, track: TrackHandle): Obstacle | null {
 function withPartitionName(whyNot: Obstacle, track: TrackHandle): Obstacle {
   const name = partitionNameOf(track);
   if (name === null) return whyNot;
-  const named = healthOf(track.end.view) === 'belowMinIsr' ? t().belowMinIsrAnd : t().inPartition;
+  const named =
+    healthOf(track.end.view) === 'belowMinIsr' ? t().belowMinIsrAnd : labels().inPartition;
   return { ...whyNot, reason: named(name, whyNot.reason) };
 }
 
