@@ -39,3 +39,10 @@ test('the language is chosen by the menu, a reference page or the URL', async ({
     expect(await simulator.frame()).toBe(38);
   });
 });
+
+test('the switch keeps the keyboard’s focus @rest', async ({ simulator, page }) => {
+  await simulator.open();
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('button', { name: /中文/ }).press('Enter');
+  await expect(page.getByRole('button', { name: /English/ })).toBeFocused();
+});

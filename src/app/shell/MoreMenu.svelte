@@ -160,7 +160,8 @@
       {/if}
       <div class="group">
         <button type="button" class="item" onclick={theme.next}>{t().theme(theme.current)}</button>
-        {#each LANGUAGE_CODES.filter((code) => code !== chosen().language) as code (code)}
+        <!-- Keyed by position, so that the pressed button keeps the focus. -->
+        {#each LANGUAGE_CODES.filter((code) => code !== chosen().language) as code, at (at)}
           {@const { tag, name } = LANGUAGES[code]}
           <button type="button" class="item" onclick={() => switchLanguage(context, code)}>
             {t().languageItem(languageName(code), code)}
