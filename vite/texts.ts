@@ -29,14 +29,18 @@ export function texts(): Plugin {
 
 /** What public/check-browser.js says in each language. It runs where no module can, so it gets its texts from the HTML. */
 function startupTexts() {
-  const textsOf = (code: string, tag: string) =>
+  const entriesOf = (code: string, tag: string) =>
     readMessages(ROOT, code, tag, 'page.json')
       .filter(({ area }) => area === 'startup')
       .map(({ name, tokens }) => [name, literalsIn(tokens)]);
   return Object.fromEntries(
     Object.entries(LANGUAGES).map(([code, { tag }]) => [
       code,
-      Object.fromEntries([...textsOf('en', 'en'), ...textsOf(code, tag), ['tag', tag]]) as object,
+      Object.fromEntries([
+        ...entriesOf('en', 'en'),
+        ...entriesOf(code, tag),
+        ['tag', tag],
+      ]) as object,
     ]),
   );
 }

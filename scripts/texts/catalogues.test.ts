@@ -120,7 +120,7 @@ test.each([
 
 test.each([
   ['pt-BR', 'pt-BR', /in lower case/],
-  ['pt-br', 'pt_BR', /is no language tag/],
+  ['pt-br', 'pt_BR', /is not a language tag/],
   ['qaa', 'qaa', /Create the folder src\/locales\/qaa/],
 ])('the line of the language %s with the tag %s is rejected', (code, tag, problem) => {
   expect(() => readMessages('.', code, tag)).toThrow(problem);

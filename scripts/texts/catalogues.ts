@@ -71,7 +71,7 @@ export function readMessages(
   if (!/^[a-z]{2,3}(-[a-z\d]+)*$/.test(code))
     throw inList(`Write the code “${code}” in lower case, as in es or 'pt-br'.`);
   if (!/^[a-z]{2,3}(-[a-z\d]{2,8})*$/i.test(tag))
-    throw inList(`“${tag}” is no language tag. Write it as in es or pt-BR.`);
+    throw inList(`“${tag}” is not a language tag. Write it as in es or pt-BR.`);
   if (!existsSync(folder)) throw inList(`Create the folder ${LOCALES}/${code}.`);
   const files = readdirSync(folder).filter((file) => file.endsWith(ending));
   return collecting(files.toSorted(), (file) => {

@@ -11,7 +11,7 @@ export function englishPathOf(path: string): string {
   );
   if (english === undefined)
     throw new Error(
-      `${path}: No lesson in src/content has this name. Name a translation as its English file is named.`,
+      `${path}: No lesson in src/content has this name. Give a translation the name of its English file.`,
     );
   return join(content, english);
 }

@@ -62,7 +62,7 @@ function report(code: string | undefined, file: string | undefined): readonly st
   if (code === undefined) return TRANSLATED.map((each) => summary(each, gapsOf('.', each)));
   const language = TRANSLATED.find((each) => each === code);
   if (language === undefined)
-    return refuse(
+    return reject(
       `There is no translation “${code}”. Use one of ${TRANSLATED.join(', ')}, or add a line to src/i18n/languages.ts.`,
     );
   const gaps = gapsOf('.', language);
@@ -72,11 +72,11 @@ function report(code: string | undefined, file: string | undefined): readonly st
     return [...overview(language, gaps), ...mistakes.map((each) => `\n${each}`)];
   const isInFile = ({ catalogue }: Message) => catalogue === file.replace(/\.json$/, '');
   if (!gaps.english.some(isInFile))
-    return refuse(`There is no catalogue “${file}” in ${LOCALES}/en.`);
+    return reject(`There is no catalogue “${file}” in ${LOCALES}/en.`);
   return [asCatalogue(gaps.missing.filter(isInFile))];
 }
 
-function refuse(problem: string): readonly string[] {
+function reject(problem: string): readonly string[] {
   console.error(problem);
   process.exitCode = 2;
   return [];

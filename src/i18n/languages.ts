@@ -4,7 +4,7 @@ interface LanguageEntry {
   readonly tag: string;
   /** The language's own name for itself. */
   readonly name: string;
-  /** The tests fail if such a language lacks a text or a lesson of the course. */
+  /** The language must stay complete, so the tests fail if it lacks a text or a lesson of the course. */
   readonly isComplete?: true;
   /** Its Unicode script, unless that is Latin. A user's lesson in that script counts as being in this language. */
   readonly script?: string;

@@ -6,7 +6,7 @@ import { ENGLISH, inUse, type Chosen, type CompiledArea } from './texts';
 type ScenarioLoader = (id: string) => Promise<ScenarioTexts> | undefined;
 
 /**
- * Loads a language's translations of all that is in use, and `translated` adds those of later chunks. English is bundled
+ * Loads a language's translations of the catalogues and scenarios in use, and `translated` adds those of later chunks. English is bundled
  * with its code. Rejects if a translation is out of reach.
  */
 export async function loadLanguage(

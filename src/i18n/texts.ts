@@ -18,7 +18,7 @@ export interface Chosen {
   readonly areas: Readonly<Record<string, CompiledArea>>;
   /** By scenario id. The page has none, because it gets a lesson's texts from the worker. */
   readonly scenarios: Readonly<Record<string, ScenarioTexts>>;
-  /** Each adds one translation to the tables above, by the catalogue's name or the scenario's id. */
+  /** Each loader adds one translation to the tables above, by the catalogue's name or the scenario's id. */
   readonly loaders?: Readonly<Record<keyof typeof inUse, (name: string) => Promise<void>>>;
 }
 

@@ -1,4 +1,4 @@
-/** The misconceptions that a question can name in `corrects`. content/messages/ has their texts. */
+/** The misconceptions that a question can name in `corrects`. The areas `beliefs` and `corrections` have their texts. */
 // prettier-ignore
 export const MISCONCEPTION_IDS = [
   'M01', 'M02', 'M03', 'M04', 'M05', 'M06', 'M07', 'M08', 'M09', 'M10', 'M11',

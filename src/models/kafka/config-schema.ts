@@ -17,10 +17,13 @@ const time = whole(0, CLUSTER_TIME_MAX_MS);
 /** How often something is done, or tried again. */
 const interval = whole(CLUSTER_INTERVAL_MIN_MS, CLUSTER_TIME_MAX_MS);
 
-export const zoneName = text(ZONE_NAME_MAX, 1);
+export const zoneSchema = text(ZONE_NAME_MAX, 1);
 
 /** A voter of the controller quorum has one of the two: it is combined with a broker, or dedicated and in a zone. */
-const voter = v.strictObject({ broker: v.exactOptional(signed), zone: v.exactOptional(zoneName) });
+const voter = v.strictObject({
+  broker: v.exactOptional(signed),
+  zone: v.exactOptional(zoneSchema),
+});
 
 /** What older Kafka versions did differently. Switching one off shows why it is there. */
 const behaviour = v.strictObject({
@@ -68,7 +71,7 @@ const settings = v.strictObject({
    */
   topics: v.exactOptional(v.pipe(v.array(topicSetup), v.readonly())),
   /** broker.rack of each broker, in the order of `brokers`. Absent: the brokers are in no zone. */
-  zones: v.exactOptional(list(zoneName, BROKERS_MAX)),
+  zones: v.exactOptional(list(zoneSchema, BROKERS_MAX)),
   /**
    * The controller quorum. A voter has a `zone` if it is dedicated, or a `broker` if it is combined. Absent: one
    * controller, outside every zone.

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { signed } from '#input/schemas';
-import { zoneName as shownZone } from '#i18n/zone-name';
+import { zoneName } from '#i18n/zone-name';
 import { defineCommand, type FormContext } from '../../common/command-definition';
-import { zoneName } from '../config-schema';
+import { zoneSchema } from '../config-schema';
 import t from '#texts/zone-commands';
 import { holdsInput } from './outage';
 
@@ -16,12 +16,12 @@ export const ZONE_COMMANDS = [
     // Disconnects a zone from the other zones, but not from clients.
     schema: v.strictObject({
       type: v.literal('partitionZone'),
-      zone: zoneName,
+      zone: zoneSchema,
       /** True: messages wait until the outage ends or their request times out. Otherwise they are lost. */
       holds: v.exactOptional(v.boolean()),
     }),
     name: () => t().partitionZoneName,
-    describe: ({ zone }) => t().partitionZone(shownZone(zone)),
+    describe: ({ zone }) => t().partitionZone(zoneName(zone)),
     form: (context) => ({ ...zoneInput(context), holds: holdsInput() }),
   }),
   // Reconnects a zone to the other zones.
@@ -38,9 +38,9 @@ export type VoterCommandType = 'crashVoter' | 'startVoter';
 function zoneCommand<Type extends ZoneCommandType>(type: Type) {
   const key: ZoneCommandType = type;
   return defineCommand({
-    schema: v.strictObject({ type: v.literal(type), zone: zoneName }),
+    schema: v.strictObject({ type: v.literal(type), zone: zoneSchema }),
     name: () => t()[`${type}Name`],
-    describe: ({ zone }) => t()[key](shownZone(zone)),
+    describe: ({ zone }) => t()[key](zoneName(zone)),
     form: zoneInput,
   });
 }
