@@ -168,22 +168,13 @@ interface StorageDump {
 }
 
 /** What a released commit wrote, as its folder in `data/` has it. */
-export class Release<Shown extends Expected = Expected> {
+export class ReleaseFolder<Shown> {
   readonly expected: Shown;
   readonly storage: StorageDump;
-  readonly scenarios: readonly ReleasedScenario[];
-  /** The scenarios that talks play, and that no list shows. */
-  readonly talkOnly: readonly ReleasedScenario[];
-  /** The id under which each scenario's run is stored, by scenario id. */
-  readonly runIds: Record<string, string>;
 
   constructor(readonly commit: string) {
     this.expected = this.json('expected.json') as Shown;
     this.storage = this.json('storage.json') as StorageDump;
-    const addresses = this.json('addresses.json') as Pick<Release, 'scenarios'> & Partial<Release>;
-    this.scenarios = addresses.scenarios;
-    this.talkOnly = addresses.talkOnly ?? [];
-    this.runIds = this.json(`../${commit}-run-ids.json`) as Record<string, string>;
   }
 
   path(file: string): string {
@@ -198,17 +189,34 @@ export class Release<Shown extends Expected = Expected> {
     return JSON.parse(this.text(file));
   }
 
+  /** The URL hash in `NAME.link.txt`. */
+  link(name: string): string {
+    return this.text(`${name}.link.txt`).trim();
+  }
+}
+
+/** A release that also recorded its built-in scenarios. */
+export class Release<Shown extends Expected = Expected> extends ReleaseFolder<Shown> {
+  readonly scenarios: readonly ReleasedScenario[];
+  /** The scenarios that talks play, and that no list shows. */
+  readonly talkOnly: readonly ReleasedScenario[];
+  /** The id under which each scenario's run is stored, by scenario id. */
+  readonly runIds: Record<string, string>;
+
+  constructor(commit: string) {
+    super(commit);
+    const addresses = this.json('addresses.json') as Pick<Release, 'scenarios'> & Partial<Release>;
+    this.scenarios = addresses.scenarios;
+    this.talkOnly = addresses.talkOnly ?? [];
+    this.runIds = this.json(`../${commit}-run-ids.json`) as Record<string, string>;
+  }
+
   commandCountOf({ steps, file }: ReleasedRun): number {
     return steps ?? (this.json(file) as { commands: readonly unknown[] }).commands.length;
   }
 
   commands(): readonly ReleasedCommand[] {
     return (this.json('cli.json') as { commands?: readonly ReleasedCommand[] }).commands ?? [];
-  }
-
-  /** The URL hash in `NAME.link.txt`. */
-  link(name: string): string {
-    return this.text(`${name}.link.txt`).trim();
   }
 }
 

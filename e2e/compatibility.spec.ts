@@ -10,7 +10,9 @@ import {
   RELEASES_WITH_INCIDENT,
   restoreDatabases,
   type Release,
+  type ReleaseFolder,
 } from '#compatibility/release';
+import { RELEASE_0_6 } from '#compatibility/release-0-6';
 import { defined } from '#core/testing/defined';
 import { readSubmission } from '#tools/drills/homework/homework-format';
 import { HostPage, hostHtml, hostServer, iframeHtml } from './embed-host';
@@ -28,7 +30,10 @@ test.beforeEach(async ({ page }) => {
   await page.goto('./icon.svg');
 });
 
-async function restore({ page }: SimulatorPage, { storage }: Release): Promise<void> {
+async function restore(
+  { page }: SimulatorPage,
+  { storage }: ReleaseFolder<unknown>,
+): Promise<void> {
   await page.evaluate(restoreDatabases, storage.indexedDB);
   await page.evaluate((items) => Object.assign(localStorage, items), storage.localStorage);
 }
@@ -449,5 +454,47 @@ test.describe('157aa006', () => {
             .nth(entries - 1),
         ).toBeAttached();
     }
+  });
+});
+
+test.describe('702117fb', () => {
+  const release = RELEASE_0_6;
+  const { answers, homework, morePlaylists, playlist } = release.expected;
+
+  test('its sandbox continues, and its talks and first answers are kept @rest', async ({
+    simulator,
+    page,
+  }) => {
+    await restore(simulator, release);
+    await simulator.open('#/sandbox');
+    await expect(simulator.title).toContainText('Sandbox, Apache Kafka (2)');
+    for (const { address, title, items } of [playlist, ...morePlaylists]) {
+      await simulator.open(address);
+      await expect(page.getByLabel('Title', { exact: true })).toHaveValue(title);
+      await expect(page.getByTestId('playlist-items').locator('> li')).toHaveCount(items);
+    }
+    await simulator.open(answers.address);
+    for (const link of answers.linksTo)
+      await expect(page.getByTestId('recap').locator(`a[href="${link}"]`).first()).toBeVisible();
+  });
+
+  test('its stored homework hands in the same work, which replays @rest', async ({
+    simulator,
+    page,
+  }) => {
+    const workIn = (link: string) => readSubmission(link.replace(/.*#\/submission\//, ''));
+    await restore(simulator, release);
+    await page.goto(release.link('homework'));
+    expect(await workIn(await page.getByLabel('The link to hand in').inputValue())).toEqual(
+      await workIn(release.link('submission')),
+    );
+    await page.goto(`${release.link('homework')}/${homework.unfinished.task}`);
+    for (const text of homework.unfinished.shows)
+      await expect(page.getByRole('log')).toContainText(text);
+    await page.goto(`${release.link('submission')}/${homework.replay.task}`);
+    await expect(page.getByTestId('replay').getByRole('slider')).toHaveAttribute(
+      'aria-valuemax',
+      String(homework.replay.frames - 1),
+    );
   });
 });
